@@ -33,6 +33,7 @@ class ArchitectureTest {
     private static final List<String> ROOMS = List.of("text", "identity", "wire", "seal", "host", "link", "multicast", "discovery", "heartbeat", "ring",
             "election", "auction", "ledger", "web", "client", "monitor", "explain");
     private static final String TRACE_EVENT = PROTOCOL + "monitor.TraceEvent";
+    private static final String TRACE_KIND = PROTOCOL + "monitor.TraceKind";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -70,7 +71,7 @@ class ArchitectureTest {
             String[] above = ROOMS.subList(i + 1, ROOMS.size()).stream().map(room -> PROTOCOL + room + "..").toArray(String[]::new);
             if (above.length > 0) {
                 noClasses().that().resideInAPackage(PROTOCOL + ROOMS.get(i) + "..").should()
-                        .dependOnClassesThat(resideInAnyPackage(above).and(DescribedPredicate.not(named("TraceEvent", Set.of(TRACE_EVENT)))))
+                        .dependOnClassesThat(resideInAnyPackage(above).and(DescribedPredicate.not(named("TraceEvent", Set.of(TRACE_EVENT, TRACE_KIND)))))
                         .allowEmptyShould(true).because("imports run upwards: " + ROOMS).check(CLASSES);
             }
         }
@@ -80,8 +81,8 @@ class ArchitectureTest {
     void shouldLetTraceEventKnowNothingButIdentity() {
         noClasses().that().haveFullyQualifiedName(TRACE_EVENT).should()
                 .dependOnClassesThat(resideInAnyPackage("org.gavel..").and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "identity")))
-                        .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT)))))
-                .because("it is the one class of monitor that lower rooms use").check(CLASSES);
+                        .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT) || c.getName().equals(TRACE_KIND)))))
+                .because("it and its kind are the only classes of monitor that lower layers use").check(CLASSES);
     }
 
     @Test
@@ -97,7 +98,7 @@ class ArchitectureTest {
     void shouldHaveNoCyclesBetweenProtocols() {
         slices().matching("org.gavel.protocol.client.(*)").should().beFreeOfCycles().check(CLASSES);
         slices().matching("org.gavel.protocol.(*)..").should().beFreeOfCycles()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", Set.of(TRACE_EVENT))).check(CLASSES);
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", Set.of(TRACE_EVENT, TRACE_KIND))).check(CLASSES);
     }
 
     /** The sources are read, because the compiler inlines constants and so hides an import that serves only one. */

@@ -7,25 +7,26 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Events in plain words. */
 public final class Sentences {
     private static final Pattern SHORT_UID = Pattern.compile("(?<![(\\w])[0-9a-f]{4}(?![)\\w])");
 
     /** Of a bid's way, where they are told without a number. */
-    private static final Set<String> STEPS = Set.of("committed", "submit-received");
+    private static final Set<TraceKind> STEPS = Set.of(TraceKind.COMMITTED, TraceKind.SUBMIT_RECEIVED);
 
     private Sentences() { }
 
     /** Everything but routine is news for the bottom bar. A group's single messages are routine; an election's tokens, which are few and teach the algorithm, are not. */
     public static boolean isNews(TraceEvent event) {
-        boolean step = !event.protocol().equals("election") && (event.message() != 0 || STEPS.contains(event.kind()));
-        return !step && !event.protocol().equals("link") && !event.kind().equals("prolonged");
+        boolean step = !event.protocol().equals("election") && (event.message() != 0 || STEPS.contains(event.type()));
+        return !step && !event.protocol().equals("link") && !event.is(TraceKind.PROLONGED);
     }
 
     /** A group's leader says that an entry is committed: news for whoever looks at the ring, but one line of it is enough. */
     public static boolean isCommit(TraceEvent event) {
-        return event.kind().equals("committed") && event.message() == 0;
+        return event.is(TraceKind.COMMITTED) && event.message() == 0;
     }
 
     /** 'delta: suspects amber(83d9): ...'; empty for null. */

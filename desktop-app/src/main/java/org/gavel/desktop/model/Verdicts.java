@@ -29,7 +29,6 @@ final class Verdicts {
     /** What follows for the window: {@link Health#DEAD}, or {@link Health#SUSPECTED} while too few have given it up. */
     record Verdict(Health health, long sinceMs, String why) { }
 
-
     private final Map<Uid, Map<Uid, Doubt>> doubts = new HashMap<>();
 
     void absorb(TraceEvent event, long now) {
@@ -38,11 +37,11 @@ final class Verdicts {
         }
         long atMs = Math.min(now, event.atMs());
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
-        switch (event.kind()) {
-            case "suspected" -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false));
-            case "dead" -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd(), ElectionEvidence.showsCrash(event)),
+        switch (event.type()) {
+            case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false));
+            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd(), ElectionEvidence.showsCrash(event)),
                 (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed));
-            case "cleared" -> ofSubject.remove(event.node());
+            case CLEARED -> ofSubject.remove(event.node());
             default -> { }
         }
     }

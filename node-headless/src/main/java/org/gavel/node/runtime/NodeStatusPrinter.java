@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -56,7 +56,7 @@ final class NodeStatusPrinter {
     void onTraceEvent(TraceEvent event) {
         names.learn(event);
         elections.add(event);
-        if (ExternalCatalogue.TRACE_DOWN.equals(event.kind()) || ExternalCatalogue.TRACE_UP.equals(event.kind())) {
+        if (event.is(TraceKind.CATALOGUE_DOWN) || event.is(TraceKind.CATALOGUE_UP)) {
             databaseLines.add(PlainText.line("this node " + event.sentence()));
         }
     }

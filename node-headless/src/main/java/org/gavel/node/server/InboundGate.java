@@ -7,6 +7,7 @@ import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ClusterListing;
 
 /**
@@ -50,7 +51,7 @@ final class InboundGate implements DatagramReceiver {
             links.ignoreRelays(hangs);
             context.trace(
                     "heartbeat",
-                    hangs ? "disk-hangs" : "disk-recovered",
+                    hangs ? TraceKind.DISK_HANGS : TraceKind.DISK_RECOVERED,
                     Links.NODE_GROUP,
                     context.self().uid(),
                     hangs

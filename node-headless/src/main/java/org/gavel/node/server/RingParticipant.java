@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
@@ -254,7 +255,7 @@ final class RingParticipant implements CurrentRing {
     private void forgetHere(NodeRef member) {
         context.trace(
                 "ring",
-                "forgotten",
+                TraceKind.FORGOTTEN,
                 Links.RING_GROUP,
                 member.uid(),
                 "an operator declared " + member + " permanently dead");

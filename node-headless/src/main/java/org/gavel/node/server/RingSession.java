@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -118,7 +119,7 @@ final class RingSession implements RingGroup.Listener {
         participant.membership().becomeMember(view.id());
         context.trace(
                 "ring",
-                "view",
+                TraceKind.VIEW,
                 Links.RING_GROUP,
                 view.inm(),
                 "installed view " + view.id() + " with " + view.size() + (view.size() == 1 ? " member" : " members"));
@@ -209,7 +210,7 @@ final class RingSession implements RingGroup.Listener {
         } catch (MalformedException e) {
             context.trace(
                     "ring",
-                    "unknown-command",
+                    TraceKind.UNKNOWN_COMMAND,
                     Links.RING_GROUP,
                     context.self().uid(),
                     e.getMessage() + "; the command is ignored");

@@ -36,6 +36,7 @@ import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.LinkSettings;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -101,7 +102,7 @@ public final class ServerNode {
     public void start() {
         context.trace(
                 "discovery",
-                "start",
+                TraceKind.START,
                 Links.NODE_GROUP,
                 context.self().uid(),
                 "starts as " + context.self().name() + " at " + context.self().address());

@@ -115,8 +115,7 @@ public final class WebCalls {
 
     /** Returns the contact details of all guests. It needs no quorum, and is refused unless the client may be clerk. */
     public CompletableFuture<GuestContacts> contacts() {
-        return call("contacts", new JsonObject())
-                .thenApply(body -> Answers.parse(body, GuestContacts::within));
+        return call("contacts", new JsonObject()).thenApply(body -> Answers.parse(body, GuestContacts::within));
     }
 
     /** Replaces the contact details of these paddles. An empty contact removes them. */

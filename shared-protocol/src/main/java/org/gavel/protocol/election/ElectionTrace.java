@@ -6,6 +6,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -52,7 +53,7 @@ final class ElectionTrace {
     void forward(NodeRef sender, Message.Token token) {
         forwarded++;
         step(
-                "token-passed",
+                TraceKind.TOKEN_PASSED,
                 token.candidate(),
                 "forwarded the token of " + ElectionRing.nameOf(token.candidate()) + ", hop " + token.hops(),
                 sender.uid(),
@@ -62,26 +63,26 @@ final class ElectionTrace {
     void discard(NodeRef sender, Message.Token token, String why) {
         discarded++;
         step(
-                "token-swallowed",
+                TraceKind.TOKEN_SWALLOWED,
                 token.candidate(),
                 "discarded the token of " + ElectionRing.nameOf(token.candidate()) + ", " + why,
                 sender.uid(),
                 token.number());
     }
 
-    void step(String kind, Uid subject, String sentence) {
+    void step(TraceKind kind, Uid subject, String sentence) {
         step(kind, subject, sentence, Uid.NOBODY, 0);
     }
 
-    void step(String kind, Uid subject, String sentence, Uid peer, long number) {
+    void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
         step(kind, subject, sentence, peer, number, null);
     }
 
-    void step(String kind, Uid subject, String sentence, Uid peer, long number, List<Uid> candidates) {
+    void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number, List<Uid> candidates) {
         if (host.tracing()) {
-            host.trace(
-                    new TraceEvent(host.wallClockMs(), self, "election", kind, group, subject, sentence, peer, number)
-                            .with(ring.view().foundation(), epoch.getAsLong(), 0, candidates));
+            host.trace(new TraceEvent(
+                            host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number)
+                    .with(ring.view().foundation(), epoch.getAsLong(), 0, candidates));
         }
     }
 }

@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -89,7 +90,7 @@ public final class LcrElection {
         } else if (state == ElectionState.OUTBID && ring.othersAreDead()) {
             restartAbove(epoch, "no other member is left");
         } else if (before != null && before.uid().equals(uid)) {
-            trace.step("skipped", uid, "successor " + uid.shortForm() + " died");
+            trace.step(TraceKind.SKIPPED, uid, "successor " + uid.shortForm() + " died");
             hops.abandonTo(before);
             repair();
         }
@@ -252,7 +253,7 @@ public final class LcrElection {
     /** Begins an epoch by own will. The first token leaves at the end of the pass, so that news of the same pass can still stop it. */
     private void enter(long newEpoch, String why) {
         becomeJoining(newEpoch, why);
-        trace.step("started", self.uid(), "election for epoch " + newEpoch + " in view " + ring.view() + ": " + why);
+        trace.step(TraceKind.STARTED, self.uid(), "election for epoch " + newEpoch + " in view " + ring.view() + ": " + why);
         boolean stands = ring.selfIsCandidate();
         state = stands ? ElectionState.PARTICIPANT : ElectionState.RELAY;
         best = stands ? self.uid() : Uid.NOBODY;
@@ -306,7 +307,7 @@ public final class LcrElection {
         hops.abandonToken();
         timers.cancel(Deadline.RETRY);
         timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
-        trace.step("nominated", self.uid(), "own token returned: nominated for epoch " + epoch, sender, number, ring.livingCandidates());
+        trace.step(TraceKind.NOMINATED, self.uid(), "own token returned: nominated for epoch " + epoch, sender, number, ring.livingCandidates());
         sendElected(1, false);
         listener.onNominated(epoch);
     }
@@ -315,7 +316,7 @@ public final class LcrElection {
         state = ElectionState.DECIDED;
         timers.cancel(Deadline.RETRY);
         timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
-        trace.step("elected", leader, leader.shortForm() + " was elected for epoch " + epoch, sender, number);
+        trace.step(TraceKind.ELECTED, leader, leader.shortForm() + " was elected for epoch " + epoch, sender, number);
     }
 
     private void becomeIdle() {
@@ -328,7 +329,7 @@ public final class LcrElection {
     private void becomeSkipping(NodeRef successor, String why) {
         ring.skip(successor.uid());
         hops.abandonTo(successor);
-        trace.step("skipped", successor.uid(), "skipped successor " + successor.uid().shortForm() + ": " + why);
+        trace.step(TraceKind.SKIPPED, successor.uid(), "skipped successor " + successor.uid().shortForm() + ": " + why);
         repair();
         listener.onSkipped(successor);
     }
@@ -350,7 +351,7 @@ public final class LcrElection {
             Message.Token token = new Message.Token(ring.view(), epoch, best, bestInitiator, bestHops + 1, hops.nextNumber());
             String sentence = "sent the token of " + ElectionRing.nameOf(best) + " to " + next.uid().shortForm();
             hops.sendToken(next, token, repair);
-            trace.step(repair ? "token-repaired" : "token-sent", best, sentence, next.uid(), token.number());
+            trace.step(repair ? TraceKind.TOKEN_REPAIRED : TraceKind.TOKEN_SENT, best, sentence, next.uid(), token.number());
         } else if (state == ElectionState.PARTICIPANT) {
             host.atEndOfPass(this::nominateIfAlone);
         }
@@ -367,7 +368,7 @@ public final class LcrElection {
         if (next != null) {
             Message.Elected elected = new Message.Elected(ring.view(), epoch, leader, hopCount, hops.nextNumber());
             hops.sendElected(next, elected, repair);
-            trace.step("elected-sent", leader, "announced " + leader.shortForm() + " to " + next.uid().shortForm(), next.uid(), elected.number());
+            trace.step(TraceKind.ELECTED_SENT, leader, "announced " + leader.shortForm() + " to " + next.uid().shortForm(), next.uid(), elected.number());
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Leaves out the attempts at an election that the former leader outlived. A node that rejoins or is cut off may hold
@@ -28,7 +29,7 @@ final class Attempts {
         for (TraceEvent event : group) {
             if (attempts.contains(event)) {
                 participants.add(event.node());
-            } else if (event.kind().equals("follows")
+            } else if (event.is(TraceKind.FOLLOWS)
                     && event.epoch() == formerEpoch
                     && participants.remove(event.node())) {
                 followedMs = Math.max(followedMs, event.atMs());

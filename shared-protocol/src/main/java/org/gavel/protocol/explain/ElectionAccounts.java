@@ -18,6 +18,7 @@ import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Reconstructs elections from the trace events of many nodes. Events may arrive in any order and more than once. An
@@ -39,7 +40,7 @@ public final class ElectionAccounts {
      */
     public static final long LEADER_REPORT_WAIT_MS = 3_000;
 
-    private static final Set<String> VERDICTS = Set.of("suspected", "dead", "cleared");
+    private static final Set<TraceKind> VERDICTS = Set.of(TraceKind.SUSPECTED, TraceKind.DEAD, TraceKind.CLEARED);
 
     private final int eventsMax;
     private final long leaderReportWaitMs;
@@ -86,10 +87,10 @@ public final class ElectionAccounts {
                 || event.isForgetting()
                 || switch (event.protocol()) {
                     case "election" -> true;
-                    case "heartbeat" -> VERDICTS.contains(event.kind());
+                    case "heartbeat" -> VERDICTS.contains(event.type());
                     default -> false;
                 };
-        if (event.kind().equals("committed") && event.facts() != null) {
+        if (event.is(TraceKind.COMMITTED) && event.facts() != null) {
             committed.merge(
                     new Leading(event.facts().log(), event.epoch()),
                     event.facts().index(),
@@ -167,11 +168,11 @@ public final class ElectionAccounts {
     }
 
     private static boolean isServing(TraceEvent event) {
-        return event.protocol().equals("replication") && event.kind().equals("serving") && event.epoch() > 0;
+        return event.protocol().equals("replication") && event.is(TraceKind.SERVING) && event.epoch() > 0;
     }
 
     private static boolean isLed(TraceEvent event) {
-        return event.protocol().equals("replication") && event.kind().equals("led") && event.epoch() > 0;
+        return event.protocol().equals("replication") && event.is(TraceKind.LED) && event.epoch() > 0;
     }
 
     /**
@@ -190,7 +191,13 @@ public final class ElectionAccounts {
     /** Builds the event that the leader itself would have reported. */
     private static TraceEvent serving(TraceEvent led) {
         return new TraceEvent(
-                        led.atMs(), led.subject(), "replication", "serving", led.group(), led.subject(), led.sentence())
+                        led.atMs(),
+                        led.subject(),
+                        "replication",
+                        TraceKind.SERVING.word(),
+                        led.group(),
+                        led.subject(),
+                        led.sentence())
                 .with(led.facts().log(), led.epoch(), led.facts().index(), null);
     }
 
@@ -233,7 +240,7 @@ public final class ElectionAccounts {
         TraceEvent before = before(group, epoch);
         long formerEpoch = before == null ? 0 : before.epoch();
         Uid former = before == null ? Uid.NOBODY : before.subject();
-        TraceEvent candidate = last(group, e -> e.kind().equals("candidate") && isOf(e, serving));
+        TraceEvent candidate = last(group, e -> e.is(TraceKind.CANDIDATE) && isOf(e, serving));
         boolean first = candidate == null
                 ? formerEpoch == 0 && epoch == 1
                 : candidate.facts().index() == 0;
@@ -250,8 +257,8 @@ public final class ElectionAccounts {
                     serving, all); // Nodes that find no ring elect one to bootstrap it, before the group exists.
         }
         TraceEvent nominated =
-                last(election, e -> e.kind().equals("nominated") && e.node().equals(serving.node()));
-        TraceEvent promised = last(own, e -> e.kind().equals("promised") && isOf(e, serving));
+                last(election, e -> e.is(TraceKind.NOMINATED) && e.node().equals(serving.node()));
+        TraceEvent promised = last(own, e -> e.is(TraceKind.PROMISED) && isOf(e, serving));
         // Each attempt uses the next epoch, so a missing epoch means that its events are lost.
         long tries = election.stream().mapToLong(TraceEvent::epoch).distinct().count();
         TraceEvent latestStart = candidate == null ? serving : candidate;
@@ -263,7 +270,7 @@ public final class ElectionAccounts {
         List<TraceEvent> verdicts =
                 first ? List.of() : Suspicions.behind(term, former, beganMs(recent, latestStart), voters);
         List<TraceEvent> notices = all.stream()
-                .filter(e -> e.kind().equals("draining")
+                .filter(e -> e.is(TraceKind.DRAINING)
                         && e.group() == serving.group()
                         && e.node().equals(former)
                         && (before == null || e.atMs() >= before.atMs()))
@@ -279,7 +286,7 @@ public final class ElectionAccounts {
         messages.removeAll(hops(election.stream().filter(e -> e.atMs() < sinceMs)));
         election = election.stream().filter(e -> e.atMs() >= sinceMs).toList();
         int rounds = (int) election.stream()
-                .filter(e -> e.kind().equals("nominated"))
+                .filter(e -> e.is(TraceKind.NOMINATED))
                 .mapToLong(TraceEvent::epoch)
                 .distinct()
                 .count();
@@ -314,7 +321,7 @@ public final class ElectionAccounts {
                                 0,
                                 committedBefore(serving, group)
                                         - promised.facts().index()),
-                own.stream().anyMatch(e -> e.kind().equals("forgotten")),
+                own.stream().anyMatch(e -> e.is(TraceKind.FORGOTTEN)),
                 first
                         && all.stream()
                                 .anyMatch(e -> e.group() == serving.group()
@@ -329,7 +336,7 @@ public final class ElectionAccounts {
     /** A leader reports its request for a new epoch under the old one, so that event is selected by its time. */
     private static Reelection reelection(List<TraceEvent> verdicts, List<TraceEvent> group, TraceEvent before) {
         List<TraceEvent> since = group.stream()
-                .filter(e -> e.epoch() > before.epoch() || e.kind().equals("fresh-epoch") && e.atMs() > before.atMs())
+                .filter(e -> e.epoch() > before.epoch() || e.is(TraceKind.FRESH_EPOCH) && e.atMs() > before.atMs())
                 .toList();
         return Reelection.of(verdicts, since).orElse(null);
     }
@@ -343,11 +350,11 @@ public final class ElectionAccounts {
         TraceEvent before = newest(group, e -> (isServing(e) || isLed(e)) && e.epoch() < epoch);
         long known = before == null ? 0 : before.epoch();
         boolean doubtful = group.stream()
-                .anyMatch(e -> e.kind().equals("follows")
+                .anyMatch(e -> e.is(TraceKind.FOLLOWS)
                         && e.epoch() > known
                         && e.epoch() < epoch
                         && group.stream()
-                                .noneMatch(own -> own.kind().equals("candidate")
+                                .noneMatch(own -> own.is(TraceKind.CANDIDATE)
                                         && own.epoch() == e.epoch()
                                         && own.node().equals(e.subject())));
         return doubtful ? null : before;
@@ -371,7 +378,8 @@ public final class ElectionAccounts {
     private long committedBefore(TraceEvent serving, List<TraceEvent> group) {
         Stream<Long> reported = group.stream()
                 .filter(e -> e.epoch() < serving.epoch()
-                        && Set.of("candidate", "follows", "serving").contains(e.kind()))
+                        && Set.of(TraceKind.CANDIDATE, TraceKind.FOLLOWS, TraceKind.SERVING)
+                                .contains(e.type()))
                 .map(e -> e.facts().index());
         Stream<Long> seen = committed.entrySet().stream()
                 .filter(e ->

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Says why a leader was elected again.
@@ -36,14 +37,13 @@ public record Reelection(Reason reason, Uid node, boolean withoutQuorum) {
      */
     static Optional<Reelection> of(List<TraceEvent> verdicts, List<TraceEvent> since) {
         boolean withoutQuorum = since.stream()
-                .anyMatch(
-                        e -> e.kind().equals("take-over-failed") && e.sentence().startsWith(NO_QUORUM));
+                .anyMatch(e -> e.is(TraceKind.TAKE_OVER_FAILED) && e.sentence().startsWith(NO_QUORUM));
         return Stream.of(
                         earliest(verdicts, e -> true)
                                 .map(e -> new Reelection(Reason.LOST_CONTACT, e.node(), withoutQuorum)),
-                        earliest(since, e -> e.kind().equals("fresh-epoch"))
+                        earliest(since, e -> e.is(TraceKind.FRESH_EPOCH))
                                 .map(e -> new Reelection(Reason.CONFIRMED_DEAD, e.subject(), withoutQuorum)),
-                        earliest(since, e -> e.kind().equals("started"))
+                        earliest(since, e -> e.is(TraceKind.STARTED))
                                 .map(e -> new Reelection(Reason.CALLED, e.node(), withoutQuorum)))
                 .flatMap(Optional::stream)
                 .findFirst();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Selects the suspicions against a leader that led to its replacement, and leaves out those that it had survived. */
 final class Suspicions {
@@ -16,7 +17,7 @@ final class Suspicions {
     /** The verdict of a node that takes no part in the election acts at once, or not at all. */
     private static final long OUTSIDER_BEFORE_MS = 3_000;
 
-    private static final Set<String> FOLLOWING = Set.of("follows", "led");
+    private static final Set<TraceKind> FOLLOWING = Set.of(TraceKind.FOLLOWS, TraceKind.LED);
 
     /** One node's latest suspicion and failure notice. */
     private static final class Episode {
@@ -57,13 +58,13 @@ final class Suspicions {
     private static void note(Map<Uid, Episode> episodes, TraceEvent event, long beganMs) {
         Episode episode = episodes.get(event.node());
         boolean ofDetector = event.protocol().equals("heartbeat");
-        if (ofDetector && !event.kind().equals("cleared")) {
-            if (episode == null || episode.cleared || event.kind().equals("suspected")) {
+        if (ofDetector && !event.is(TraceKind.CLEARED)) {
+            if (episode == null || episode.cleared || event.is(TraceKind.SUSPECTED)) {
                 episode = new Episode();
                 episodes.put(event.node(), episode);
             }
             episode.events.add(event);
-        } else if (episode != null && (ofDetector || FOLLOWING.contains(event.kind()) && event.atMs() < beganMs)) {
+        } else if (episode != null && (ofDetector || FOLLOWING.contains(event.type()) && event.atMs() < beganMs)) {
             episode.cleared = true;
         }
     }
@@ -76,7 +77,7 @@ final class Suspicions {
     /** A node that has declared its leader dead starts no election until a quorum answers, however long that takes. */
     private static boolean hasWaitedForQuorum(Episode episode, Set<Uid> voters) {
         return !episode.cleared
-                && episode.last().kind().equals("dead")
+                && episode.last().is(TraceKind.DEAD)
                 && voters.contains(episode.last().node());
     }
 }

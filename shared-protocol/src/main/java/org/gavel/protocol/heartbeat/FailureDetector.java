@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -373,7 +374,7 @@ public final class FailureDetector {
     private void report(Watched peer, Verification v) {
         if (!v.reported) {
             v.reported = true;
-            trace("suspected", peer, "suspects " + peer.peer + ": " + v.why);
+            trace(TraceKind.SUSPECTED, peer, "suspects " + peer.peer + ": " + v.why);
             listener.onSuspected(peer.peer, v.why);
         }
     }
@@ -397,7 +398,7 @@ public final class FailureDetector {
             host.atEndOfPass(() -> checkOnceMore(peer));
         }
         if (wasReported) {
-            trace("cleared", peer, peer.peer + (byProbe ? " answered a probe" : " is responding again"));
+            trace(TraceKind.CLEARED, peer, peer.peer + (byProbe ? " answered a probe" : " is responding again"));
             listener.onCleared(peer.peer);
         }
         forget(peer.peer, VERIFYING);
@@ -420,7 +421,7 @@ public final class FailureDetector {
         peer.dead = true;
         peer.runsHere = false;
         peer.knownEnded = knownEnded;
-        trace("dead", peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
+        trace(TraceKind.DEAD, peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
         listener.onDead(peer.peer, knownEnded, why);
         if (!peer.crashed) {
             doubtNeighbours(peer.peer);
@@ -503,7 +504,7 @@ public final class FailureDetector {
         boolean late = host.nowMs() - v.verdictDueMs() > VERDICT_LATENESS_MS;
         if (!ended && late && v.extraRounds < EXTRA_ROUNDS_MAX) {
             v.beginExtraRound(host.nowMs());
-            trace("prolonged", peer, "probes " + peer.peer + " again: the local timer fired late");
+            trace(TraceKind.PROLONGED, peer, "probes " + peer.peer + " again: the local timer fired late");
             runSteps(peer);
             return;
         }
@@ -596,7 +597,7 @@ public final class FailureDetector {
             boolean wasReported = peer.isSuspected();
             endVerification(peer);
             if (wasReported) {
-                trace("cleared", peer, "does not suspect " + peer.peer + ": the local timer fired " + latenessMs + " ms late");
+                trace(TraceKind.CLEARED, peer, "does not suspect " + peer.peer + ": the local timer fired " + latenessMs + " ms late");
                 listener.onSuspicionWithdrawn(peer.peer);
             }
             if (asked++ < PROBES_AFTER_LATENESS_MAX) {
@@ -605,9 +606,9 @@ public final class FailureDetector {
         }
     }
 
-    private void trace(String kind, Watched peer, String sentence) {
+    private void trace(TraceKind kind, Watched peer, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "heartbeat", kind, Links.NODE_GROUP, peer.peer.uid(), sentence, Uid.NOBODY, 0, peer.peer.name()));
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "heartbeat", kind.word(), Links.NODE_GROUP, peer.peer.uid(), sentence, Uid.NOBODY, 0, peer.peer.name()));
         }
     }
 }

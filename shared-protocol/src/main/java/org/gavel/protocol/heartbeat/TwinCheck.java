@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -133,7 +134,7 @@ public final class TwinCheck {
         checks.remove(check.older.uid());
         timers.cancel(check.older.uid());
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "heartbeat", lives ? "twin" : "restarted", Links.NODE_GROUP,
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "heartbeat", (lives ? TraceKind.TWIN : TraceKind.RESTARTED).word(), Links.NODE_GROUP,
                     check.older.uid(), "incarnation " + check.older.incarnation() + " of " + check.older + ": " + why));
         }
         if (lives) {

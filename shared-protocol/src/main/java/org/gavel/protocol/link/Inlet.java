@@ -6,6 +6,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Envelope;
@@ -317,7 +318,7 @@ final class Inlet {
 
     private void traceDrop(Address from, String reason) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "link", "dropped", Links.NODE_GROUP, PeerId.UNKNOWN.uid(),
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "link", TraceKind.DROPPED.word(), Links.NODE_GROUP, PeerId.UNKNOWN.uid(),
                     "dropped from " + from + ": " + reason));
         }
     }

@@ -202,7 +202,7 @@ public final class ClusterWatcher {
             }
         } catch (MalformedException e) {
             if (host.tracing()) {
-                host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "monitor", "unreadable", Links.NODE_GROUP, from.uid(), e.getMessage()));
+                host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "monitor", TraceKind.UNREADABLE.word(), Links.NODE_GROUP, from.uid(), e.getMessage()));
             }
         }
     }

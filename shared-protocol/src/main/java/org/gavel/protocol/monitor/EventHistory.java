@@ -64,7 +64,7 @@ public final class EventHistory {
         kept.add(new Kept(++last, shortened(event)));
         if (event.isOfLeadership()) {
             leadership++;
-            if (event.kind().equals("nominated") || event.kind().equals("elected")) {
+            if (event.is(TraceKind.NOMINATED) || event.is(TraceKind.ELECTED)) {
                 evictOldAttempts(event.group());
             }
             while (leadership > LEADERSHIP_MAX) {
@@ -138,7 +138,7 @@ public final class EventHistory {
         for (Iterator<Kept> backwards = kept.descendingIterator(); backwards.hasNext(); ) {
             TraceEvent event = backwards.next().event;
             if (event.isOfLeadership() && event.group() == group) {
-                if (event.kind().equals("serving") || event.kind().equals("led")) {
+                if (event.is(TraceKind.SERVING) || event.is(TraceKind.LED)) {
                     return;
                 }
                 tries.add(event.epoch());

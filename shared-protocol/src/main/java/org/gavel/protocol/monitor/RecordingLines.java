@@ -12,11 +12,6 @@ import org.gavel.protocol.wire.Json;
  */
 public final class RecordingLines {
     public static final int VERSION = 1;
-    /**
-     * The kind of the event that reports the loss of an accepted bid in a recording of a deliberately broken protocol.
-     * Its facts identify the entry.
-     */
-    public static final String BID_LOST = "bid-lost";
     /** Marks the kind of a message that carried such a bid, as in 'append-doomed-sent'. */
     private static final String DOOMED_MARK = "-doomed-";
     /** Replaces '+' or '-' at the end of an entry in a log's tail if the entry was accepted and later lost. */
@@ -53,7 +48,7 @@ public final class RecordingLines {
 
     /** Returns true if the event reports the loss of an accepted bid, or a message that carried that bid. */
     public static boolean isOfLostBid(TraceEvent event) {
-        return event.kind().equals(BID_LOST) || event.kind().contains(DOOMED_MARK);
+        return event.is(TraceKind.BID_LOST) || event.kind().contains(DOOMED_MARK);
     }
 
     /** Marks an event kind as belonging to a message that carried a lost bid. */

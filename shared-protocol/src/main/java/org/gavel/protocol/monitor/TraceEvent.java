@@ -14,7 +14,7 @@ import org.gavel.protocol.link.Links;
  * @param atMs     the node's wall-clock time
  * @param node     where
  * @param protocol the folder's name: discovery, link, heartbeat, ring, election, multicast, replication, auction
- * @param kind     stable word to filter by: token-passed, token-swallowed, elected, suspected, cleared, dead, joined, promised, ...
+ * @param kind     the word of a {@link TraceKind}, or any word that another version has used
  * @param group    the group it concerns; 0 for the node itself, 1 for the ring, any other number for an auction
  * @param subject  the other party it concerns, or {@link Uid#NOBODY}
  * @param sentence plain words, without the node's own name
@@ -33,7 +33,8 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
     /** How the failure detector names a graceful shutdown; "said goodbye" occurs in recordings of the released builds. */
     private static final Pattern SHUTDOWN = Pattern.compile("announced its shutdown|said goodbye");
 
-    private static final Set<String> TAKE_OVER = Set.of("candidate", "promised", "serving", "follows", "led", "take-over-failed", "fresh-epoch", "forgotten");
+    private static final Set<TraceKind> TAKE_OVER = Set.of(TraceKind.CANDIDATE, TraceKind.PROMISED, TraceKind.SERVING, TraceKind.FOLLOWS,
+        TraceKind.LED, TraceKind.TAKE_OVER_FAILED, TraceKind.FRESH_EPOCH, TraceKind.FORGOTTEN);
 
     /**
      * Numbers of a group's elections and its log.
@@ -93,6 +94,15 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         this(atMs, node, protocol, kind, group, subject, sentence, Uid.NOBODY, 0);
     }
 
+    /** Returns the {@link #kind} as a constant. */
+    public TraceKind type() {
+        return TraceKind.of(kind);
+    }
+
+    public boolean is(TraceKind other) {
+        return other.word().equals(kind);
+    }
+
     /** The same with what it says as numbers. */
     public TraceEvent with(long log, long epoch, long index, List<Uid> parties) {
         return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, new Facts(log, epoch, index, parties), entry);
@@ -124,17 +134,17 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param atMs when the newest of it happened
      */
     static TraceEvent forgotten(long atMs, Uid node, long group) {
-        return new TraceEvent(atMs, node, "monitor", "forgotten", group, Uid.NOBODY, "has discarded some of its earlier events");
+        return new TraceEvent(atMs, node, "monitor", TraceKind.FORGOTTEN.word(), group, Uid.NOBODY, "has discarded some of its earlier events");
     }
 
     /** See {@link #forgotten(long, Uid, long)}. */
     public boolean isForgetting() {
-        return protocol.equals("monitor") && kind.equals("forgotten");
+        return protocol.equals("monitor") && is(TraceKind.FORGOTTEN);
     }
 
     /** It tells how a group came to its leader: an election, or a step of the take-over that follows one. */
     public boolean isOfLeadership() {
-        return facts != null && (protocol.equals("election") || protocol.equals("replication") && TAKE_OVER.contains(kind));
+        return facts != null && (protocol.equals("election") || protocol.equals("replication") && TAKE_OVER.contains(type()));
     }
 
     /** 0 where it names none. */
@@ -144,7 +154,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** A verdict that is more than silence: the process has ended. */
     public boolean isProofOfEnd() {
-        return protocol.equals("heartbeat") && kind.equals("dead") && (sentence.endsWith(KNOWN_ENDED) || sentence.endsWith(RECORDED_KNOWN_ENDED));
+        return protocol.equals("heartbeat") && is(TraceKind.DEAD) && (sentence.endsWith(KNOWN_ENDED) || sentence.endsWith(RECORDED_KNOWN_ENDED));
     }
 
     /** Returns true if the failure detector reports that its subject announced a graceful shutdown. */

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -111,7 +112,7 @@ public final class FifoMulticast {
             if (log != null && !origin.equals(self.peer())) {
                 log.ended = true;
                 passOn(log);
-                trace("flushed", origin, "forwarded " + log.unstable.size() + " of its messages that may not have reached every member");
+                trace(TraceKind.FLUSHED, origin, "forwarded " + log.unstable.size() + " of its messages that may not have reached every member");
             }
         }
     }
@@ -198,7 +199,7 @@ public final class FifoMulticast {
      */
     private void giveUpEarly(OriginLog log) {
         if (log.ended && !log.early.isEmpty() && ++log.reportsInVain >= REPORTS_IN_VAIN_MAX) {
-            trace("gave-up", log.origin, "dropped " + log.early.size() + " of its messages: no reachable member has the preceding message");
+            trace(TraceKind.GAVE_UP, log.origin, "dropped " + log.early.size() + " of its messages: no reachable member has the preceding message");
             log.early.clear();
             log.reportsInVain = 0;
         }
@@ -271,7 +272,7 @@ public final class FifoMulticast {
             Envelope inner = codec.decode(message.bytes(), 0, message.bytes().length);
             delivery.onDelivered(message, inner.message());
         } catch (MalformedException e) {
-            trace("dropped", origin, e.getMessage());
+            trace(TraceKind.DROPPED, origin, e.getMessage());
         }
     }
 
@@ -371,9 +372,9 @@ public final class FifoMulticast {
         origins.logs().forEach(log -> log.discardStable(others.values()));
     }
 
-    private void trace(String kind, PeerId subject, String sentence) {
+    private void trace(TraceKind kind, PeerId subject, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "multicast", kind, group, subject.uid(), sentence));
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "multicast", kind.word(), group, subject.uid(), sentence));
         }
     }
 }

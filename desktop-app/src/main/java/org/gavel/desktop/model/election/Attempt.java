@@ -11,13 +11,15 @@ import java.util.TreeSet;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** One attempt to elect a leader: the events of one epoch, with each token's sending joined to its receipt. */
 final class Attempt {
     /** Keeps the IDs of the messages of different attempts apart. */
     private static final long IDS_PER_ATTEMPT = 1_000_000;
 
-    private static final Set<String> TOKEN_RECEIPTS = Set.of("token-passed", "token-swallowed", "nominated");
+    private static final Set<TraceKind> TOKEN_RECEIPTS =
+            Set.of(TraceKind.TOKEN_PASSED, TraceKind.TOKEN_SWALLOWED, TraceKind.NOMINATED);
 
     private final long epoch;
     private final List<TraceEvent> events;
@@ -38,7 +40,7 @@ final class Attempt {
     }
 
     private void read(TraceEvent event) {
-        if (event.kind().equals("skipped")) {
+        if (event.is(TraceKind.SKIPPED)) {
             for (Hop hop : hops.values()) {
                 if (!hop.hasEnded()
                         && hop.from().equals(event.node())
@@ -47,9 +49,9 @@ final class Attempt {
                     lastEndedAt.put(event.node(), hop);
                 }
             }
-        } else if (event.isSending() && event.kind().startsWith("token-")) {
+        } else if (event.isSending() && (event.is(TraceKind.TOKEN_SENT) || event.is(TraceKind.TOKEN_REPAIRED))) {
             hops.putIfAbsent(MessageKey.of(event), new Hop(nextId(), event, lastEndedAt.get(event.node())));
-        } else if (event.isReceipt() && TOKEN_RECEIPTS.contains(event.kind())) {
+        } else if (event.isReceipt() && TOKEN_RECEIPTS.contains(event.type())) {
             Hop hop = hops.computeIfAbsent(MessageKey.of(event), key -> new Hop(nextId(), event, carrierTo(event)));
             hop.end(event);
             lastEndedAt.merge(event.node(), hop, (before, next) -> next.round() >= before.round() ? next : before);
@@ -82,13 +84,13 @@ final class Attempt {
         return events;
     }
 
-    List<TraceEvent> all(String kind) {
-        return events.stream().filter(event -> event.kind().equals(kind)).toList();
+    List<TraceEvent> all(TraceKind kind) {
+        return events.stream().filter(event -> event.is(kind)).toList();
     }
 
     /** Returns the last nomination, preferring that of the node that is known to have won. */
     Optional<TraceEvent> nomination(Uid winner) {
-        return all("nominated").stream()
+        return all(TraceKind.NOMINATED).stream()
                 .reduce((before, next) ->
                         before.node().equals(winner) && !next.node().equals(winner) ? before : next);
     }

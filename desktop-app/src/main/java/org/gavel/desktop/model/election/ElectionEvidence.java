@@ -6,6 +6,7 @@ import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * What is known of one election, which may still be running.
@@ -30,7 +31,7 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
         return events.stream()
                 .filter(event -> event.protocol().equals("heartbeat")
                         && event.subject().equals(former)
-                        && !event.kind().equals("cleared"))
+                        && !event.is(TraceKind.CLEARED))
                 .toList();
     }
 
@@ -42,12 +43,11 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
     /** Returns what happened to the previous leader. */
     public Cause cause() {
         List<TraceEvent> verdicts = verdicts();
-        boolean yielded = events.stream().anyMatch(event -> event.kind().equals("draining"));
+        boolean yielded = events.stream().anyMatch(event -> event.is(TraceKind.DRAINING));
         if (former.isNobody()) {
             return Cause.FIRST;
         } else if (verdicts.stream()
-                .anyMatch(verdict ->
-                        showsCrash(verdict) && (!yielded || verdict.kind().equals("dead")))) {
+                .anyMatch(verdict -> showsCrash(verdict) && (!yielded || verdict.is(TraceKind.DEAD)))) {
             return Cause.ENDED; // A mere suspicion does not outweigh the leader's own word that it steps down.
         } else if (yielded) {
             return Cause.YIELDED;

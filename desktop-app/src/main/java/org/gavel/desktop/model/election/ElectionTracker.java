@@ -12,6 +12,7 @@ import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Follows the elections that happen while the app watches, and keeps a script of each. Statuses and events travel
@@ -31,9 +32,10 @@ public final class ElectionTracker {
     /** The events and statuses that one failure causes reach the app within this time of each other. */
     private static final long SAME_FAILURE_MS = 1_000;
 
-    private static final Set<String> OPENING = Set.of("started", "token-sent", "nominated");
-    private static final Set<String> TAKE_OVER = Set.of("candidate", "promised", "take-over-failed");
-    private static final Set<String> VERDICTS = Set.of("suspected", "dead");
+    private static final Set<TraceKind> OPENING = Set.of(TraceKind.STARTED, TraceKind.TOKEN_SENT, TraceKind.NOMINATED);
+    private static final Set<TraceKind> TAKE_OVER =
+            Set.of(TraceKind.CANDIDATE, TraceKind.PROMISED, TraceKind.TAKE_OVER_FAILED);
+    private static final Set<TraceKind> VERDICTS = Set.of(TraceKind.SUSPECTED, TraceKind.DEAD);
 
     private final List<TrackedElection> elections = new ArrayList<>();
     private final Deque<TraceEvent> verdicts = new ArrayDeque<>();
@@ -44,27 +46,27 @@ public final class ElectionTracker {
     /** Takes in an event that has just happened. */
     public void add(TraceEvent event, long nowMs) {
         boolean replication = event.protocol().equals("replication") && event.facts() != null;
-        if (event.protocol().equals("heartbeat") || event.kind().equals("draining")) {
+        if (event.protocol().equals("heartbeat") || event.is(TraceKind.DRAINING)) {
             addVerdict(event, nowMs);
-        } else if (replication && event.kind().equals("serving")) {
+        } else if (replication && event.is(TraceKind.SERVING)) {
             addServing(event, nowMs);
-        } else if (replication && event.kind().equals("follows")) {
+        } else if (replication && event.is(TraceKind.FOLLOWS)) {
             forgetVerdicts(event.subject(), event.atMs());
-        } else if (replication && TAKE_OVER.contains(event.kind())
+        } else if (replication && TAKE_OVER.contains(event.type())
                 || event.protocol().equals("election") && event.facts() != null) {
-            electionOf(event, OPENING.contains(event.kind()), nowMs).ifPresent(found -> found.add(event, nowMs));
+            electionOf(event, OPENING.contains(event.type()), nowMs).ifPresent(found -> found.add(event, nowMs));
         }
     }
 
     private void addVerdict(TraceEvent event, long nowMs) {
-        if (event.kind().equals("cleared")) {
+        if (event.is(TraceKind.CLEARED)) {
             verdicts.removeIf(
                     old -> old.node().equals(event.node()) && old.subject().equals(event.subject()));
             // A member that writes to the former port of a restarted leader takes it for crashed until it answers.
             if (verdicts.stream().noneMatch(old -> old.subject().equals(event.subject()))) {
                 elections.removeIf(election -> election.isMereSuspicionOf(event.subject()));
             }
-        } else if (VERDICTS.contains(event.kind()) || event.kind().equals("draining")) {
+        } else if (VERDICTS.contains(event.type()) || event.is(TraceKind.DRAINING)) {
             if (verdicts.size() >= VERDICTS_MAX) {
                 verdicts.poll();
             }
@@ -89,7 +91,7 @@ public final class ElectionTracker {
     }
 
     private static boolean isAboutFormer(TraceEvent event, TrackedElection election) {
-        return event.kind().equals("draining")
+        return event.is(TraceKind.DRAINING)
                 ? event.group() == election.group() && event.node().equals(election.former())
                 : event.subject().equals(election.former());
     }

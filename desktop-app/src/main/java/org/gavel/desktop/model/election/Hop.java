@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** One token's way from a node to its successor. Either of its two events may be missing. */
 final class Hop {
@@ -62,7 +63,7 @@ final class Hop {
     }
 
     boolean isSkipped() {
-        return hasEnded() && receipt.kind().equals("skipped");
+        return hasEnded() && receipt.is(TraceKind.SKIPPED);
     }
 
     /** Returns the receiver's own words on what it did. */
@@ -71,9 +72,9 @@ final class Hop {
     }
 
     Flight.Fate fate() {
-        return switch (hasEnded() ? receipt.kind() : "") {
-            case "token-swallowed" -> Flight.Fate.DISCARDED;
-            case "nominated" -> Flight.Fate.RETURNED;
+        return switch (hasEnded() ? receipt.type() : TraceKind.TOKEN_PASSED) {
+            case TOKEN_SWALLOWED -> Flight.Fate.DISCARDED;
+            case NOMINATED -> Flight.Fate.RETURNED;
             default -> Flight.Fate.PASSED;
         };
     }

@@ -19,6 +19,7 @@ import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Writes the steps of an election from its trace events. Of several attempts it shows the first and the successful one,
@@ -44,7 +45,7 @@ public final class ScriptWriter {
                 .filter(event -> event.facts() != null)
                 .distinct()
                 .toList()));
-        events.stream().filter(event -> event.kind().equals("nominated")).forEach(event -> nominees.add(event.node()));
+        events.stream().filter(event -> event.is(TraceKind.NOMINATED)).forEach(event -> nominees.add(event.node()));
         writeFailure();
         List<Attempt> attempts = attempts();
         for (int i = 0; i < attempts.size(); i++) {
@@ -125,7 +126,9 @@ public final class ScriptWriter {
         long first = epochs.firstKey();
         long last = !isFinished()
                 ? first
-                : by(evidence.leader(), "nominated").map(TraceEvent::epoch).orElse(epochs.lastKey());
+                : by(evidence.leader(), TraceKind.NOMINATED)
+                        .map(TraceEvent::epoch)
+                        .orElse(epochs.lastKey());
         Attempt decisive = new Attempt(last, epochs.get(last));
         return first == last ? List.of(decisive) : List.of(new Attempt(first, epochs.get(first)), decisive);
     }
@@ -139,7 +142,7 @@ public final class ScriptWriter {
                 new Step("crash", Stage.CRASH, captions.failure(), READ_MS, beganMs, List.of(), List.of(), Cast.NONE));
         if (!verdicts.isEmpty()) {
             List<TraceEvent> suspicions = verdicts.stream()
-                    .filter(event -> event.kind().equals("suspected"))
+                    .filter(event -> event.is(TraceKind.SUSPECTED))
                     .toList();
             List<Uid> witnesses = (suspicions.isEmpty() ? verdicts : suspicions)
                     .stream().map(TraceEvent::node).distinct().toList();
@@ -174,7 +177,7 @@ public final class ScriptWriter {
 
     private void writeAnnouncement(Attempt attempt, Uid nominee) {
         Map<Uid, TraceEvent> sentBy = new HashMap<>();
-        attempt.all("elected-sent").stream()
+        attempt.all(TraceKind.ELECTED_SENT).stream()
                 .filter(event -> event.subject().equals(nominee))
                 .forEach(event -> sentBy.put(event.node(), event));
         List<TraceEvent> lap = new ArrayList<>();
@@ -195,8 +198,10 @@ public final class ScriptWriter {
 
     private void writePromises(Attempt attempt, Uid nominee, boolean succeeds) {
         // A nominee may ask in a later epoch than that of its token, as after a bootstrap.
-        long epoch = succeeds ? by(nominee, "candidate").map(TraceEvent::epoch).orElse(0L) : attempt.epoch();
-        Optional<TraceEvent> promised = by(nominee, "promised").filter(event -> event.epoch() == epoch);
+        long epoch = succeeds
+                ? by(nominee, TraceKind.CANDIDATE).map(TraceEvent::epoch).orElse(0L)
+                : attempt.epoch();
+        Optional<TraceEvent> promised = by(nominee, TraceKind.PROMISED).filter(event -> event.epoch() == epoch);
         List<Uid> others = promised.map(event -> event.facts().parties()).orElse(List.of()).stream()
                 .filter(node -> !node.equals(nominee))
                 .toList();
@@ -206,18 +211,18 @@ public final class ScriptWriter {
                 continue;
             }
             Cast waiting = nominated(nominee, List.of());
-            if (event.kind().equals("candidate")) {
+            if (event.is(TraceKind.CANDIDATE)) {
                 List<Flight> flights = others.stream()
                         .map(node -> flight(attempt, Flight.Kind.REQUEST, nominee, nominee, node, Span.WHOLE))
                         .toList();
                 add(prefix + "asked", Stage.PROMISES, captions.request(nominee), List.of(event), flights, waiting);
-            } else if (event.kind().equals("promised")) {
+            } else if (event.is(TraceKind.PROMISED)) {
                 List<Flight> flights = others.stream()
                         .map(node -> flight(attempt, Flight.Kind.PROMISE, nominee, node, nominee, Span.WHOLE))
                         .toList();
                 Caption caption = captions.promises(nominee, others);
                 add(prefix + "promised", Stage.PROMISES, caption, List.of(event), flights, nominated(nominee, others));
-            } else if (event.kind().equals("take-over-failed")) {
+            } else if (event.is(TraceKind.TAKE_OVER_FAILED)) {
                 add(prefix + "refused", Stage.PROMISES, captions.refusal(nominee), List.of(event), List.of(), waiting);
             }
         }
@@ -226,7 +231,7 @@ public final class ScriptWriter {
     private void writeLeader() {
         Uid leader = evidence.leader();
         if (!steps.get(steps.size() - 1).key().endsWith("promised")) {
-            List<TraceEvent> promised = by(leader, "promised").stream().toList();
+            List<TraceEvent> promised = by(leader, TraceKind.PROMISED).stream().toList();
             Caption caption = promised.isEmpty() ? captions.unreported() : captions.promises(leader, List.of());
             add("promised", Stage.PROMISES, caption, promised, List.of(), nominated(leader, List.of()));
         }
@@ -235,7 +240,7 @@ public final class ScriptWriter {
                 "leader",
                 Stage.LEADER,
                 captions.leader(),
-                by(leader, "serving").stream().toList(),
+                by(leader, TraceKind.SERVING).stream().toList(),
                 List.of(),
                 cast);
     }
@@ -257,9 +262,9 @@ public final class ScriptWriter {
     }
 
     /** Returns the node's last event of this kind. */
-    private Optional<TraceEvent> by(Uid node, String kind) {
+    private Optional<TraceEvent> by(Uid node, TraceKind kind) {
         return events.stream()
-                .filter(event -> event.node().equals(node) && event.kind().equals(kind))
+                .filter(event -> event.node().equals(node) && event.is(kind))
                 .reduce((first, second) -> second);
     }
 

@@ -16,6 +16,7 @@ import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Writes the steps in which the tokens of one attempt travel. In a small election each arrival is a step, and the other
@@ -105,7 +106,7 @@ final class TokenSteps {
                 .distinct()
                 .toList();
         boolean relayed = hops.stream().anyMatch(hop -> !candidates.contains(hop.from()));
-        List<TraceEvent> events = new ArrayList<>(attempt.all("started"));
+        List<TraceEvent> events = new ArrayList<>(attempt.all(TraceKind.STARTED));
         first.forEach(hop -> events.add(hop.firstEvent()));
         add("send", captions.sending(senders, hops.get(0).from(), relayed), SEND_MS, events, rest(null));
     }

@@ -6,6 +6,7 @@ import java.util.LongSummaryStatistics;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Collects the events of one election while it runs, and rewrites its script when they change. */
 final class TrackedElection {
@@ -85,7 +86,7 @@ final class TrackedElection {
                 && claimant.isNobody()
                 && former.equals(suspect)
                 && !events.isEmpty()
-                && events.stream().allMatch(event -> event.kind().equals("suspected"));
+                && events.stream().allMatch(event -> event.is(TraceKind.SUSPECTED));
     }
 
     void nameAuction(String name) {

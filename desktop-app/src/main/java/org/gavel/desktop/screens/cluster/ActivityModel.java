@@ -19,6 +19,7 @@ import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** The view model of the Activity list: bids, leaders, auctions and crashes in plain sentences. */
 final class ActivityModel {
@@ -41,7 +42,7 @@ final class ActivityModel {
         }
         nodes.absorb(tick);
         for (TraceEvent event : tick.events()) {
-            if (event.protocol().equals("auction") && event.kind().equals("assigned")) {
+            if (event.protocol().equals("auction") && event.is(TraceKind.ASSIGNED)) {
                 noteAssignment(event, tick.view());
             }
         }

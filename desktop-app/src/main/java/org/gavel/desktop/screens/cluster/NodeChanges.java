@@ -18,6 +18,7 @@ import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Records when nodes join, fail and return, for the Activity list. */
 final class NodeChanges {
@@ -73,9 +74,7 @@ final class NodeChanges {
             returned.clear();
         }
         for (TraceEvent event : tick.events()) {
-            if (event.protocol().equals("discovery")
-                    && event.kind().equals("joined")
-                    && joinedMs.size() < CHANGES_MAX) {
+            if (event.protocol().equals("discovery") && event.is(TraceKind.JOINED) && joinedMs.size() < CHANGES_MAX) {
                 joinedMs.put(event.node(), event.atMs());
             }
         }
@@ -118,9 +117,7 @@ final class NodeChanges {
 
     private void refine(TraceEvent event) {
         Change failure = failures.get(event.subject());
-        if (failure == null
-                || !event.protocol().equals("heartbeat")
-                || !event.kind().equals("dead")) {
+        if (failure == null || !event.protocol().equals("heartbeat") || !event.is(TraceKind.DEAD)) {
             return;
         }
         failure.atMs = Math.min(failure.atMs, event.atMs());

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Plays the way of a bid at a readable pace: to the auctioneer, on to its followers, and back. Each hop stands for a
@@ -64,8 +65,8 @@ final class BidJourneys {
 
     void absorb(List<TraceEvent> events, long clockMs) {
         for (TraceEvent event : events) {
-            switch (event.kind()) {
-                case "submit-received", "append-received", "held-received", "committed", "delivered-sent" ->
+            switch (event.type()) {
+                case SUBMIT_RECEIVED, APPEND_RECEIVED, HELD_RECEIVED, COMMITTED, DELIVERED_SENT ->
                     absorb(event, clockMs);
                 default -> {}
             }
@@ -79,20 +80,20 @@ final class BidJourneys {
         Entry entry = new Entry(event.group(), event.entry().index());
         Trace trace = traces.get(entry);
         // A new auctioneer can give the index of an uncommitted entry to another command.
-        if (trace == null || trace.submitted != null && event.kind().equals("submit-received")) {
+        if (trace == null || trace.submitted != null && event.is(TraceKind.SUBMIT_RECEIVED)) {
             trace = new Trace();
             traces.put(entry, trace);
         }
-        switch (event.kind()) {
-            case "submit-received" -> {
+        switch (event.type()) {
+            case SUBMIT_RECEIVED -> {
                 if (at(clockMs).size() < PLAYING_MAX) {
                     trace.submitted = event;
                     trace.startMs = clockMs + SETTLE_MS;
                 }
             }
-            case "append-received" -> trace.copiedMs.putIfAbsent(event.node(), clockMs);
-            case "held-received" -> trace.acknowledgedMs.putIfAbsent(event.peer(), clockMs);
-            case "delivered-sent" -> trace.answeredMs = clockMs;
+            case APPEND_RECEIVED -> trace.copiedMs.putIfAbsent(event.node(), clockMs);
+            case HELD_RECEIVED -> trace.acknowledgedMs.putIfAbsent(event.peer(), clockMs);
+            case DELIVERED_SENT -> trace.answeredMs = clockMs;
             default -> readOutcome(event, trace);
         }
     }

@@ -13,6 +13,7 @@ import java.util.Set;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Groups the messages of each traced command, from its submission to the answer. */
 final class BidEpisodes {
@@ -71,7 +72,7 @@ final class BidEpisodes {
 
         void add(TimelineEntry entry) {
             entries.add(entry);
-            if (entry.kind().equals("committed")) {
+            if (entry.is(TraceKind.COMMITTED)) {
                 committed = entry;
             } else if (Way.message(entry.event()).equals("append")
                     && entry.event().isSending()) {
@@ -98,7 +99,7 @@ final class BidEpisodes {
                 command = null;
             } else if (entry.isClient()) {
                 command = answers.remove(MessageKey.of(event));
-            } else if (entry.kind().equals("submit-received")) {
+            } else if (entry.is(TraceKind.SUBMIT_RECEIVED)) {
                 command = new Command();
                 command.submitted = entry;
                 Optional.ofNullable(requests.remove(MessageKey.of(event))).ifPresent(command::add);
@@ -110,7 +111,7 @@ final class BidEpisodes {
             }
             if (command != null) {
                 command.add(entry);
-                if (entry.kind().equals("delivered-sent")) {
+                if (entry.is(TraceKind.DELIVERED_SENT)) {
                     answers.put(MessageKey.of(event), command);
                 }
             }

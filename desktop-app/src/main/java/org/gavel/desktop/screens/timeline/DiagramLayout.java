@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Places events from left to right in order of time. Each mark lies to the right of the previous one on its lane and of
@@ -148,7 +149,7 @@ final class DiagramLayout {
             } else if (Outages.isStart(entry)) {
                 crashes.remove(event.node());
             }
-            TimelineEntry crash = entry.kind().equals("suspected") ? crashes.get(event.subject()) : null;
+            TimelineEntry crash = entry.is(TraceKind.SUSPECTED) ? crashes.get(event.subject()) : null;
             boolean isKnown = crash != null
                     && (episodeOf.containsKey(crash.number()) || entry.atMs() - crash.atMs() > TimeAxis.QUIET_MS);
             boolean isRepetition = isKnown || Way.of(event) == Way.BID && !RecordingLines.isOfLostBid(event);
@@ -250,14 +251,14 @@ final class DiagramLayout {
             case NOMINATION -> "Own ID is back";
             case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
             case CLIENT -> episode == null ? "" : episode.notes().get(entry.number());
-            case ROUTINE -> event.kind().equals("dead") ? "Gives up on " + wording.name(event.subject()) : event.kind();
+            case ROUTINE -> event.is(TraceKind.DEAD) ? "Gives up on " + wording.name(event.subject()) : event.kind();
             case DOT ->
-                switch (event.kind()) {
-                    case "promised" -> "Quorum";
-                    case "fenced" -> "Steps down";
-                    case "take-over-failed" -> "Failover failed";
-                    case "corruption" -> "Corruption";
-                    case RecordingLines.BID_LOST -> "Bid lost";
+                switch (event.type()) {
+                    case PROMISED -> "Quorum";
+                    case FENCED -> "Steps down";
+                    case TAKE_OVER_FAILED -> "Failover failed";
+                    case CORRUPTION -> "Corruption";
+                    case BID_LOST -> "Bid lost";
                     default -> "";
                 };
         };

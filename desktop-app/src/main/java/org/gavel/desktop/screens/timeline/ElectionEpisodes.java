@@ -9,6 +9,7 @@ import org.gavel.desktop.model.Election;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Groups the events of each finished election, and divides them into phases. */
 final class ElectionEpisodes {
@@ -98,11 +99,11 @@ final class ElectionEpisodes {
             return 0;
         } else if (event.protocol().equals("heartbeat")) {
             return 1;
-        } else if (ofWinner && event.kind().equals("nominated")) {
+        } else if (ofWinner && event.is(TraceKind.NOMINATED)) {
             return 3;
-        } else if (ofWinner && event.kind().equals("candidate")) {
+        } else if (ofWinner && event.is(TraceKind.CANDIDATE)) {
             return 4;
-        } else if (ofWinner && event.kind().equals("serving")) {
+        } else if (ofWinner && event.is(TraceKind.SERVING)) {
             return PHASES.size();
         }
         return Way.of(event) == Way.TOKEN ? 2 : -1;
@@ -112,10 +113,10 @@ final class ElectionEpisodes {
         if (phase == PHASES.size()) {
             return account.isOfRing() ? "New manager" : "New auctioneer";
         }
-        return switch (first.kind()) {
-            case Outages.SHUT_DOWN -> "Shutdown";
-            case Outages.POWER_OFF -> "Power cut";
-            case Outages.SILENT -> "Silence";
+        return switch (first.event().type()) {
+            case SHUT_DOWN -> "Shutdown";
+            case POWER_OFF -> "Power cut";
+            case SILENT -> "Silence";
             default -> PHASES.get(phase);
         };
     }

@@ -8,7 +8,6 @@ import javafx.scene.layout.Priority;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
-import org.gavel.protocol.monitor.RecordingLines;
 
 /** One line of the log. Its tooltip has the whole text. */
 final class EventCell extends ListCell<TimelineEntry> {
@@ -50,14 +49,10 @@ final class EventCell extends ListCell<TimelineEntry> {
         setAccessibleText(wording.line(entry));
         whole.setText(wording.line(entry) + remark(entry));
         setTooltip(whole);
-        switch (entry.kind()) {
-            case Outages.CRASHED,
-                    Outages.SILENT,
-                    Outages.POWER_OFF,
-                    "take-over-failed",
-                    "corruption",
-                    RecordingLines.BID_LOST -> getStyleClass().add("grave");
-            case "result" -> getStyleClass().add("result");
+        switch (entry.event().type()) {
+            case CRASHED, SILENT, POWER_OFF, TAKE_OVER_FAILED, CORRUPTION, BID_LOST ->
+                getStyleClass().add("grave");
+            case RESULT -> getStyleClass().add("result");
             default -> {}
         }
     }

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Finds the stretches in which a node is down or leads a group. */
 final class Lifelines {
@@ -55,7 +56,7 @@ final class Lifelines {
                 add(node, fromX, position.apply(entry), SpaceTimeDiagram.State.DOWN);
             }
             List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
-        } else if (entry.kind().equals("serving") || entry.kind().equals("submit-received")) {
+        } else if (entry.is(TraceKind.SERVING) || entry.is(TraceKind.SUBMIT_RECEIVED)) {
             // Only a leader takes commands, which shows a term whose election was not seen.
             Term term = terms.get(event.group());
             if (term == null || !term.leader().equals(node)) {
@@ -63,7 +64,7 @@ final class Lifelines {
                 end(event.group(), x);
                 terms.put(event.group(), new Term(node, x));
             }
-        } else if (entry.kind().equals("fenced") || entry.kind().equals("left")) {
+        } else if (entry.is(TraceKind.FENCED) || entry.is(TraceKind.LEFT)) {
             resign(event.group(), entry);
         }
     }

@@ -18,40 +18,35 @@ import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Concludes when nodes went down and came back. A crashed node traces nothing, so the evidence is what the others trace
  * about it and what the app observes. The time of a crash is that of its first sign.
  */
 final class Outages {
-    static final String CRASHED = "crashed";
-    static final String SHUT_DOWN = "shut-down";
-    static final String SILENT = "silent";
-    static final String POWER_OFF = "power-off";
-    static final String RESTARTED = "restarted";
-
     /** The ways in which a lifeline ends, from the vaguest to the most exact. */
-    private static final List<String> ENDS = List.of(SILENT, CRASHED, POWER_OFF, SHUT_DOWN);
+    private static final List<TraceKind> ENDS =
+            List.of(TraceKind.SILENT, TraceKind.CRASHED, TraceKind.POWER_OFF, TraceKind.SHUT_DOWN);
     /** The most observations that are kept: ten power cuts of 100 nodes. */
     private static final int OBSERVED_MAX = 2_000;
     /** A node's last events may be dated this much after the app lost it, because clocks differ. */
     private static final long SKEW_MS = 200;
 
-    /** The app saw a node go down, or saw it return if the kind is {@link #RESTARTED}. */
-    private record Observation(Uid node, long atMs, String kind) {}
+    /** The app saw a node go down, or saw it return if the kind is {@link TraceKind#RESTARTED}. */
+    private record Observation(Uid node, long atMs, TraceKind kind) {}
 
     private final List<Observation> observed = new ArrayList<>();
     private final Map<Uid, Observation> down = new HashMap<>();
     private Set<Uid> living = Set.of();
 
     static boolean isEnd(TimelineEntry entry) {
-        return entry.event().protocol().equals(TimelineEntry.CONCLUDED)
-                && !entry.kind().equals(RESTARTED);
+        return entry.event().protocol().equals(TimelineEntry.CONCLUDED) && !entry.is(TraceKind.RESTARTED);
     }
 
     static boolean isStart(TimelineEntry entry) {
-        return entry.kind().equals(RESTARTED)
-                || entry.kind().equals("start") && entry.event().protocol().equals("discovery");
+        return entry.is(TraceKind.RESTARTED)
+                || entry.is(TraceKind.START) && entry.event().protocol().equals("discovery");
     }
 
     /** Notes the nodes that have gone down or come back, and returns whether there are any. */
@@ -65,9 +60,10 @@ final class Outages {
         for (NodeView node : view.nodes()) {
             NodePower power = view.power().of(node.uid());
             if (node.health() == Health.DEAD && power != NodePower.ABSENT) {
-                changed |= observeDown(node, view.nowMs(), power == NodePower.OFF ? POWER_OFF : kind(node.why()));
+                changed |= observeDown(
+                        node, view.nowMs(), power == NodePower.OFF ? TraceKind.POWER_OFF : kind(node.why()));
             } else if (node.health() != Health.DEAD && down.remove(node.uid()) != null) {
-                observed.add(new Observation(node.uid(), view.nowMs(), RESTARTED));
+                observed.add(new Observation(node.uid(), view.nowMs(), TraceKind.RESTARTED));
             }
         }
         observed.subList(0, Math.max(0, observed.size() - OBSERVED_MAX)).clear();
@@ -75,7 +71,7 @@ final class Outages {
     }
 
     /** The cause of a silence may become known later. The time remains that of the first observation. */
-    private boolean observeDown(NodeView node, long nowMs, String kind) {
+    private boolean observeDown(NodeView node, long nowMs, TraceKind kind) {
         Observation known = down.get(node.uid());
         if (known != null && !isMoreExact(kind, known.kind())) {
             return false;
@@ -89,15 +85,15 @@ final class Outages {
         return observed.add(end);
     }
 
-    private static boolean isMoreExact(String kind, String than) {
+    private static boolean isMoreExact(TraceKind kind, TraceKind than) {
         return than == null || ENDS.indexOf(kind) > ENDS.indexOf(than);
     }
 
-    private static String kind(String why) {
+    private static TraceKind kind(String why) {
         return switch (Failure.of(why)) {
-            case SILENT -> SILENT;
-            case CRASHED -> CRASHED;
-            case SHUT_DOWN -> SHUT_DOWN;
+            case SILENT -> TraceKind.SILENT;
+            case CRASHED -> TraceKind.CRASHED;
+            case SHUT_DOWN -> TraceKind.SHUT_DOWN;
         };
     }
 
@@ -141,7 +137,7 @@ final class Outages {
         private final List<TimelineEntry> concluded;
         private long firstSignMs = NEVER;
         /** How the node ended; null while it is only suspected. */
-        private String kind;
+        private TraceKind kind;
         /** The app itself saw the process end, so any later sign of life comes from a new process. */
         private boolean seenToEnd;
 
@@ -151,23 +147,23 @@ final class Outages {
         }
 
         void doubted(TimelineEntry entry) {
-            if (entry.kind().equals("suspected") || entry.kind().equals("dead")) {
+            if (entry.is(TraceKind.SUSPECTED) || entry.is(TraceKind.DEAD)) {
                 firstSignMs = Math.min(firstSignMs, entry.atMs());
                 if (entry.event().isShutdownNotice()) {
-                    ended(SHUT_DOWN);
+                    ended(TraceKind.SHUT_DOWN);
                 } else if (ElectionEvidence.showsCrash(entry.event())) {
-                    ended(CRASHED);
+                    ended(TraceKind.CRASHED);
                 }
-            } else if (entry.kind().equals("cleared") && kind == null) {
+            } else if (entry.is(TraceKind.CLEARED) && kind == null) {
                 firstSignMs = NEVER;
             }
         }
 
         void observed(Observation observation) {
-            if (!observation.kind().equals(RESTARTED)) {
+            if (observation.kind() != TraceKind.RESTARTED) {
                 firstSignMs = Math.min(firstSignMs, observation.atMs());
                 ended(observation.kind());
-                seenToEnd |= !observation.kind().equals(SILENT);
+                seenToEnd |= observation.kind() != TraceKind.SILENT;
             } else {
                 alive(observation.atMs());
             }
@@ -190,13 +186,13 @@ final class Outages {
         private void alive(long atMs) {
             if (seenToEnd) {
                 finish();
-                concluded.add(TimelineEntry.concluded(atMs, node, RESTARTED, "is running again"));
+                concluded.add(TimelineEntry.concluded(atMs, node, TraceKind.RESTARTED, "is running again"));
             } else {
                 forget();
             }
         }
 
-        private void ended(String how) {
+        private void ended(TraceKind how) {
             if (isMoreExact(how, kind)) {
                 kind = how;
             }
@@ -204,7 +200,7 @@ final class Outages {
 
         /** A restart proves that the silent process had ended. */
         private void restarted() {
-            ended(CRASHED);
+            ended(TraceKind.CRASHED);
             finish();
         }
 
@@ -221,7 +217,7 @@ final class Outages {
             seenToEnd = false;
         }
 
-        private static String words(String kind) {
+        private static String words(TraceKind kind) {
             return switch (kind) {
                 case CRASHED -> "crashed";
                 case SHUT_DOWN -> "shut down";

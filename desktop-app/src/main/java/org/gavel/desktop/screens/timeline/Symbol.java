@@ -1,8 +1,8 @@
 package org.gavel.desktop.screens.timeline;
 
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** The shape of a mark in the diagram. */
 enum Symbol {
@@ -26,14 +26,14 @@ enum Symbol {
             return CRASH;
         } else if (Outages.isStart(entry)) {
             return START;
-        } else if (event.kind().equals("serving") && event.protocol().equals("replication")) {
+        } else if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
             return event.group() == Links.RING_GROUP ? MANAGER : AUCTIONEER;
         }
-        return switch (event.kind()) {
-            case "suspected" -> SUSPICION;
-            case "token-swallowed" -> DISCARD;
-            case "nominated" -> NOMINATION;
-            case "candidate", "promised", "fenced", "take-over-failed", "corruption", RecordingLines.BID_LOST -> DOT;
+        return switch (event.type()) {
+            case SUSPECTED -> SUSPICION;
+            case TOKEN_SWALLOWED -> DISCARD;
+            case NOMINATED -> NOMINATION;
+            case CANDIDATE, PROMISED, FENCED, TAKE_OVER_FAILED, CORRUPTION, BID_LOST -> DOT;
             default -> Way.of(event) == Way.NONE ? ROUTINE : DOT;
         };
     }

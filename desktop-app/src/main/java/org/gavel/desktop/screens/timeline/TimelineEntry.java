@@ -5,6 +5,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * One line of the log, and possibly one mark in the diagram.
@@ -29,7 +30,7 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
                 election.atMs(),
                 account.leader(),
                 "election",
-                "result",
+                TraceKind.RESULT.word(),
                 account.group(),
                 Uid.NOBODY,
                 election.sentence());
@@ -37,8 +38,8 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
     }
 
     /** Creates an entry that the app concludes about a node. */
-    static TimelineEntry concluded(long atMs, Uid node, String kind, String sentence) {
-        TraceEvent event = new TraceEvent(atMs, node, CONCLUDED, kind, Links.NODE_GROUP, node, sentence);
+    static TimelineEntry concluded(long atMs, Uid node, TraceKind kind, String sentence) {
+        TraceEvent event = new TraceEvent(atMs, node, CONCLUDED, kind.word(), Links.NODE_GROUP, node, sentence);
         return new TimelineEntry(numberOf(event), event, "");
     }
 
@@ -59,8 +60,8 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
         return !client.isEmpty();
     }
 
-    String kind() {
-        return event.kind();
+    boolean is(TraceKind kind) {
+        return event.is(kind);
     }
 
     /** Returns the key of the entry's lane. A terminal opens a new client for each bid, so clients go by name. */

@@ -9,6 +9,7 @@ import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Puts entries into words, with names in place of node IDs and amounts in the auction's currency. */
 final class Wording {
@@ -93,10 +94,10 @@ final class Wording {
                 return (event.subject().equals(event.node()) ? "Sent its ID " : "Passed on ") + id + " to " + peer
                         + ".";
             }
-            if (event.kind().equals("token-passed")) {
+            if (event.is(TraceKind.TOKEN_PASSED)) {
                 return "Received " + id + " from " + peer + ".";
             }
-            if (event.kind().equals("token-swallowed")
+            if (event.is(TraceKind.TOKEN_SWALLOWED)
                     && event.sentence().endsWith("lower than " + event.node().shortForm())) {
                 return "Discarded " + id + " from " + peer + ": its own ID, "
                         + event.node().shortForm() + ", is higher.";

@@ -25,7 +25,6 @@ import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.Finding;
 import org.gavel.node.verification.mutation.LogFrame;
 import org.gavel.node.verification.mutation.RuleSearch;
-import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,10 +53,9 @@ class RuleRunTest {
                 .containsExactly(found.broken().bid().index());
         assertThat(found.broken().recording())
                 .anyMatch(line -> line.contains("append-doomed-sent"))
-                .anyMatch(line -> line.contains(RecordingLines.BID_LOST));
-        assertThat(found.sound().recording())
-                .noneMatch(line -> line.contains("-doomed-") || line.contains(RecordingLines.BID_LOST));
-        assertThat(frame.events()).extracting(TraceEvent::kind).contains(RecordingLines.BID_LOST);
+                .anyMatch(line -> line.contains("bid-lost"));
+        assertThat(found.sound().recording()).noneMatch(line -> line.contains("-doomed-") || line.contains("bid-lost"));
+        assertThat(frame.events()).extracting(TraceEvent::kind).contains("bid-lost");
     }
 
     @Test

@@ -55,13 +55,13 @@ class BidsWayTest {
         model.routine(true);
         assertThat(model.diagram().arrows()).hasSize(5).allMatch(arrow -> arrow.from().x() < arrow.to().x());
         assertThat(model.diagram().arrows()).filteredOn(arrow -> Way.isReply(arrow.from().entry().event()))
-            .extracting(arrow -> arrow.from().entry().kind()).containsExactly("held-sent", "delivered-sent");
+            .extracting(arrow -> arrow.from().entry().event().kind()).containsExactly("held-sent", "delivered-sent");
     }
 
     @Test
     void shouldInferTheClientsEndsFromTheAuctioneersEvents() {
         tellAll();
-        assertThat(model.log()).filteredOn(TimelineEntry::isClient).extracting(e -> e.client() + " " + e.kind()).containsExactly("tove submit-sent", "tove delivered-received");
+        assertThat(model.log()).filteredOn(TimelineEntry::isClient).extracting(e -> e.client() + " " + e.event().kind()).containsExactly("tove submit-sent", "tove delivered-received");
     }
 
     @Test
@@ -83,7 +83,7 @@ class BidsWayTest {
     @Test
     void shouldShowCommitNoticesOnlyOnRequestAndNoBidAmongElections() {
         tellAll();
-        assertThat(model.log()).hasSize(9).noneMatch(e -> e.kind().equals("commit-sent"));
+        assertThat(model.log()).hasSize(9).noneMatch(e -> e.event().kind().equals("commit-sent"));
         assertThat(model.diagram().marks()).hasSize(9);
         model.topic(Topic.ELECTIONS);
         assertThat(model.diagram().marks()).isEmpty();

@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.junit.jupiter.api.Test;
 
 /** Checks the labels of commands that overlap, and of messages without a receipt. */
@@ -44,7 +45,7 @@ class DiagramLabelsTest {
     void shouldSayThatTheReceiverIsDownOnlyWhileItIs() {
         add(EMBER, "election", "token-sent", "sent a token", CEDAR, 1, "");
         add(CEDAR, "election", "token-sent", "sent a token", EMBER, 2, "");
-        entries.add(TimelineEntry.concluded(AT_MS + 1, EMBER, Outages.POWER_OFF, "lost power"));
+        entries.add(TimelineEntry.concluded(AT_MS + 1, EMBER, TraceKind.POWER_OFF, "lost power"));
         TraceEvent late = new TraceEvent(AT_MS + 2, CEDAR, "election", "token-sent", 2, CEDAR, "sent", EMBER, 3);
         entries.add(new TimelineEntry(entries.size(), late, ""));
         SpaceTimeDiagram diagram = diagram();

@@ -19,6 +19,7 @@ import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalChange;
 import org.gavel.protocol.host.disk.JournalReader;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -125,7 +126,7 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
                     "body",
                     entry.bodyLength() > 0 ? parsed(entry.body()) : null);
         } catch (MalformedException e) {
-            emit("entry", "unreadable", e.getMessage());
+            emit("entry", TraceKind.UNREADABLE, e.getMessage());
         }
     }
 

@@ -46,11 +46,15 @@ final class EventMeter {
     }
 
     void onTrace(TraceEvent event) {
-        switch (event.protocol() + " " + event.kind()) {
-            case "election started" -> elections.labelValues(group(event)).inc();
-            case "replication serving" -> leaderships.labelValues(group(event)).inc();
-            case "heartbeat suspected" -> suspicions.inc();
-            case "heartbeat dead" -> lost.inc();
+        switch (event.type()) {
+            case STARTED -> elections.labelValues(group(event)).inc();
+            case SERVING -> {
+                if (event.protocol().equals("replication")) {
+                    leaderships.labelValues(group(event)).inc();
+                }
+            }
+            case SUSPECTED -> suspicions.inc();
+            case DEAD -> lost.inc();
             default -> {}
         }
     }

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
@@ -48,7 +49,7 @@ public final class OperatorAudit {
         }
         context.trace(
                 "operator",
-                "word",
+                TraceKind.WORD,
                 Links.NODE_GROUP,
                 subject,
                 command.operator() + " sent the command: " + command.text());

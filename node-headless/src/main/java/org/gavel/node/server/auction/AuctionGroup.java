@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -251,7 +252,7 @@ public final class AuctionGroup {
     void recover(long epoch) {
         context.trace(
                 "auction",
-                "recovered",
+                TraceKind.RECOVERED,
                 number(),
                 Uid.NOBODY,
                 "continues " + auctionId() + " from its own replica, at an operator's command");
@@ -425,7 +426,7 @@ public final class AuctionGroup {
             election.dead(member.uid());
             context.trace(
                     "auction",
-                    "no-copy",
+                    TraceKind.NO_COPY,
                     number(),
                     member.uid(),
                     member + " no longer has a replica of " + auctionId());
@@ -522,7 +523,7 @@ public final class AuctionGroup {
         public void onTakeOverFailed(long epoch, String reason) {
             context.trace(
                     "replication",
-                    "take-over-failed",
+                    TraceKind.TAKE_OVER_FAILED,
                     number(),
                     Uid.NOBODY,
                     "could not take over as auctioneer of " + auctionId() + ": " + reason);
@@ -596,7 +597,7 @@ public final class AuctionGroup {
 
         @Override
         public void onCorruption(String description) {
-            context.trace("replication", "corruption", number(), Uid.NOBODY, description);
+            context.trace("replication", TraceKind.CORRUPTION, number(), Uid.NOBODY, description);
         }
     }
 }

@@ -15,6 +15,7 @@ import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
@@ -125,7 +126,11 @@ public final class Auctioneer {
         replacement.start();
         delivery = new TotalOrderMulticast(context.links(), replica.number(), log, this::onTooSlow);
         context.trace(
-                "auction", "serving", replica.number(), Uid.NOBODY, "is the auctioneer of " + replica.auctionId());
+                "auction",
+                TraceKind.SERVING,
+                replica.number(),
+                Uid.NOBODY,
+                "is the auctioneer of " + replica.auctionId());
         if (state().phase() == AuctionPhase.PENDING) {
             log.propose(AuctionCommand.open(replica.terms()), 0);
         }
@@ -363,7 +368,7 @@ public final class Auctioneer {
         deliveredUpTo.remove(client.peer());
         context.trace(
                 "multicast",
-                "cut",
+                TraceKind.CUT,
                 replica.number(),
                 client.uid(),
                 "disconnected a participant that fell too far behind; it will rejoin and catch up");

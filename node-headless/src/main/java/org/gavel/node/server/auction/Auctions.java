@@ -18,6 +18,7 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -151,7 +152,7 @@ public final class Auctions {
         remembered.enterAuction(foundation, number, logId, assign);
         AuctionGroup group = new AuctionGroup(context, listener, number, terms, assign.ring(), logId, base, assign.acceptors().isEmpty());
         open(group);
-        context.trace("auction", "assigned", number, inm.uid(), "is assigned to " + assign.auctionId());
+        context.trace("auction", TraceKind.ASSIGNED, number, inm.uid(), "is assigned to " + assign.auctionId());
         acceptOnceStored(inm, group);
         listener.onChanged();
     }
@@ -249,7 +250,7 @@ public final class Auctions {
         } else {
             context.host().store().setAside(group.number(), group.number(), () -> { });
         }
-        context.trace("auction", "left", group.number(), context.self().uid(), "is idle again: " + group.auctionId() + " " + why);
+        context.trace("auction", TraceKind.LEFT, group.number(), context.self().uid(), "is idle again: " + group.auctionId() + " " + why);
         listener.onChanged();
     }
 

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -60,7 +61,7 @@ final class BidTrace {
         }
         emit(
                 "replication",
-                "submit-received",
+                TraceKind.SUBMIT_RECEIVED,
                 "appends command " + submit.sequence() + " from " + name(client) + " as entry " + result.index(),
                 submit.client(),
                 client,
@@ -83,7 +84,7 @@ final class BidTrace {
                                     context.host().wallClockMs(),
                                     context.self().uid(),
                                     "replication",
-                                    "committed",
+                                    TraceKind.COMMITTED.word(),
                                     replica.number(),
                                     Uid.NOBODY,
                                     committed.commitSentence(Money::format))
@@ -97,7 +98,7 @@ final class BidTrace {
         if (client != null && attachedClient.apply(client.peer()) != null) {
             emit(
                     "multicast",
-                    "delivered-sent",
+                    TraceKind.DELIVERED_SENT,
                     "delivers entry " + entry.index() + " to " + name(client),
                     entry.client(),
                     client,
@@ -141,13 +142,13 @@ final class BidTrace {
     }
 
     private void emit(
-            String protocol, String kind, String text, Uid subject, NodeRef client, long messageNumber, long index) {
+            String protocol, TraceKind kind, String text, Uid subject, NodeRef client, long messageNumber, long index) {
         context.host()
                 .trace(new TraceEvent(
                                 context.host().wallClockMs(),
                                 context.self().uid(),
                                 protocol,
-                                kind,
+                                kind.word(),
                                 replica.number(),
                                 subject,
                                 text,

@@ -6,6 +6,7 @@ import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** The manager's access to the external catalogue's database, and what it knows about the database's health. */
 final class DatabaseAccess {
@@ -63,7 +64,7 @@ final class DatabaseAccess {
     private void onHealth(ItemStore.Health current) {
         if (current.invalidRows() > 0 && !current.equals(health)) {
             trace(
-                    "catalogue-invalid",
+                    TraceKind.CATALOGUE_INVALID,
                     "skips invalid rows of the catalogue (" + current.invalidRows() + " in all): "
                             + current.firstInvalid());
         }
@@ -78,14 +79,14 @@ final class DatabaseAccess {
             sinceMs = context.host().wallClockMs();
         }
         if (changed && reason.isEmpty()) {
-            trace(ExternalCatalogue.TRACE_UP, "reaches the catalogue's database again");
+            trace(TraceKind.CATALOGUE_UP, "reaches the catalogue's database again");
         } else if (changed) {
-            trace(ExternalCatalogue.TRACE_DOWN, "cannot reach the catalogue's database: " + reason);
+            trace(TraceKind.CATALOGUE_DOWN, "cannot reach the catalogue's database: " + reason);
         }
         problem = reason;
     }
 
-    void trace(String kind, String sentence) {
+    void trace(TraceKind kind, String sentence) {
         context.trace("ring", kind, Links.RING_GROUP, Uid.NOBODY, sentence);
     }
 

@@ -27,11 +27,6 @@ import org.gavel.protocol.host.Timers;
  * items that this cluster is using, because the database learns of their fate later.
  */
 public final class ExternalCatalogue implements Catalogue {
-    /** The kind of the trace event with which the manager reports that the database has failed. */
-    public static final String TRACE_DOWN = "catalogue-down";
-    /** The kind of the trace event with which the manager reports that the database is back. */
-    public static final String TRACE_UP = "catalogue-up";
-
     /** The manager checks the database, and retries what it owes it, this often. */
     static final long CHECK_MS = 1_000;
 

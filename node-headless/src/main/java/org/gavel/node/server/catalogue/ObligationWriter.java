@@ -10,6 +10,7 @@ import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.Obligation;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Carries out the results and releases that the ring has committed. Each is repeated until the database confirms it and
@@ -70,7 +71,8 @@ final class ObligationWriter {
         failures.remove(auctionId);
         boolean conflict = status == ItemStore.Status.SOLD;
         if (conflict) {
-            database.trace("catalogue-conflict", "the database has another result for the item of " + auctionId);
+            database.trace(
+                    TraceKind.CATALOGUE_CONFLICT, "the database has another result for the item of " + auctionId);
         }
         ring.group().propose(new RingCommand.Discharge(auctionId, conflict).toBytes(), 0);
         writeNext();

@@ -7,6 +7,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * What all parts of one node share.
@@ -19,9 +20,9 @@ public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links 
         this(settings, self, host, links, watchlist, null);
     }
 
-    public void trace(String protocol, String kind, long group, Uid subject, String sentence) {
+    public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind, group, subject, sentence));
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
         }
     }
 

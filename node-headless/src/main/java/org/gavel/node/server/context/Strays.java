@@ -1,6 +1,7 @@
 package org.gavel.node.server.context;
 
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /** Messages about auctions from one who has no say in the matter, or not any more: counted, traced, and not obeyed. */
@@ -19,6 +20,6 @@ public final class Strays {
 
     public void drop(NodeRef sender, long group, Message message, String why) {
         count++;
-        context.trace("auction", "dropped", group, sender.uid(), "dropped " + message.type() + " from " + sender + ": " + why);
+        context.trace("auction", TraceKind.DROPPED, group, sender.uid(), "dropped " + message.type() + " from " + sender + ": " + why);
     }
 }

@@ -16,6 +16,7 @@ import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
@@ -160,7 +161,7 @@ public final class ManagerRole {
     }
 
     private void learn(Message.JoinRequest join) {
-        context.trace("ring", "learner", Links.RING_GROUP, join.node().uid(), "sends the ring's log to the joining node " + join.node());
+        context.trace("ring", TraceKind.LEARNER, Links.RING_GROUP, join.node().uid(), "sends the ring's log to the joining node " + join.node());
         learners.put(join.node().uid(), new Acceptor(join.node(), join.logId()));
         ring.group().peerUp(join.node());
         ring.group().addLearner(join.node(), join.logId());
@@ -355,7 +356,7 @@ public final class ManagerRole {
             draining = true;
             yieldsBecause = busy ? "the manager serves an auction while another node is idle" : "an idle node has a higher ID";
             lastYieldMs = context.host().nowMs();
-            context.trace("election", "draining", Links.RING_GROUP, Uid.NOBODY, yieldsBecause + "; the manager finishes its pending requests and steps down");
+            context.trace("election", TraceKind.DRAINING, Links.RING_GROUP, Uid.NOBODY, yieldsBecause + "; the manager finishes its pending requests and steps down");
             timers.set(Timer.DRAINED, desk.isBusy() ? DRAIN_MS : 0);
         }
     }

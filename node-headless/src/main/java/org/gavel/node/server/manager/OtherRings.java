@@ -4,6 +4,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 
@@ -74,7 +75,11 @@ public final class OtherRings {
                         + other.inm().address() + ", has also run auctions; the two rings cannot merge";
                 splitSeenMs = context.host().nowMs();
                 context.trace(
-                        "discovery", "split", Links.RING_GROUP, other.inm().uid(), split);
+                        "discovery",
+                        TraceKind.SPLIT,
+                        Links.RING_GROUP,
+                        other.inm().uid(),
+                        split);
             }
             return;
         }

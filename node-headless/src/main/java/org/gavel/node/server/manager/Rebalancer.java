@@ -13,6 +13,7 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -95,7 +96,7 @@ final class Rebalancer {
         if (idle.propose(auctionId, List.of(move.joining()), new RingCommand.Members(auctionId, members))) {
             context.trace(
                     "ring",
-                    "rebalanced",
+                    TraceKind.REBALANCED,
                     auction.assignment().group(),
                     move.joining().uid(),
                     "replaces " + move.leaving() + " with " + move.joining() + " to spread " + auctionId

@@ -14,6 +14,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -146,7 +147,7 @@ final class ReplacementDesk {
             return;
         }
         idle.refused(from);
-        context.trace("ring", "refused", auction.assignment().group(), from.uid(), from + " refused to join " + auction.auctionId() + ": " + reply.reason());
+        context.trace("ring", TraceKind.REFUSED, auction.assignment().group(), from.uid(), from + " refused to join " + auction.auctionId() + ": " + reply.reason());
         List<NodeRef> kept = auction.group().members().stream().filter(m -> !m.sameStart(from)).toList();
         boolean inTheMaking = auction.group().contains(from.uid()) && !report.members().contains(from.uid());
         if (inTheMaking && !idle.isUnderWay(auction.auctionId())) {

@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /** Elects the node that creates a ring where there is none: the highest node ID among the searching nodes in reach. */
@@ -96,14 +97,18 @@ final class Bootstrap {
         @Override
         public void onElected(long epoch, Uid leader) {
             context.trace(
-                    "discovery", "founder", Links.NODE_GROUP, leader, leader.shortForm() + " bootstraps the ring");
+                    "discovery",
+                    TraceKind.FOUNDER,
+                    Links.NODE_GROUP,
+                    leader,
+                    leader.shortForm() + " bootstraps the ring");
         }
 
         @Override
         public void onNoResult(long epoch) {
             context.trace(
                     "discovery",
-                    "no-founder",
+                    TraceKind.NO_FOUNDER,
                     Links.NODE_GROUP,
                     Uid.NOBODY,
                     "the bootstrap election had no result; retrying with epoch " + (epoch + 1));

@@ -6,13 +6,13 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.discovery.BroadcastSchedule;
 import org.gavel.protocol.host.Timers;
-import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
@@ -164,13 +164,13 @@ public final class Membership {
         timers.cancelAll();
         hellos.start();
         timers.set(Timer.FOUND, FOUNDING_AFTER_MS);
-        context.trace("discovery", "searching", Links.NODE_GROUP, Uid.NOBODY, "searches for a ring: " + why);
+        context.trace("discovery", TraceKind.SEARCHING, Links.NODE_GROUP, Uid.NOBODY, "searches for a ring: " + why);
     }
 
     private void becomeFounding() {
         phase = Phase.FOUNDING;
         awaited = null;
-        context.trace("discovery", "founding", Links.NODE_GROUP, Uid.NOBODY,
+        context.trace("discovery", TraceKind.FOUNDING, Links.NODE_GROUP, Uid.NOBODY,
             "no ring responded; bootstraps a new one with " + founding.others() + (founding.others() == 1 ? " other node" : " other nodes"));
         founding.start();
         timers.set(Timer.FOUND, FOUNDING_AFTER_MS * 3);
@@ -195,7 +195,7 @@ public final class Membership {
     /** The installed view names this very start. */
     public void becomeMember(ViewId view) {
         if (phase != Phase.MEMBER) {
-            context.trace("discovery", "joined", Links.RING_GROUP, Uid.NOBODY, "is a member of view " + view);
+            context.trace("discovery", TraceKind.JOINED, Links.RING_GROUP, Uid.NOBODY, "is a member of view " + view);
         }
         phase = Phase.MEMBER;
         replaced = false;
@@ -382,7 +382,7 @@ public final class Membership {
         switch (timer) {
             case FOUND -> foundOrTryAgain();
             case JOIN -> askToJoin();
-            case JOIN_PATIENCE -> context.trace("discovery", "unanswered", Links.RING_GROUP, inm == null ? Uid.NOBODY : inm.uid(),
+            case JOIN_PATIENCE -> context.trace("discovery", TraceKind.UNANSWERED, Links.RING_GROUP, inm == null ? Uid.NOBODY : inm.uid(),
                 "the manager has not admitted this node; listens for another manager");
             case SILENCE -> {
                 if (listener.mayCount()) {
@@ -412,7 +412,7 @@ public final class Membership {
 
     private void foundOrTryAgain() {
         if (phase == Phase.SEARCHING && listener.boundTo() != 0) {
-            context.trace("discovery", "bound", Links.NODE_GROUP, Uid.NOBODY, "stores users' data and waits for the ring that it belongs to");
+            context.trace("discovery", TraceKind.BOUND, Links.NODE_GROUP, Uid.NOBODY, "stores users' data and waits for the ring that it belongs to");
             ownRingSilent = true;
             timers.set(Timer.FOUND, SILENCE_MS);
         } else if (phase == Phase.SEARCHING && mayBootstrap()) {

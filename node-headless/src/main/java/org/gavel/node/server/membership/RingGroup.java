@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
@@ -369,7 +370,7 @@ public final class RingGroup {
                 leader = Uid.NOBODY; // it may have been the INM until it asked for a fresh epoch: now there is none that it knows
             }
             election.scheduleRetry();
-            context.trace("replication", "take-over-failed", Links.RING_GROUP, Uid.NOBODY, "did not become the manager: " + reason);
+            context.trace("replication", TraceKind.TAKE_OVER_FAILED, Links.RING_GROUP, Uid.NOBODY, "did not become the manager: " + reason);
             listener.onManager(false);
             listener.onPaused(true, reason);
         }
@@ -414,7 +415,7 @@ public final class RingGroup {
 
         @Override
         public void onCorruption(String sentence) {
-            context.trace("replication", "corruption", Links.RING_GROUP, Uid.NOBODY, sentence);
+            context.trace("replication", TraceKind.CORRUPTION, Links.RING_GROUP, Uid.NOBODY, sentence);
         }
     }
 }

@@ -3,6 +3,7 @@ package org.gavel.node.server.replication;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
@@ -31,7 +32,7 @@ final class GroupDispatcher {
         if (roles.replica().knowsConfiguration() && !EpochGeneration.isPlausible(epoch, roles.highestEpoch())) {
             // A promise for the highest possible epoch would be the group's last, because no node could ask for more.
             roles.trace(
-                    "implausible",
+                    TraceKind.IMPLAUSIBLE,
                     from.uid(),
                     message.type() + " names epoch " + epoch + ", which is too high to result from elections");
             return false;
@@ -94,7 +95,7 @@ final class GroupDispatcher {
             case HELD -> onHeld(from, (Message.Held) message);
             case MISMATCH -> onMismatch(from, (Message.Mismatch) message);
             case FENCED -> onFenced(from, (Message.Fenced) message);
-            default -> roles.trace("unexpected", from.uid(), message.type() + " is not a replication message");
+            default -> roles.trace(TraceKind.UNEXPECTED, from.uid(), message.type() + " is not a replication message");
         }
     }
 

@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 
@@ -113,7 +114,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
 
     @Override
     public void foreign(PeerId peer, String sentence) {
-        trace("foreign-log", peer.uid(), sentence + "; it is not a member of this group and is ignored");
+        trace(TraceKind.FOREIGN_LOG, peer.uid(), sentence + "; it is not a member of this group and is ignored");
     }
 
     @Override
@@ -157,7 +158,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     }
 
     void followAgain() {
-        trace("follows", leader(), "follows the leader of epoch " + followedEpoch + " again");
+        trace(TraceKind.FOLLOWS, leader(), "follows the leader of epoch " + followedEpoch + " again");
         listener.onLeader(followedEpoch, leader());
     }
 
@@ -169,7 +170,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         highestEpoch = Math.max(highestEpoch, epoch);
         TakeOver attempt = new TakeOver(epoch, self, replica, links, new Quorum(links.ended(), leftOut), listener, settings, this);
         takeOver = attempt;
-        trace("candidate", Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, replica.committedIndex());
+        trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, replica.committedIndex());
         awaitPromises();
         replica.promise(epoch, self.peer(), () -> {
             if (takeOver == attempt) {
@@ -185,7 +186,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         role = GroupStatus.Role.LEADER;
         leadership = new Leadership(won.epoch(), self, replica, links, won.quorum(), listener, settings);
         reconfiguration = new Reconfiguration(self, replica, leadership, settings);
-        trace("promised", Uid.NOBODY, "has a quorum of promises for epoch " + won.epoch() + " and the most up-to-date log, up to entry " + replica.lastIndex(), won.epoch(), replica.lastIndex(),
+        trace(TraceKind.PROMISED, Uid.NOBODY, "has a quorum of promises for epoch " + won.epoch() + " and the most up-to-date log, up to entry " + replica.lastIndex(), won.epoch(), replica.lastIndex(),
             won.promisers());
         leadership.start(parties);
         wake();
@@ -194,7 +195,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private void becomeServing() {
         role = GroupStatus.Role.SERVING;
         intake.open(leadership.epoch());
-        trace("serving", self.uid(), "serves as leader of epoch " + leadership.epoch(), leadership.epoch(), replica.committedIndex());
+        trace(TraceKind.SERVING, self.uid(), "serves as leader of epoch " + leadership.epoch(), leadership.epoch(), replica.committedIndex());
         Leadership now = leadership;
         listener.onServing(now.epoch());
         if (leadership == now && !now.paused().isEmpty()) {
@@ -205,7 +206,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private void becomeFailed(String reason) {
         long epoch = takeOver.epoch();
         leaveRole();
-        trace("take-over-failed", Uid.NOBODY, reason, epoch, replica.committedIndex());
+        trace(TraceKind.TAKE_OVER_FAILED, Uid.NOBODY, reason, epoch, replica.committedIndex());
         listener.onTakeOverFailed(epoch, reason);
     }
 
@@ -215,7 +216,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         followedLeader = null;
         if (own != 0) {
             leaveRole();
-            trace("fenced", Uid.NOBODY, "steps down from epoch " + own + " because epoch " + higherEpoch + " has been promised");
+            trace(TraceKind.FENCED, Uid.NOBODY, "steps down from epoch " + own + " because epoch " + higherEpoch + " has been promised");
             listener.onDeposed(own, higherEpoch);
         }
     }
@@ -228,7 +229,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         followedEpoch = epoch;
         followedLeader = leader;
         acceptance.newLeader();
-        trace("follows", leader.uid(), "follows the leader of epoch " + epoch, epoch, replica.committedIndex());
+        trace(TraceKind.FOLLOWS, leader.uid(), "follows the leader of epoch " + epoch, epoch, replica.committedIndex());
         listener.onLeader(epoch, leader.uid());
     }
 
@@ -410,17 +411,17 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
                 GroupStatus.lastEntries(replica), leadership == null ? List.of() : leadership.holders(), leadership == null ? "" : leadership.paused());
     }
 
-    void trace(String kind, Uid subject, String sentence) {
+    void trace(TraceKind kind, Uid subject, String sentence) {
         trace(kind, subject, sentence, epoch(), replica.committedIndex());
     }
 
-    private void trace(String kind, Uid subject, String sentence, long epoch, long index) {
+    private void trace(TraceKind kind, Uid subject, String sentence, long epoch, long index) {
         trace(kind, subject, sentence, epoch, index, null);
     }
 
-    private void trace(String kind, Uid subject, String sentence, long epoch, long index, List<Uid> nodes) {
+    private void trace(TraceKind kind, Uid subject, String sentence, long epoch, long index, List<Uid> nodes) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind, group, subject, sentence).with(links.logNumber(), epoch, index, nodes));
+            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind.word(), group, subject, sentence).with(links.logNumber(), epoch, index, nodes));
         }
     }
 }

@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -68,24 +69,24 @@ final class MessageTrace {
         switch (message.type()) {
             case PREPARE -> {
                 Message.Prepare m = (Message.Prepare) message;
-                tell("prepare-sent", "asks " + name + " to promise epoch " + m.epoch(), peer, number(m.epoch(), 0, PREPARE));
+                tell(TraceKind.PREPARE_SENT, "asks " + name + " to promise epoch " + m.epoch(), peer, number(m.epoch(), 0, PREPARE));
             }
             case PROMISE -> {
                 Message.Promise m = (Message.Promise) message;
-                tell("promise-sent", "promises epoch " + m.epoch() + " to " + name + "; its own log ends at " + m.lastEpoch() + "." + m.lastIndex(), peer,
+                tell(TraceKind.PROMISE_SENT, "promises epoch " + m.epoch() + " to " + name + "; its own log ends at " + m.lastEpoch() + "." + m.lastIndex(), peer,
                     number(m.epoch(), 0, PROMISE));
             }
             case PROMISE_REFUSED -> {
                 Message.PromiseRefused m = (Message.PromiseRefused) message;
-                tell("refusal-sent", "refuses to promise epoch " + m.epoch() + " to " + name, peer, number(m.epoch(), m.promisedEpoch(), REFUSAL));
+                tell(TraceKind.REFUSAL_SENT, "refuses to promise epoch " + m.epoch() + " to " + name, peer, number(m.epoch(), m.promisedEpoch(), REFUSAL));
             }
             case FETCH -> {
                 Message.Fetch m = (Message.Fetch) message;
-                tell("fetch-sent", "asks " + name + " for its log after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCH));
+                tell(TraceKind.FETCH_SENT, "asks " + name + " for its log after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCH));
             }
             case FETCHED -> {
                 Message.Fetched m = (Message.Fetched) message;
-                tell("fetched-sent", "sends " + name + " its log after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCHED));
+                tell(TraceKind.FETCHED_SENT, "sends " + name + " its log after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCHED));
             }
             case APPEND -> appendSent(peer, (Message.Append) message);
             case HELD -> heldSent(peer, (Message.Held) message);
@@ -98,11 +99,11 @@ final class MessageTrace {
         Long told = toldCommitted.put(peer, m.commitIndex());
         long committed = told == null ? 0 : Sampling.firstWithin(log, told + 1, m.commitIndex());
         if (committed > 0) {
-            tell("commit-sent", "tells " + peer.shortForm() + " that entry " + committed + " is committed", peer, number(epoch, m.commitIndex(), COMMIT));
+            tell(TraceKind.COMMIT_SENT, "tells " + peer.shortForm() + " that entry " + committed + " is committed", peer, number(epoch, m.commitIndex(), COMMIT));
         }
         long index = chosenIn(m);
         if (index > 0) {
-            host.trace(event("append-sent", "sends entry " + index + " to " + peer.shortForm(), peer, number(epoch, index, APPEND)).about(index));
+            host.trace(event(TraceKind.APPEND_SENT, "sends entry " + index + " to " + peer.shortForm(), peer, number(epoch, index, APPEND)).about(index));
         }
     }
 
@@ -111,7 +112,7 @@ final class MessageTrace {
         long index = Sampling.firstWithin(log, heldSent > 0 ? heldSent + 1 : m.index(), m.index());
         heldSent = m.index();
         if (index > 0) {
-            host.trace(event("held-sent", "acknowledges entry " + index + " to " + peer.shortForm(), peer, number(epoch, m.index(), HELD)).about(index));
+            host.trace(event(TraceKind.HELD_SENT, "acknowledges entry " + index + " to " + peer.shortForm(), peer, number(epoch, m.index(), HELD)).about(index));
         }
     }
 
@@ -127,24 +128,24 @@ final class MessageTrace {
         switch (message.type()) {
             case PREPARE -> {
                 Message.Prepare m = (Message.Prepare) message;
-                tell("prepare-received", "is asked by " + name + " to promise epoch " + m.epoch(), peer, number(m.epoch(), 0, PREPARE));
+                tell(TraceKind.PREPARE_RECEIVED, "is asked by " + name + " to promise epoch " + m.epoch(), peer, number(m.epoch(), 0, PREPARE));
             }
             case PROMISE -> {
                 Message.Promise m = (Message.Promise) message;
-                tell("promise-received", name + " promises epoch " + m.epoch() + "; its log ends at " + m.lastEpoch() + "." + m.lastIndex(), peer,
+                tell(TraceKind.PROMISE_RECEIVED, name + " promises epoch " + m.epoch() + "; its log ends at " + m.lastEpoch() + "." + m.lastIndex(), peer,
                     number(m.epoch(), 0, PROMISE));
             }
             case PROMISE_REFUSED -> {
                 Message.PromiseRefused m = (Message.PromiseRefused) message;
-                tell("refusal-received", name + " refuses epoch " + m.epoch(), peer, number(m.epoch(), m.promisedEpoch(), REFUSAL));
+                tell(TraceKind.REFUSAL_RECEIVED, name + " refuses epoch " + m.epoch(), peer, number(m.epoch(), m.promisedEpoch(), REFUSAL));
             }
             case FETCH -> {
                 Message.Fetch m = (Message.Fetch) message;
-                tell("fetch-received", "is asked by " + name + " for its log after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCH));
+                tell(TraceKind.FETCH_RECEIVED, "is asked by " + name + " for its log after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCH));
             }
             case FETCHED -> {
                 Message.Fetched m = (Message.Fetched) message;
-                tell("fetched-received", "receives the log of " + name + " after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCHED));
+                tell(TraceKind.FETCHED_RECEIVED, "receives the log of " + name + " after entry " + m.afterIndex(), peer, number(m.epoch(), m.afterIndex(), FETCHED));
             }
             case APPEND -> appendReceived(peer, (Message.Append) message);
             case HELD -> heldReceived(peer, (Message.Held) message);
@@ -161,7 +162,7 @@ final class MessageTrace {
         commitNumber = number(epoch, m.commitIndex(), COMMIT);
         long index = chosenIn(m);
         if (index > log.last()) {
-            host.trace(event("append-received", "receives entry " + index + " from " + peer.shortForm(), peer, number(epoch, index, APPEND)).about(index));
+            host.trace(event(TraceKind.APPEND_RECEIVED, "receives entry " + index + " from " + peer.shortForm(), peer, number(epoch, index, APPEND)).about(index));
         }
     }
 
@@ -172,7 +173,7 @@ final class MessageTrace {
         Long before = heldBy.put(peer, m.index());
         long index = Sampling.firstWithin(log, before != null && before > 0 ? before + 1 : m.index(), m.index());
         if (index > 0) {
-            host.trace(event("held-received", peer.shortForm() + " acknowledges entry " + index, peer, number(epoch, m.index(), HELD)).about(index));
+            host.trace(event(TraceKind.HELD_RECEIVED, peer.shortForm() + " acknowledges entry " + index, peer, number(epoch, m.index(), HELD)).about(index));
         }
     }
 
@@ -180,11 +181,11 @@ final class MessageTrace {
     void committed(LogEntry entry, long logNumber, long followedEpoch, Uid leader) {
         if (entry.epoch() == followedEpoch && toldLed != followedEpoch && host.tracing()) {
             toldLed = followedEpoch;
-            host.trace(new TraceEvent(host.wallClockMs(), self, "replication", "led", group, leader, "learns that " + leader.shortForm() + " is the leader of epoch " + followedEpoch)
+            host.trace(new TraceEvent(host.wallClockMs(), self, "replication", TraceKind.LED.word(), group, leader, "learns that " + leader.shortForm() + " is the leader of epoch " + followedEpoch)
                 .with(logNumber, followedEpoch, entry.index(), null));
         }
         if (host.tracingMessages() && Sampling.tells(log, entry.index())) {
-            host.trace(new TraceEvent(host.wallClockMs(), self, "replication", "committed", group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
+            host.trace(new TraceEvent(host.wallClockMs(), self, "replication", TraceKind.COMMITTED.word(), group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
                 commitNumber).with(logNumber, epoch, entry.index(), null));
         }
     }
@@ -230,11 +231,11 @@ final class MessageTrace {
         return ofEpoch << EPOCH_SHIFT | index << CODE_BITS | code;
     }
 
-    private void tell(String kind, String sentence, Uid peer, long number) {
+    private void tell(TraceKind kind, String sentence, Uid peer, long number) {
         host.trace(event(kind, sentence, peer, number));
     }
 
-    private TraceEvent event(String kind, String sentence, Uid peer, long number) {
-        return new TraceEvent(host.wallClockMs(), self, "replication", kind, group, peer, sentence, peer, number);
+    private TraceEvent event(TraceKind kind, String sentence, Uid peer, long number) {
+        return new TraceEvent(host.wallClockMs(), self, "replication", kind.word(), group, peer, sentence, peer, number);
     }
 }

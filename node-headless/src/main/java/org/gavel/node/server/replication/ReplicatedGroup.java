@@ -7,6 +7,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.multicast.EntrySource;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
@@ -208,7 +209,7 @@ public final class ReplicatedGroup implements EntrySource {
     /** That start of a member is known ended (protocol.md section 5). May start a take-over of its own, see {@link Quorum}. */
     public void ended(NodeRef node) {
         if (peers.ended(node)) {
-            roles.trace("fresh-epoch", node.uid(), "stops counting confirmed dead nodes towards the quorum, in epoch " + (highestEpoch() + 1));
+            roles.trace(TraceKind.FRESH_EPOCH, node.uid(), "stops counting confirmed dead nodes towards the quorum, in epoch " + (highestEpoch() + 1));
             takeOver(highestEpoch() + 1);
         }
     }
@@ -219,7 +220,7 @@ public final class ReplicatedGroup implements EntrySource {
      */
     public void forgotten(NodeRef node) {
         if (peers.forgotten(node)) {
-            roles.trace("forgotten", node.uid(), "stops counting nodes that an operator removed towards the quorum");
+            roles.trace(TraceKind.FORGOTTEN, node.uid(), "stops counting nodes that an operator removed towards the quorum");
             takeOver(highestEpoch() + 1);
         }
     }

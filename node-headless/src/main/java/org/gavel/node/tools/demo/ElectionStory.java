@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Picks, out of all that the nodes traced around a kill, what shows how it went: who noticed, every token, each step of the winner. What came of it says the election's sentence. */
 final class ElectionStory {
@@ -61,9 +62,9 @@ final class ElectionStory {
         }
         return switch (event.protocol()) {
             // Passed on is told by the token's being sent, which follows at once; the announcement by who hears of it.
-            case "election" -> !event.kind().equals("token-passed") && !event.kind().equals("elected-sent") && (!event.kind().equals("elected") || told.add(event.kind()));
-            case "replication" -> switch (event.kind()) {
-                case "promised", "serving", "candidate", "take-over-failed" -> true;
+            case "election" -> !event.is(TraceKind.TOKEN_PASSED) && !event.is(TraceKind.ELECTED_SENT) && (!event.is(TraceKind.ELECTED) || told.add(event.kind()));
+            case "replication" -> switch (event.type()) {
+                case PROMISED, SERVING, CANDIDATE, TAKE_OVER_FAILED -> true;
                 default -> false;
             };
             default -> false;
@@ -71,7 +72,7 @@ final class ElectionStory {
     }
 
     private static boolean isEnd(TraceEvent event) {
-        return event.kind().equals("serving") || event.kind().equals("nominated");
+        return event.is(TraceKind.SERVING) || event.is(TraceKind.NOMINATED);
     }
 
     private DemoReport.Line line(TraceEvent event) {

@@ -8,6 +8,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.Money;
 
 /** For people: short paragraphs, a line a fact. */
@@ -83,7 +84,7 @@ final class TextReport implements DemoReport {
     public void story(List<Line> lines, int leftOut) {
         for (Line line : lines) {
             String text = String.format(Locale.ROOT, "%+7.3f s  %-9s %s", line.afterMs() / 1_000.0, line.node(), line.sentence());
-            out.accept(MARGIN + (line.kind().equals("elected") || line.kind().equals("serving") ? ink.accent(text) : text));
+            out.accept(MARGIN + (TraceKind.of(line.kind()) == TraceKind.ELECTED || TraceKind.of(line.kind()) == TraceKind.SERVING ? ink.accent(text) : text));
         }
         if (leftOut > 0) {
             line("%s", ink.faint("           (and " + leftOut + " more)"));

@@ -4,11 +4,17 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Completes the events of earlier versions, which named a log entry and its bid only in their sentences. */
 public final class EarlierEvents {
-    private static final Set<String> STEPS =
-            Set.of("submit-received", "append-sent", "append-received", "held-sent", "held-received", "delivered-sent");
+    private static final Set<TraceKind> STEPS = Set.of(
+            TraceKind.SUBMIT_RECEIVED,
+            TraceKind.APPEND_SENT,
+            TraceKind.APPEND_RECEIVED,
+            TraceKind.HELD_SENT,
+            TraceKind.HELD_RECEIVED,
+            TraceKind.DELIVERED_SENT);
     /** A bidder's name may come before the entry of a submit, and after that of a delivery. */
     private static final Pattern STEP = Pattern.compile("(?:delivers |.*)entry (\\d{1,18})\\b");
 
@@ -24,11 +30,11 @@ public final class EarlierEvents {
             return event;
         }
         Matcher step = STEP.matcher(event.sentence());
-        if (STEPS.contains(event.kind()) && step.lookingAt()) {
+        if (STEPS.contains(event.type()) && step.lookingAt()) {
             return event.about(Long.parseLong(step.group(1)));
         }
         Matcher commit = COMMIT.matcher(event.sentence());
-        return event.kind().equals("committed") && commit.lookingAt() ? event.about(entry(commit)) : event;
+        return event.is(TraceKind.COMMITTED) && commit.lookingAt() ? event.about(entry(commit)) : event;
     }
 
     private static TraceEvent.Entry entry(Matcher commit) {

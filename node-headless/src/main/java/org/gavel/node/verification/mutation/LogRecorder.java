@@ -160,20 +160,20 @@ final class LogRecorder {
         if (!event.protocol().equals("replication")) {
             return Optional.empty();
         }
-        switch (event.kind()) {
-            case "candidate" -> {
+        switch (event.type()) {
+            case CANDIDATE -> {
                 fetching.remove(event.node());
                 lateForChoice.remove(event.node());
             }
-            case "fetch-sent" -> fetching.add(event.node());
-            case "promise-received" -> {
+            case FETCH_SENT -> fetching.add(event.node());
+            case PROMISE_RECEIVED -> {
                 if (fetching.contains(event.node())) {
                     lateForChoice
                             .computeIfAbsent(event.node(), node -> new HashSet<>())
                             .add(event.peer());
                 }
             }
-            case "promised" -> {
+            case PROMISED -> {
                 return explainAdoption(event);
             }
             default -> {

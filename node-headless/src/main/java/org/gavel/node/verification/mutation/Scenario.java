@@ -11,6 +11,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * A small simulated auction that is easy to follow: a few nodes, one lamp, three bidders and one {@link FaultScript}. A
@@ -170,7 +171,7 @@ public final class Scenario {
                 .onTrace(
                         e -> !done[0]
                                 && e.protocol().equals("replication")
-                                && e.kind().equals("promised")
+                                && e.is(TraceKind.PROMISED)
                                 && e.group() != Links.RING_GROUP,
                         e -> {
                             done[0] = true;

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Records a scenario, as a list of steps to read and as a recording for the desktop app's replay. */
 final class ScenarioRecorder {
@@ -105,21 +106,22 @@ final class ScenarioRecorder {
         if (recorded) {
             logs.accepted(auctioneer, index);
         }
-        trace(auctioneer, "committed", epoch, index, sentence);
+        trace(auctioneer, TraceKind.COMMITTED, epoch, index, sentence);
     }
 
     /** Records that a bid which this auctioneer accepted is lost, because the new leader does not have it. */
     void lost(SimulatedNode leader, SimulatedNode auctioneer, long epoch, long index, String sentence) {
         marking = new LostBid(auctioneer.uid().toString(), epoch, index)::mark;
-        trace(leader, RecordingLines.BID_LOST, epoch, index, sentence);
+        trace(leader, TraceKind.BID_LOST, epoch, index, sentence);
     }
 
-    private void trace(SimulatedNode node, String kind, long epoch, long index, String sentence) {
+    private void trace(SimulatedNode node, TraceKind kind, long epoch, long index, String sentence) {
         if (!recorded) {
             return;
         }
         long group = node.inside().auctionNumber();
-        onTrace(new TraceEvent(monitorHost.wallClockMs(), node.uid(), "auction", kind, group, Uid.NOBODY, sentence)
+        onTrace(new TraceEvent(
+                        monitorHost.wallClockMs(), node.uid(), "auction", kind.word(), group, Uid.NOBODY, sentence)
                 .with(group, epoch, index, null));
     }
 

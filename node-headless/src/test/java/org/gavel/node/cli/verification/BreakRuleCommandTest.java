@@ -63,7 +63,7 @@ class BreakRuleCommandTest {
         List<String> lines = Files.readAllLines(file);
         assertThat(lines.get(0)).contains("\"gavelTrace\":1");
         assertThat(lines)
-                .anyMatch(line -> line.contains("\"kind\":\"" + RecordingLines.BID_LOST + "\""))
+                .anyMatch(line -> line.contains("\"kind\":\"" + "bid-lost" + "\""))
                 .anyMatch(line -> line.contains(RecordingLines.LOST_MARK + "\""));
     }
 

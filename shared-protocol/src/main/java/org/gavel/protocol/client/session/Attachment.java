@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -296,7 +297,7 @@ public final class Attachment {
 
     /** @param goesOn the search that found the one just asked, and never followed, goes on; else it is a new one */
     private void becomeLooking(String why, boolean goesOn) {
-        trace("looking", why);
+        trace(TraceKind.LOOKING, why);
         giveUp();
         if (state == State.ATTACHED) {
             lookup.conclude(); // it may have been asking since the active was paused; this is more urgent
@@ -322,7 +323,7 @@ public final class Attachment {
     void becomeAttaching(NodeRef to, long itsGroup) {
         follow(to, itsGroup);
         state = State.ATTACHING;
-        trace("attaching", "asks " + to + " for the stream from " + owner.attachFrom());
+        trace(TraceKind.ATTACHING, "asks " + to + " for the stream from " + owner.attachFrom());
         timers.cancel(Timer.BEAT);
         timers.set(Timer.ATTACH, ATTACH_MS);
         lookup.stop();
@@ -337,7 +338,7 @@ public final class Attachment {
         standstill = "";
         paused = false;
         overdue.stop();
-        trace("attached", "follows " + by);
+        trace(TraceKind.ATTACHED, "follows " + by);
         lookup.conclude();
         timers.cancelAll();
         timers.set(Timer.BEAT, context.settings().heartbeatMs() / 2);
@@ -346,7 +347,7 @@ public final class Attachment {
     }
 
     void becomeEnded(String why) {
-        trace("ended", why);
+        trace(TraceKind.ENDED, why);
         unwatch();
         state = State.ENDED;
         overdue.stop();
@@ -417,9 +418,9 @@ public final class Attachment {
         owner.onBeat();
     }
 
-    void trace(String kind, String sentence) {
+    void trace(TraceKind kind, String sentence) {
         if (context.host().tracing()) {
-            context.host().trace(new TraceEvent(context.host().wallClockMs(), context.settings().bidder(), "client", kind, group,
+            context.host().trace(new TraceEvent(context.host().wallClockMs(), context.settings().bidder(), "client", kind.word(), group,
                     active == null ? Uid.NOBODY : active.uid(), sentence));
         }
     }

@@ -18,6 +18,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -347,7 +348,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         try {
             stream.onDelivered(delivered);
         } catch (MalformedException e) {
-            attachment.trace("malformed", e.getMessage());
+            attachment.trace(TraceKind.MALFORMED, e.getMessage());
             attachment.attachAgain();
         }
         endIfDone();
@@ -366,7 +367,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         boolean wasCurrent = replica.isCurrent();
         org.gavel.protocol.auction.Outcome applied = news.onEntry(entry, answer, outcome, own);
         if (wasCurrent && replica.hasDiverged()) {
-            attachment.trace("malformed", "this client's replica of " + auctionId + " differs from the nodes'; reloading it from a snapshot");
+            attachment.trace(TraceKind.MALFORMED, "this client's replica of " + auctionId + " differs from the nodes'; reloading it from a snapshot");
             attachment.attachAgain();
         }
         observer.onEntry(entry, applied);

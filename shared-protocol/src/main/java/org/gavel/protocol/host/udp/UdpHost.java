@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.ClusterListing;
@@ -176,7 +177,7 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         public void onSendFailed(Address to, IOException failure) {
             if (tracing() && nowNs() - tracedSendFailureNs >= TRACE_SEND_FAILURES_EVERY_NS) {
                 tracedSendFailureNs = nowNs();
-                trace(new TraceEvent(wallClockMs(), Uid.NOBODY, "host", "send-failed", 0, Uid.NOBODY,
+                trace(new TraceEvent(wallClockMs(), Uid.NOBODY, "host", TraceKind.SEND_FAILED.word(), 0, Uid.NOBODY,
                     "a datagram to " + to + " could not be sent: " + failure.getMessage()));
             }
         }

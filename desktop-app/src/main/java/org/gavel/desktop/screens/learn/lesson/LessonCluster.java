@@ -23,6 +23,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -100,7 +101,7 @@ final class LessonCluster implements ElectionAccount.Names {
             events.poll();
         }
         events.add(event);
-        tokenMs = event.kind().equals("token-sent") ? event.atMs() : tokenMs;
+        tokenMs = event.is(TraceKind.TOKEN_SENT) ? event.atMs() : tokenMs;
     }
 
     private void onDatagram(Wiretap.Datagram datagram) {
@@ -329,10 +330,8 @@ final class LessonCluster implements ElectionAccount.Names {
         return events.stream().filter(event -> event.atMs() >= askedMs).toList();
     }
 
-    long countSinceAsked(String kind) {
-        return eventsSinceAsked().stream()
-                .filter(event -> event.kind().equals(kind))
-                .count();
+    long countSinceAsked(TraceKind kind) {
+        return eventsSinceAsked().stream().filter(event -> event.is(kind)).count();
     }
 
     boolean hasTracedSinceFault(String kind) {

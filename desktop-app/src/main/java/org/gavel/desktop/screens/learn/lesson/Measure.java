@@ -10,6 +10,7 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * A quantity that a question can ask about. A lesson file never contains the answer, which is measured in the nodes
@@ -35,11 +36,11 @@ public final class Measure {
         TOKENS(
                 "token messages",
                 Kind.NUMBER,
-                cluster -> number(cluster.countSinceAsked("token-sent"), "token message")),
+                cluster -> number(cluster.countSinceAsked(TraceKind.TOKEN_SENT), "token message")),
         DISCARDED(
                 "discarded tokens",
                 Kind.NUMBER,
-                cluster -> number(cluster.countSinceAsked("token-swallowed"), "token")),
+                cluster -> number(cluster.countSinceAsked(TraceKind.TOKEN_SWALLOWED), "token")),
         ADMITTING(
                 "the node asked to admit it",
                 Kind.NODE,

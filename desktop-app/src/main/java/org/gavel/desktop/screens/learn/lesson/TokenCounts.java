@@ -11,6 +11,7 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Counts the hops of each token, and draws the elections of a lesson side by side. */
 final class TokenCounts {
@@ -20,7 +21,7 @@ final class TokenCounts {
     Diagram add(String name, List<TraceEvent> events) {
         Map<Uid, Integer> hops = new TreeMap<>();
         events.stream()
-                .filter(event -> event.kind().equals("token-sent"))
+                .filter(event -> event.is(TraceKind.TOKEN_SENT))
                 .forEach(event -> hops.merge(event.subject(), 1, Integer::sum));
         List<Row> rows = new ArrayList<>();
         hops.forEach((uid, count) -> rows.add(new Row(

@@ -10,12 +10,13 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Ends processes of every role, at random moments and at chosen ones, and starts them again; never more than the groups survive. */
 final class Killer {
     private static final long ARMED_MS = 20_000;
     private static final long TWIN_MS = 8_000;
-    private static final Set<String> REPLACEMENT_STEPS = Set.of("assigned", "follows");
+    private static final Set<TraceKind> REPLACEMENT_STEPS = Set.of(TraceKind.ASSIGNED, TraceKind.FOLLOWS);
 
     /** Waits for its moment, then strikes once. */
     private record Armed(FaultKind kind, long untilMs, SplittableRandom dice) { }
@@ -210,9 +211,9 @@ final class Killer {
     private boolean isMoment(Armed due, TraceEvent event) {
         return switch (due.kind) {
             case KILL_IN_ELECTION -> event.protocol().equals("election");
-            case KILL_IN_TAKE_OVER -> event.protocol().equals("replication") && (event.kind().equals("candidate") || event.kind().equals("promised")
-                || event.kind().equals("serving"));
-            case KILL_IN_REPLACEMENT -> event.protocol().equals("auction") && REPLACEMENT_STEPS.contains(event.kind());
+            case KILL_IN_TAKE_OVER -> event.protocol().equals("replication") && (event.is(TraceKind.CANDIDATE) || event.is(TraceKind.PROMISED)
+                || event.is(TraceKind.SERVING));
+            case KILL_IN_REPLACEMENT -> event.protocol().equals("auction") && REPLACEMENT_STEPS.contains(event.type());
             default -> false;
         };
     }

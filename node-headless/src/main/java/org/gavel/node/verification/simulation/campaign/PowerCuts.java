@@ -9,6 +9,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.campaign.Restarts.Comeback;
 import org.gavel.node.verification.simulation.check.ResumeCheck;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Cuts the power of all machines at once, of some, of one after another, or in the middle of a decision.
@@ -22,8 +23,14 @@ final class PowerCuts {
     private static final long SPREAD_MS_MAX = 8_000;
     private static final long GAP_MS_MAX = 5_000;
     private static final long SLOW_DISK_MS_MAX = 60;
-    private static final Set<String> DECISIONS =
-            Set.of("candidate", "promised", "serving", "config", "learner", "assigned", "follows", "nominated");
+    private static final Set<TraceKind> DECISIONS = Set.of(
+            TraceKind.CANDIDATE,
+            TraceKind.PROMISED,
+            TraceKind.SERVING,
+            TraceKind.LEARNER,
+            TraceKind.ASSIGNED,
+            TraceKind.FOLLOWS,
+            TraceKind.NOMINATED);
 
     /** A power cut that waits for the next decision and then happens once. */
     private record Armed(long untilMs, SplittableRandom random) {}
@@ -99,7 +106,7 @@ final class PowerCuts {
     }
 
     private void onTrace(TraceEvent event) {
-        if (armed != null && DECISIONS.contains(event.kind()) && armed.random.nextInt(4) == 0) {
+        if (armed != null && DECISIONS.contains(event.type()) && armed.random.nextInt(4) == 0) {
             Armed due = armed;
             armed = null;
             if (world.nowMs() < due.untilMs) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Messages of the elections of auctions' first actives while nothing disturbs the network: at most n(n+1)/2 tokens (invariant 10). An election that a fault
@@ -38,13 +39,13 @@ final class ElectionCost {
         if (!event.protocol().equals("election") || event.group() == Links.NODE_GROUP || event.group() == Links.RING_GROUP) {
             return;
         }
-        switch (event.kind()) {
-            case "started", "token-sent" -> {
+        switch (event.type()) {
+            case STARTED, TOKEN_SENT -> {
                 Round round = rounds.computeIfAbsent(event.group(), group -> new Round());
                 round.disturbed |= disturbed;
-                round.tokens += event.kind().equals("token-sent") ? 1 : 0;
+                round.tokens += event.is(TraceKind.TOKEN_SENT) ? 1 : 0;
             }
-            case "nominated" -> judge(event, rounds.get(event.group()));
+            case NOMINATED -> judge(event, rounds.get(event.group()));
             default -> { }
         }
     }

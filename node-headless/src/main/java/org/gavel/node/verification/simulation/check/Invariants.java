@@ -15,6 +15,7 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * All that must always be true of a world (protocol.md section 13), checked after every step by looking at the nodes that ran in it: attach it before anything
@@ -67,7 +68,7 @@ public final class Invariants {
         world.observe(new GuestCheck(auctions::get, this::complain));
         world.traces(electionCost::traced);
         world.traces(event -> {
-            if (event.kind().equals("assigned")) {
+            if (event.is(TraceKind.ASSIGNED)) {
                 assigned.add(event.node());
             }
         });
