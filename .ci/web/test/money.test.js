@@ -20,8 +20,8 @@ test("text that may mean another amount is refused", () => {
 });
 
 test("amounts are written as in the desktop app, and read back to the cent", () => {
-  for (const [currency, cents, text] of examples.displayed) {
-    const written = formatMoney(cents, { currency });
+  for (const [currency, cents, text, decimals] of examples.displayed) {
+    const written = formatMoney(cents, { currency, decimals });
     assert.equal(written, text.replace(" ", "\u00a0"));
     assert.deepEqual(parseMoney(written, currency), { cents, ambiguous: false }, text);
   }

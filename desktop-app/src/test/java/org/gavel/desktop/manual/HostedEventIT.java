@@ -99,7 +99,7 @@ class HostedEventIT {
         host.read(".*130.*17.*|.*17.*130.*");
         host.press("s");
         host.click("Overview");
-        host.read("EUR.?150"); // The total includes the leading bid of 20.
+        host.read("150.00.?EUR"); // The total includes the leading bid of 20.
         host.click("Projector view");
         host.awaitText("Scan to bid");
         host.awaitText("Paddle 17");
@@ -146,7 +146,7 @@ class HostedEventIT {
         }
         // The first computer was unplugged when the bill was paid.
         Laptop first = laptops.get(0);
-        first.read("EUR.?20|20.?EUR|€20");
+        first.read("20.00.?EUR");
         showBill(first, "Paid");
         first.quit();
     }

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Test;
 
 /** Checks {@code recover}, and the offer of it after {@code forget}. */
 class RecoverCommandTest {
-    private static final String LAST_BID = "The surviving copy of 'Spring fair' has 3 bids; the last is EUR 125 by mika"
-            + " for lot 4. Any later bid is lost and must be placed again.";
+    private static final String LAST_BID =
+            "The surviving copy of 'Spring fair' has 3 bids; the last is 125.00 EUR by mika"
+                    + " for lot 4. Any later bid is lost and must be placed again.";
 
     private final Program program = new Program();
 

@@ -27,12 +27,15 @@ public final class Money {
         return AmountGrammar.parse(text, ".", () -> format(AMOUNT_CENTS_MAX));
     }
 
-    /** Reads an amount that may begin with this currency, which can be any word, such as "Tokens". */
+    /** Reads an amount that may begin or end with this currency, which can be any word, such as "Tokens". */
     public static long parse(String text, String currency) {
         String typed = text.strip();
-        boolean prefixed = typed.length() > currency.length() && typed.startsWith(currency);
-        return AmountGrammar.parse(
-                prefixed ? typed.substring(currency.length()) : typed, ".", () -> display(AMOUNT_CENTS_MAX, currency));
+        if (typed.length() > currency.length() && typed.startsWith(currency)) {
+            typed = typed.substring(currency.length());
+        } else if (typed.endsWith(" " + currency)) {
+            typed = typed.substring(0, typed.length() - currency.length());
+        }
+        return AmountGrammar.parse(typed, ".", () -> display(AMOUNT_CENTS_MAX, currency));
     }
 
     /** Reads an amount from a file, where {@code 1,250} is as ambiguous as {@code 1.250}. */
@@ -46,27 +49,27 @@ public final class Money {
     }
 
     /**
-     * Writes an amount for a screen: {@code €1,250} or {@code CHF 12.50}. Without a currency, the decimals always
-     * appear, because they mark the number as money.
+     * Writes an amount for a screen: {@code €1,250} or {@code 1,250.00 CHF}. A whole amount loses its decimals only
+     * after a symbol, which marks the number as money.
      */
     public static String display(long cents, String currency) {
-        boolean whole = cents % HUNDRED == 0 && !currency.isEmpty();
-        return (cents < 0 ? "−" : "")
-                + currency
-                + (currency.isEmpty() || Currencies.endsWithSymbol(currency) ? "" : " ")
-                + String.format(Locale.ROOT, "%,d", Math.abs(cents / HUNDRED))
-                + (whole ? "" : decimalsOf(cents));
+        boolean whole = cents % HUNDRED == 0 && (isSymbol(currency) || decimals(currency) == 0);
+        String number = String.format(Locale.ROOT, "%,d", Math.abs(cents / HUNDRED)) + (whole ? "" : decimalsOf(cents));
+        return (cents < 0 ? "−" : "") + withCurrency(number, currency);
     }
 
     /** Writes an amount for a bill or the ledger: {@code €12.50}, {@code ¥1000} or {@code 12.50 CHF}. */
     public static String billed(long cents, String currency) {
-        String symbol = currency.strip();
-        if (symbol.isEmpty()) {
-            return billedNumber(cents, currency);
-        }
-        return Currencies.endsWithSymbol(symbol)
-                ? (cents < 0 ? "-" : "") + symbol + billedNumber(Math.abs(cents), currency)
-                : billedNumber(cents, currency) + " " + symbol;
+        return (cents < 0 ? "-" : "") + withCurrency(billedNumber(Math.abs(cents), currency), currency);
+    }
+
+    /** A symbol comes before the number, and a code or a word after it. */
+    private static String withCurrency(String number, String currency) {
+        return isSymbol(currency) ? currency.strip() + number : (number + " " + currency.strip()).strip();
+    }
+
+    private static boolean isSymbol(String currency) {
+        return !currency.isBlank() && Currencies.endsWithSymbol(currency.strip());
     }
 
     /**

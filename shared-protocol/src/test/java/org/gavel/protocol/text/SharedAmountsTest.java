@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples in amounts.json, which the bidding page's tests run as well. */
@@ -58,6 +59,13 @@ class SharedAmountsTest {
                     .isEqualTo(row.get(2).getAsString());
             assertThat(Money.parse(row.get(2).getAsString(), currency))
                     .isEqualTo(row.get(1).getAsLong());
+        }
+    }
+
+    @Test
+    void shouldWriteACodeOnAScreenAsOnABill() {
+        for (String currency : List.of("GBP", "JPY", "Tokens", "")) {
+            assertThat(Money.display(42_00, currency)).isEqualTo(Money.billed(42_00, currency));
         }
     }
 

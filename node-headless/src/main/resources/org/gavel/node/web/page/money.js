@@ -8,14 +8,15 @@ const CURRENCY = /^(|(?!¢)\p{Sc}|euros?|dollars?|pounds?|francs?|eur|usd|gbp|ch
 /**
  * @param {number} cents
  * @param {MoneyStyle} style
- * @param {boolean} aligned whether whole amounts show decimals too, as in a bill
+ * @param {boolean} aligned whether whole amounts show decimals after a symbol too, as in a bill
  */
 export function formatMoney(cents, { currency, decimals }, aligned = false) {
   const digits = String(Math.abs(cents)).padStart(3, "0");
   const whole = digits.slice(0, -2).replace(/\B(?=(\d{3})+$)/g, ",");
-  const fraction = cents % 100 || (decimals !== 0 && (aligned || !currency)) ? "." + digits.slice(-2) : "";
-  const prefix = currency ? currency + (/\p{Sc}$/u.test(currency) ? "" : "\u00a0") : "";
-  return (cents < 0 ? "−" : "") + prefix + whole + fraction;
+  const isSymbol = /\p{Sc}$/u.test(currency ?? "");
+  const fraction = cents % 100 || (decimals !== 0 && (aligned || !isSymbol)) ? "." + digits.slice(-2) : "";
+  const number = whole + fraction;
+  return (cents < 0 ? "−" : "") + (isSymbol ? currency + number : number + (currency ? "\u00a0" + currency : ""));
 }
 
 /**
