@@ -2,7 +2,9 @@ package org.gavel.protocol.ledger;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.protocol.ledger.LedgerException.Kind;
+import org.gavel.protocol.wire.JsonFields;
 
 /**
  * Turns what a user asks for into a {@link Change} that a client can record. Each method makes the checks that need the
@@ -235,8 +237,30 @@ public final class Changes {
                 new Change.Payment(reference, method, amounts, ledger.entries().size()));
     }
 
-    /** Marks the lots that the guest has bought so far as collected. */
+    /** Marks the lots that the guest has bought so far as collected, if they fit into one entry. */
     public Change collect(Guest guest) {
+        return checked(new Change.Collection(guest.reference(), uncollected(guest)));
+    }
+
+    /** Marks the lots that the guest has bought so far as collected, in as many entries as it takes. */
+    public List<Change> collectAll(Guest guest) {
+        return collections(guest.reference(), uncollected(guest))
+                .map(this::checked)
+                .toList();
+    }
+
+    private static Stream<Change> collections(Bidder guest, List<String> lots) {
+        Change all = new Change.Collection(guest, lots);
+        if (lots.size() <= EntryJson.LOTS_MAX
+                && JsonFields.bytes(EntryJson.toJson(all)).length <= EntryJson.BYTES_MAX) {
+            return Stream.of(all);
+        }
+        int half = lots.size() / 2;
+        return Stream.concat(
+                collections(guest, lots.subList(0, half)), collections(guest, lots.subList(half, lots.size())));
+    }
+
+    private List<String> uncollected(Guest guest) {
         List<String> lots = ledger.bills(guest).stream()
                 .flatMap(bill -> bill.purchases().stream())
                 .filter(one -> !one.collected())
@@ -245,7 +269,7 @@ public final class Changes {
         if (lots.isEmpty()) {
             throw new LedgerException(Kind.NOTHING_TO_DO, guest.label() + " has no lot left to collect");
         }
-        return checked(new Change.Collection(guest.reference(), lots));
+        return lots;
     }
 
     /** Leaves a sale out of the bills, or takes it back in. */

@@ -463,7 +463,7 @@ public final class Ledger {
     }
 
     public List<Proceeds> proceeds() {
-        return Proceeds.of(rows());
+        return Proceeds.of(rows(), this);
     }
 
     /** Returns the currencies in use. An empty string stands for amounts without a currency. */

@@ -274,7 +274,7 @@ final class CheckoutModel {
     }
 
     void collect() {
-        submit(() -> ledger().changes().collect(guest()));
+        submitAll(() -> ledger().changes().collectAll(guest()));
     }
 
     /** Reverses this desk's newest entry that is still in effect. */
@@ -290,8 +290,12 @@ final class CheckoutModel {
     }
 
     private void submit(Supplier<Change> prepare) {
+        submitAll(() -> List.of(prepare.get()));
+    }
+
+    private void submitAll(Supplier<List<Change>> prepare) {
         try {
-            record(prepare.get(), "");
+            recordAll(prepare.get(), "");
         } catch (LedgerException e) {
             cause = null;
             outcome = StyledText.bad(LedgerModel.sentence(e));

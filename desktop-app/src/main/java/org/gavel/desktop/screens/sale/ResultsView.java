@@ -51,7 +51,7 @@ enum ResultsView {
     SELLER("By seller", List.of("Seller", "Sold", "Not sold", "Total")) {
         @Override
         List<List<String>> rows(Ledger ledger, SaleInfo sale) {
-            return Proceeds.of(ledger.rows(sale.saleId())).stream()
+            return Proceeds.of(ledger.rows(sale.saleId()), ledger).stream()
                     .map(one -> List.of(
                             one.seller(),
                             Integer.toString(one.sold()),

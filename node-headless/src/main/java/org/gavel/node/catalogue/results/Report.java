@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.GuestContacts;
 
@@ -17,6 +18,7 @@ import org.gavel.protocol.web.GuestContacts;
  * @param withPayments false for one sale, because payments and extra charges belong to the whole event
  * @param gaps sentences on why the report may be incomplete
  * @param totals what the event has raised; empty for one sale
+ * @param sellers what the rows have brought in for each seller
  * @param contacts how the guests can be reached, as far as the reader may know
  */
 public record Report(
@@ -26,9 +28,10 @@ public record Report(
         boolean withPayments,
         List<String> gaps,
         List<GrandTotal> totals,
+        List<Proceeds> sellers,
         GuestContacts contacts) {
     public static Report ofEvent(Ledger ledger) {
-        return of(ledger.rows(), ledger.bills(), true, ledger.gaps(), ledger.grandTotals());
+        return of(ledger, ledger.rows(), ledger.bills(), true, ledger.gaps(), ledger.grandTotals());
     }
 
     /** Returns the lots of one sale, and each buyer's share of them. */
@@ -44,18 +47,31 @@ public record Report(
                 .toList();
         // The gaps of a sale that has all its results concern other sales.
         boolean complete = !rows.isEmpty() && ledger.sale(saleId).finished();
-        return of(rows, shares, false, complete ? List.of() : ledger.gaps(), List.of());
+        return of(ledger, rows, shares, false, complete ? List.of() : ledger.gaps(), List.of());
     }
 
     private static Report of(
-            List<ResultRow> all, List<Bill> bills, boolean withPayments, List<String> gaps, List<GrandTotal> totals) {
+            Ledger ledger,
+            List<ResultRow> all,
+            List<Bill> bills,
+            boolean withPayments,
+            List<String> gaps,
+            List<GrandTotal> totals) {
         List<ResultRow> ended = all.stream()
                 .filter(row -> row.status() != ResultRow.Status.PENDING || row.isInterrupted())
                 .toList();
-        return new Report(ended, all.size() - ended.size(), bills, withPayments, gaps, totals, GuestContacts.NONE);
+        return new Report(
+                ended,
+                all.size() - ended.size(),
+                bills,
+                withPayments,
+                gaps,
+                totals,
+                Proceeds.of(all, ledger),
+                GuestContacts.NONE);
     }
 
     public Report withContacts(GuestContacts known) {
-        return new Report(rows, pending, bills, withPayments, gaps, totals, known);
+        return new Report(rows, pending, bills, withPayments, gaps, totals, sellers, known);
     }
 }

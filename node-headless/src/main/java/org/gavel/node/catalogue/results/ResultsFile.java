@@ -183,7 +183,7 @@ public final class ResultsFile {
                     report.bills().stream()
                             .map(bill -> bidder(bill, report.contacts().of(bill.guest())))
                             .toList());
-            List<Proceeds> sellers = Proceeds.of(report.rows());
+            List<Proceeds> sellers = report.sellers();
             if (!sellers.isEmpty()) {
                 sheet(
                         workbook.newWorksheet("Sellers"),

@@ -55,7 +55,8 @@ public final class CorrectionDoubts {
             return List.of("Paddle " + buyer.paddle() + " has neither a name nor a bid so far.");
         }
         return ledger.unmerged().guest(buyer).stream()
-                .filter(guest -> !row.seller().isEmpty() && Names.isSame(row.seller(), guest.name()))
+                .filter(guest -> !row.seller().isEmpty() && Names.isSame(row.seller(), guest.name())
+                        || guest.paddles().stream().map(String::valueOf).anyMatch(row.seller()::equals))
                 .map(guest -> guest.label() + " is the seller of lot " + row.lot() + ".")
                 .toList();
     }
