@@ -143,6 +143,8 @@ class DeskTest {
         robot.eraseText(6);
         studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
+        studio.awaitText("#paper-bids-doubts", "Ada (5) may have had a higher maximum");
+        studio.press(Ids.yes("paper-bids-doubts"));
 
         studio.awaitText("#" + Ids.Sale.RESULTS, "€15 to Ada (5)");
         assertThat(studio.answer(house.ledger()).bills())

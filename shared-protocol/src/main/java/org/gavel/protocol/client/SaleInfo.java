@@ -5,9 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SalePhase;
@@ -39,6 +41,7 @@ import org.gavel.protocol.wire.Worded;
  *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
  * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
+ * @param boughtAtOnce the numbers of the lots that were sold at their buy-now price while it was offered
  */
 public record SaleInfo(
         String saleId,
@@ -57,9 +60,51 @@ public record SaleInfo(
         boolean deskClosed,
         @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
         @JsonAdapter(NotInJson.class) SaleTerms terms,
-        Long plannedCloseMs) {
+        Long plannedCloseMs,
+        @JsonAdapter(NotInJson.class) Set<String> boughtAtOnce) {
     public SaleInfo {
         acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
+        boughtAtOnce = boughtAtOnce == null ? Set.of() : boughtAtOnce;
+    }
+
+    /** Creates a sale in which no lot was bought at once. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed,
+            Map<String, Long> acceptPrices,
+            SaleTerms terms,
+            Long plannedCloseMs) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                acceptPrices,
+                terms,
+                plannedCloseMs,
+                Set.of());
     }
 
     /** Creates a sale without a planned closing time. */
@@ -202,7 +247,21 @@ public record SaleInfo(
                 sale.deskClosed(),
                 clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of(),
                 terms,
-                phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null);
+                phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
+                terms.way() == SaleWay.LIVE ? Set.of() : boughtAtOnce(sale));
+    }
+
+    /**
+     * The offer ends with a bid that meets the reserve, so a lot with such a runner-up has reached its price by bids.
+     */
+    private static Set<String> boughtAtOnce(SaleSnapshot sale) {
+        return sale.lots().stream()
+                .filter(lot -> lot.phase() == LotPhase.SOLD
+                        && lot.lot().buyNowCents() != 0
+                        && lot.lot().buyNowCents() == lot.standing().priceCents()
+                        && lot.runnerUp().amountCents() < Math.max(1, lot.lot().reserveCents()))
+                .map(lot -> lot.lot().number())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
@@ -243,7 +302,8 @@ public record SaleInfo(
                 deskClosed,
                 acceptPrices,
                 terms,
-                plannedCloseMs);
+                plannedCloseMs,
+                boughtAtOnce);
     }
 
     /** Returns the {@link #state} as a constant. */

@@ -12,6 +12,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.node.client.prompts.PaymentDoubts;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
@@ -60,10 +61,10 @@ final class PaymentDialogs {
         return BillView.money(bill, Math.abs(bill.balanceCents())) + (bill.isPaid() ? " is to be refunded" : " is due");
     }
 
-    /** Reads a typed amount. More than is due is refused, because an extra zero is likelier than a gift. */
+    /** Reads a typed amount. More than is due is refused while it is typed. */
     static Change part(Ledger ledger, Bill bill, PaymentMethod method, String typed) {
         long cents = new MoneyFormat(bill.currency()).parse(typed);
-        if (!bill.isPaid() && cents > bill.balanceCents()) {
+        if (PaymentDoubts.isTooMuch(cents, bill.balanceCents())) {
             throw new IllegalArgumentException(
                     "only " + balance(bill) + "; if the guest gives more, first add the rest as an extra line");
         }
@@ -77,7 +78,7 @@ final class PaymentDialogs {
             model.collect();
             return;
         }
-        Change collection = source.ledger().changes().collect(model.guest());
+        List<Change> collections = source.ledger().changes().collectAll(model.guest());
         Dialogs.confirm(
                 desk,
                 new Dialogs.Question(
@@ -86,7 +87,7 @@ final class PaymentDialogs {
                         model.guest().label() + " still owes " + LedgerModel.list(due) + ".",
                         "Hand them over",
                         "Cancel"),
-                () -> model.record(collection, ""));
+                () -> model.recordAll(collections, ""));
     }
 
     /** Puts another guest's bill on that of the guest at the counter. */

@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.ExportFile;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.prompts.PaymentDoubts;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.ledger.Amount;
@@ -20,6 +21,7 @@ import org.gavel.protocol.ledger.DeskAdmission;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -98,13 +100,14 @@ public final class CheckoutCommand extends EntryCommand {
         }
         ledger.gaps().forEach(this::notice);
         Guest guest = ledger.guest(String.join(" ", who));
-        // Both changes are prepared first, so that a refusal of either one records nothing.
-        List<Change> changes = Stream.concat(
-                        Stream.ofNullable(undoPayment ? reversal(ledger, guest) : payment(ledger, guest)),
-                        Stream.ofNullable(collection(ledger, guest)))
-                .toList();
-        for (Change change : changes) {
-            ledger = record(house, change);
+        // All changes are prepared first, so that a refusal of any one records nothing.
+        Change payment = undoPayment ? reversal(ledger, guest) : payment(ledger, guest);
+        List<Change> collections = collections(ledger, guest);
+        if (payment != null) {
+            ledger = recordPayment(house, ledger, payment);
+        }
+        for (Change collection : collections) {
+            ledger = record(house, collection);
         }
         show(ledger, guest, contacts);
         for (Guest namesake : ledger.namesakes(guest)) {
@@ -113,6 +116,21 @@ public final class CheckoutCommand extends EntryCommand {
         }
         save(house, ledger, ledger.bills(guest));
         return ExitCode.DONE;
+    }
+
+    /** A person is asked about a doubtful payment. A script is told afterwards how to reverse it. */
+    private Ledger recordPayment(AuctionHouse house, Ledger ledger, Change payment) {
+        String doubts = files.yes ? "" : String.join(" ", PaymentDoubts.before(ledger, payment));
+        boolean asks = !doubts.isEmpty() && Question.isWelcome(context);
+        if (asks) {
+            Question.ask(context, PlainText.line(doubts), PaymentDoubts.question(payment));
+        }
+        Ledger after = record(house, payment);
+        if (!doubts.isEmpty() && !asks) {
+            int number = entryOf(after, payment).number();
+            notice(doubts + " This is entry " + number + "; 'ledger --reverse " + number + "' takes it back.");
+        }
+        return after;
     }
 
     private static String typed(Guest guest) {
@@ -171,12 +189,12 @@ public final class CheckoutCommand extends EntryCommand {
     }
 
     /** A guest who has nothing to collect can still pay with {@code --paid cash --collected}. */
-    private Change collection(Ledger ledger, Guest guest) {
+    private List<Change> collections(Ledger ledger, Guest guest) {
         boolean nothingLeft =
                 ledger.bills(guest).stream().allMatch(bill -> bill.purchases().isEmpty() || bill.isCollected());
         return !collected || method != null && nothingLeft
-                ? null
-                : ledger.changes().collect(guest);
+                ? List.of()
+                : ledger.changes().collectAll(guest);
     }
 
     private static Change reversal(Ledger ledger, Guest guest) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Saves a command's files, and asks before it replaces one that Gavel did not write. */
 final class FileSaver {
-    @Option(names = "--yes", description = "replace an existing file without asking or keeping a copy")
+    @Option(names = "--yes", description = "ask no questions, and replace an existing file without keeping a copy")
     boolean yes;
 
     /** Writes one file. */

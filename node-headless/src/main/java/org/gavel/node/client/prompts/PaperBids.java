@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.auction.LotPhase;
@@ -82,7 +83,7 @@ public record PaperBids(List<Line> lines) {
         }
         Map<String, Offer> best = new HashMap<>();
         offers.forEach(offer -> best.merge(offer.row.lot(), offer, (old, next) -> next.cents > old.cents ? next : old));
-        offers.forEach(offer -> lines.add(judge(offer, best.get(offer.row.lot()), ledger)));
+        offers.forEach(offer -> lines.add(judge(offer, best.get(offer.row.lot()), ledger, sale)));
         lines.sort(Comparator.comparingInt(Line::number));
         return new PaperBids(lines);
     }
@@ -131,7 +132,7 @@ public record PaperBids(List<Line> lines) {
                 ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents));
     }
 
-    private static Line judge(Offer offer, Offer best, Ledger ledger) {
+    private static Line judge(Offer offer, Offer best, Ledger ledger, SaleInfo sale) {
         ResultRow row = offer.row;
         String loss = "";
         if (row.isSold() && row.priceCents() >= offer.cents) {
@@ -147,6 +148,7 @@ public record PaperBids(List<Line> lines) {
             return new Line(offer.number, Effect.LOSES, offer.words(ledger) + " " + loss, List.of(), null);
         }
         List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.change));
+        aboutTheWinner(offer, ledger, sale).ifPresent(doubts::add);
         if (!row.isSold()
                 && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
                 && offer.lot.priceCents() > 0) {
@@ -160,6 +162,30 @@ public record PaperBids(List<Line> lines) {
         }
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
         return new Line(offer.number, Effect.WINS, offer.words(ledger) + " wins" + instead, doubts, offer.change);
+    }
+
+    /**
+     * Returns the reason why the winner at the close may have the better claim. A maximum is secret, and a sold lot
+     * forgets it, so every winner of a sale with maxima may have had a higher one.
+     */
+    private static Optional<String> aboutTheWinner(Offer offer, Ledger ledger, SaleInfo sale) {
+        ResultRow row = offer.row;
+        if (!row.isSold() || row.isChangedSinceClose()) {
+            return Optional.empty();
+        }
+        String winner = row.buyer().label();
+        if (sale.boughtAtOnce().contains(offer.lot.lot())) {
+            return Optional.of(
+                    "Lot " + row.lot() + " went to " + winner + " at its buy-now price, which ends the bidding.");
+        }
+        if (ledger.guests(offer.paddle).equals(List.of(row.buyer()))) {
+            return Optional.of(
+                    "Lot " + row.lot() + " already belongs to " + winner + ", who would bid against their own price.");
+        }
+        return sale.takesMaximums()
+                ? Optional.of("On lot " + row.lot() + ", " + winner
+                        + " may have had a higher maximum, which Gavel keeps secret; check with the guest.")
+                : Optional.empty();
     }
 
     /** Returns the lines with this effect. */
