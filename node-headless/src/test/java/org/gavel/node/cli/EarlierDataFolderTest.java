@@ -99,6 +99,27 @@ class EarlierDataFolderTest {
         assertThat(bill.get("paidCents").getAsLong()).isEqualTo(13_200);
     }
 
+    /**
+     * Four nodes were killed with one sale finished and one running. Both have tickets. The first has an undone and a
+     * corrected purchase, a merged bill with a charge, a part payment and a collection. The second has a voided ticket.
+     */
+    @Test
+    void shouldResumeAnEventWithTicketsAndAMergedBill() throws IOException {
+        List<SimulatedNode> nodes = new ArrayList<>();
+        for (String id : List.of("50", "40", "30", "20")) {
+            nodes.add(load("11fdb4b9/node-" + id, "00000000000000" + id));
+        }
+        nodes.forEach(node -> world.restart(node, true, true));
+        program.opener = new SimulatedHouse(world)::open;
+
+        assertPrintsAsBefore("11fdb4b9", "results", "checkout", "ledger", "guests");
+
+        // A guest's maximum of 40.00 on the kettle was stored, and still answers a new bid.
+        assertThat(run("bid", "late-2/1", "15", "--as", "noa").get(0).get("priceCents"))
+                .extracting(JsonElement::getAsLong)
+                .isEqualTo(1600L);
+    }
+
     /** Asserts that each command prints every field that the earlier version printed, with the same value. */
     private void assertPrintsAsBefore(String fixture, String... commands) throws IOException {
         for (String command : commands) {
