@@ -7,6 +7,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -48,6 +49,20 @@ final class Toasts extends VBox {
     void keepClearOf(ScreenId screen) {
         isOverSidePanel = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW;
         StackPane.setAlignment(this, isOverSidePanel ? Pos.BOTTOM_RIGHT : Pos.BOTTOM_LEFT);
+        getChildren().forEach(toast -> fit((HBox) toast));
+    }
+
+    /** Gives a message the width for its corner. A narrow message has its action below the text, and a wide one beside it. */
+    private void fit(HBox toast) {
+        toast.getStyleClass().remove("narrow");
+        if (isOverSidePanel) {
+            toast.getStyleClass().add("narrow");
+        }
+        Node action = toast.lookup(".toast-action");
+        Pane home = isOverSidePanel ? (Pane) toast.lookup(".toast-words") : toast;
+        if (action != null && action.getParent() != home) {
+            home.getChildren().add(2, action);
+        }
     }
 
     void show(Notice notice) {
@@ -58,16 +73,14 @@ final class Toasts extends VBox {
         toast.setUserData(notice);
         FontIcon icon = new FontIcon(notice.warning() ? Feather.ALERT_TRIANGLE : Feather.INFO);
         icon.getStyleClass().add("toast-icon");
-        VBox words = words(notice);
-        toast.getChildren().addAll(icon, words);
-        if (isOverSidePanel) {
-            toast.getStyleClass().add("narrow");
-        }
+        toast.getChildren().addAll(icon, words(notice));
         if (notice.action() != null) {
-            (isOverSidePanel ? words : toast).getChildren().add(button(notice.actionWord(), notice.actionWord() + ": " + notice.title(), () -> {
+            Button action = button(notice.actionWord(), notice.actionWord() + ": " + notice.title(), () -> {
                 getChildren().remove(toast);
                 notice.action().run();
-            }));
+            });
+            action.getStyleClass().add("toast-action");
+            toast.getChildren().add(action);
         }
         Button close = button("", "Close this message", () -> getChildren().remove(toast));
         close.setGraphic(new FontIcon(Feather.X));
@@ -77,6 +90,7 @@ final class Toasts extends VBox {
         toast.setAlignment(Pos.CENTER_LEFT);
         toast.setAccessibleRole(AccessibleRole.TEXT);
         toast.setAccessibleText(notice.title() + ". " + notice.sentence());
+        fit(toast);
         getChildren().add(toast);
         goAfter(notice.action() == null ? SHOWN : SHOWN_WITH_ACTION, toast);
     }
@@ -98,6 +112,7 @@ final class Toasts extends VBox {
         Label title = Labels.wrapping(ReadingOrder.leftToRight(notice.title()), "toast-title");
         Label sentence = Labels.wrapping(ReadingOrder.leftToRight(notice.sentence()), "small");
         VBox words = new VBox(title, sentence);
+        words.getStyleClass().add("toast-words");
         HBox.setHgrow(words, Priority.ALWAYS);
         return words;
     }

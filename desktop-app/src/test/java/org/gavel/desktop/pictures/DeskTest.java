@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Objects;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
@@ -12,6 +15,7 @@ import javafx.scene.input.KeyCode;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
@@ -28,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxRobot;
 
 /** Works at the desk after a silent sale, in the window and on a simulated cluster. */
@@ -100,6 +106,33 @@ class DeskTest {
         serve("5");
         robot.push(KeyCode.F7).push(KeyCode.F9);
         studio.awaitText("#checkout-collected", "Collected");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AUCTIONS", "CHECKOUT"})
+    void shouldKeepANoticeFromAnyScreenOffTheAmountDue(ScreenId origin) {
+        serve("4");
+        studio.awaitText("#checkout-balances", "€60");
+
+        TestWindow.run(() -> {
+            studio.app().open(origin);
+            for (int i = 0; i < 3; i++) {
+                studio.app()
+                        .notify(Notice.of("Saved", "The results are saved.").withAction("Open the folder", () -> {}));
+            }
+            studio.app().open(ScreenId.CHECKOUT);
+            Parent root = studio.app().scene().getRoot();
+            root.applyCss();
+            root.layout();
+
+            Bounds due = inScene(root.lookup("#checkout-balances .figure"));
+            assertThat(root.lookupAll(".toast")).isNotEmpty().noneMatch(toast -> inScene(toast)
+                    .intersects(due));
+        });
+    }
+
+    private static Bounds inScene(Node node) {
+        return node.localToScene(node.getLayoutBounds());
     }
 
     private void openResults() {
