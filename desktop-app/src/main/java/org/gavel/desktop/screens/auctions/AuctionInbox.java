@@ -69,11 +69,6 @@ final class AuctionInbox implements AuctionListener {
         ended = true;
     }
 
-    /** Returns true if the stream has ended, and its last events and state have been taken. */
-    synchronized boolean isDrained() {
-        return ended && events.isEmpty() && sale == null;
-    }
-
     synchronized Mail take() {
         Mail mail = new Mail(new ArrayList<>(events), code, notice, sale, ended);
         events.clear();

@@ -30,7 +30,7 @@ public record AuctionRow(String auctionId, String title, State state, long price
      * @param sale whether it is a sale of many lots
      * @param buyNowCents the buy-now price, or null once it is withdrawn
      */
-    public record Terms(String itemId, String description, MoneyFormat money, boolean sale, Long buyNowCents) { }
+    public record Terms(String itemId, String description, MoneyFormat money, boolean sale, Long buyNowCents, long incrementCents) { }
 
     /** The state that the board shows. */
     public enum State {

@@ -1,16 +1,19 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.util.List;
-import org.gavel.desktop.model.MoneyFormat;
+import java.util.Optional;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.Badge;
-import org.gavel.desktop.screens.bidform.HistoryRow;
+import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.screens.sale.SaleModel;
-import org.gavel.protocol.auction.Reason;
+import org.gavel.desktop.screens.sale.SaleNotification;
+import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.text.PlainText;
 
-/** Turns the board's rows and books into what the cards and the detail panels show. */
+/** Turns the board's rows into what the cards, the bid form, the notifications and other screens show. */
 final class AuctionViews {
     private AuctionViews() {}
 
@@ -99,43 +102,121 @@ final class AuctionViews {
         return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
-    static List<HistoryRow> history(AuctionRow row, BidLog book) {
-        MoneyFormat money = row.terms().money();
-        return HistoryRow.withOneHighBid(book.ladder().stream()
-                .map(bid -> new HistoryRow(
-                        bid.seq(),
-                        bid.timeMs(),
-                        bid.own() ? HistoryRow.YOU : bid.bidder(),
-                        money.format(bid.amountCents()),
-                        bid.accepted() && bid.amountCents() == row.priceCents(),
-                        bid.accepted()
-                                ? ""
-                                : bid.reason().equals(Reason.NONE)
-                                        ? "no reason given"
-                                        : bid.reason().sentence(money::format),
-                        bid.origin()))
-                .toList());
+    /** Returns the notification for a change of the user's status in a single auction, if the new status has one. */
+    static Optional<SaleNotification> notification(AuctionRow row) {
+        String id = row.auctionId();
+        String minimum = row.minimumCents() < 0
+                ? ""
+                : ". Min bid is now " + row.terms().money().format(row.minimumCents());
+        return Optional.ofNullable(
+                switch (row.mine()) {
+                    case OUTBID ->
+                        new SaleNotification(
+                                id,
+                                "",
+                                "Outbid on " + row.title(),
+                                row.leader() + " bid " + row.price() + minimum,
+                                true);
+                    case WON ->
+                        new SaleNotification(id, "", "You won " + row.title(), "Sold to you for " + row.price(), false);
+                    case LOST, NOBODYS, CANCELLED ->
+                        new SaleNotification(id, "", row.title() + " has ended", row.result(), false);
+                    case SOLD, UNSOLD ->
+                        new SaleNotification(
+                                id, "", "Your auction of " + row.title() + " has ended", row.result(), false);
+                    case NOTHING, JOINED, SELLING, LEADING, TOO_LOW -> null;
+                });
     }
 
-    /** Explains an empty history: bids may exist that the app has not received. */
-    static String noBids(AuctionRow row, BidLog book) {
-        if (row.bids() == 0) {
-            return "No bids yet";
-        }
-        if (row.isOver()) {
-            return "Bid history not available";
-        }
-        return book.isEmpty() ? "Loading bids…" : row.bids() + (row.bids() == 1 ? " earlier bid" : " earlier bids");
+    static BoardLine line(BoardEntry entry, boolean stale) {
+        AuctionRow row = entry.row();
+        BoardLine.Tone tone =
+                switch (row.mine()) {
+                    case LEADING -> BoardLine.Tone.GOOD;
+                    case OUTBID, TOO_LOW -> BoardLine.Tone.BAD;
+                    default -> BoardLine.Tone.PLAIN;
+                };
+        String delay =
+                switch (row.state()) {
+                    case NO_QUORUM -> PlainText.line(entry.info().notice());
+                    case ELECTING ->
+                        row.auctionId() + " is electing a new auctioneer. Pending bids are resent in order.";
+                    case PAUSED ->
+                        row.auctionId() + " is paused" + (entry.notice().isEmpty() ? "." : ": " + entry.notice());
+                    case PENDING, PREPARED, RUNNING, CLOSED, FINISHED -> "";
+                };
+        return new BoardLine(
+                row.auctionId(),
+                row.title(),
+                row.price(),
+                row.priceCents() < 0 ? "" : row.bids() + (row.bids() == 1 ? " bid" : " bids"),
+                row.leader(),
+                row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
+                row.remaining(),
+                row.mine().words(),
+                row.isOver() ? BoardLine.Tone.OVER : tone,
+                stale ? "" : delay,
+                row.paused(),
+                row.terms().money());
     }
 
-    /** @param single null until the auction's nodes have sent it */
-    static String participants(AuctionRow row, SaleModel single) {
-        List<String> names = single == null ? List.of() : single.bidderNames();
-        if (names.isEmpty()) {
-            return row.isOver()
-                    ? ""
-                    : single == null && row.bids() > 0 ? "Loading participants…" : "No participants yet";
+    static BidStanding standing(BoardEntry entry, boolean readOnly, ClusterView view) {
+        AuctionRow row = entry.row();
+        boolean delayed = !row.isOver()
+                && (row.state() != AuctionRow.State.RUNNING || !entry.notice().isEmpty());
+        return new BidStanding(
+                row.priceCents(),
+                row.minimumCents(),
+                row.terms().incrementCents(),
+                row.iLead(),
+                row.belowReserve(),
+                closedWhy(entry, readOnly, view),
+                delayed ? delayMessage(entry, view) : "",
+                row.terms().money(),
+                options(row, entry.sale()));
+    }
+
+    private static BidStanding.Options options(AuctionRow row, SaleModel sale) {
+        if (row.isOver() || row.terms().sale()) {
+            return BidStanding.Options.NONE;
         }
-        return names.size() + (names.size() == 1 ? " participant: " : " participants: ") + String.join(", ", names);
+        LotInfo lot = sale.isKnown() ? sale.currentLot().lot() : null;
+        return new BidStanding.Options(
+                true, lot != null && row.iLead() ? lot.maximumCents() : null, lot != null ? lot.buyNowCents() : null);
+    }
+
+    private static String closedWhy(BoardEntry entry, boolean readOnly, ClusterView view) {
+        if (entry.row().isOver()) {
+            return "The auction has ended: " + entry.row().result();
+        }
+        if (readOnly) {
+            return "You can't bid, because this app is read-only.";
+        }
+        if (entry.info().isSale()) {
+            return "Open the sale to bid on its lots.";
+        }
+        if (entry.sale().isClerk()) {
+            return "You can't bid on your own item.";
+        }
+        if (!view.isStale()) {
+            return "";
+        }
+        return view.power().isCut() ? "Bidding is paused until the power is back." : "The auction is not responding.";
+    }
+
+    /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
+    private static String delayMessage(BoardEntry entry, ClusterView view) {
+        AuctionRow.State state = entry.row().state();
+        if (state == AuctionRow.State.NO_QUORUM) {
+            return PlainText.line(entry.info().notice()) + ".";
+        }
+        if (state == AuctionRow.State.PENDING
+                || entry.row().bids() == 0 && entry.sale().log().isEmpty()) {
+            return "The auction is about to start.";
+        }
+        return state == AuctionRow.State.PAUSED
+                        || view.alive() * 2 <= view.nodes().size()
+                ? "The auction is paused because too few of its computers are responding."
+                : "Another computer is taking over the auction.";
     }
 }

@@ -17,10 +17,12 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.preferences.Preferences;
-import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.sale.BidSender;
+import org.gavel.desktop.screens.sale.LotDetail;
 import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
@@ -36,13 +38,12 @@ import org.gavel.protocol.identity.Uid;
 public final class AuctionsScreen implements Screen {
     private static final String STALE = "stale-screen";
     
-    private final BidController bidding = new BidController(this::refresh);
-    private final LiveBidPanel panel = new LiveBidPanel(bidding, this::showSale, this::select);
+    private final LiveBidPanel panel = new LiveBidPanel(this::sender, this::showSale, this::select);
     private Desk desk;
-    private AuctionsModel model;
+    private BoardModel model;
     private Board board;
-    private AuctionDetail detail;
-    private BidForm form;
+    private LotDetail detail;
+    private BidSender bidding;
     private StartController starting;
     private OpenSale openSale;
     private LedgerModel ledger;
@@ -51,7 +52,7 @@ public final class AuctionsScreen implements Screen {
     private Uid me;
     private String selected = "";
     private boolean inFront;
-    private BidNotifier happenings;
+    private BidNotifier notifier;
 
     /** Returns the card that the Cluster screen shows beside the ring. */
     public BidPanel bidPanel() {
@@ -76,16 +77,15 @@ public final class AuctionsScreen implements Screen {
     @Override
     public Parent build(Desk window) {
         desk = window;
-        form = bidding.newForm();
         starting = new StartController(desk, this::select, () -> starting(false));
         openSale = new OpenSale(desk, this::refresh);
-        happenings = new BidNotifier(desk, this::bidAgain, panel::isShowing);
+        notifier = new BidNotifier(desk, this::showNews, this::isOnScreen);
         starting.form().many().setOnAction(event -> {
             starting(false);
             openSale.prepare();
         });
         learnAnew();
-        detail = new AuctionDetail(desk, form);
+        detail = new LotDetail(desk, "auction", sender(desk));
         board = new Board(desk, detail, new Board.Actions(this::select, this::refresh, () -> starting(true), openSale::prepare, () -> BidsExport.ask(desk, model)));
         openSale.opensFrom(board.listArea(), () -> selected);
         if (!desk.readOnly()) {
@@ -105,15 +105,22 @@ public final class AuctionsScreen implements Screen {
         return root;
     }
 
+    /** Returns the sender of the board's bids. The card beside the ring may be built before this screen. */
+    private BidSender sender(Desk window) {
+        if (bidding == null) {
+            bidding = new BidSender(window, id -> model.sale(id), this::refresh);
+        }
+        return bidding;
+    }
+
     /** Another feed, or another person: what is known of the auctions, and of one's own part in them, is not theirs. */
     private void learnAnew() {
         house = desk.house();
         me = desk.settings().bidder();
-        model = new AuctionsModel(me.toString(), desk.settings().name(), house::watch);
+        model = new BoardModel(me.toString(), desk.settings().name(), house::watch);
         ledger = new LedgerModel(desk::house, desk.ui(), () -> { });
         model.cancelled(id -> ledger.ledger().isCancelled(id));
         syncOwnBids();
-        bidding.begin(desk, model);
         panel.begin(model, starting);
         starting.begin(model);
         openSale.begin(model);
@@ -127,6 +134,7 @@ public final class AuctionsScreen implements Screen {
             selected = tick.reset() ? "" : selected;
             learnAnew();
             if (tick.reset()) {
+                bidding.forget();
                 openSale.forget();
                 starting.forget();
             }
@@ -136,9 +144,9 @@ public final class AuctionsScreen implements Screen {
         }
         model.tick(tick.view());
         syncOwnBids();
-        bidding.tick();
+        bidding.settle();
         openSale.tick();
-        happenings.update(model);
+        notifier.update(model);
         List<BoardLine> lines = model.lines(tick.view().isStale());
         if (!lines.equals(desk.board().get())) {
             desk.board().set(lines);
@@ -201,7 +209,12 @@ public final class AuctionsScreen implements Screen {
         if (replaceable && !model.rows().isEmpty() && (model.row(selected).isEmpty() || !model.rows().get(0).isOver())) {
             selected = model.rows().get(0).auctionId();
         }
-        bidding.show(selected, desk.view().get());
+        if (model.row(selected).isPresent()) {
+            BoardEntry entry = model.entry(selected);
+            bidding.choose(entry.sale(), "", entry.row().title(), AuctionViews.standing(entry, desk.readOnly(), desk.view().get()));
+        } else {
+            bidding.chooseNothing();
+        }
         panel.show(selected);
     }
 
@@ -222,7 +235,7 @@ public final class AuctionsScreen implements Screen {
         boolean unreachable = row != null && row.terms().sale() && !isSale && desk.event().isPresent();
         board.showBeside(starting.isOpen() || row == null || unreachable ? null : isSale ? openSale.card() : detail);
         if (row != null && !isSale) {
-            detail.show(row, model.single(selected).orElse(null), model.book(selected), model.notice(selected), model.timeMs(selected));
+            board.showDetail(model.entry(selected));
         }
         if (inFront && (replaced || wasEmpty && board.isFilled() && !starting.isOpen())) {
             focus(); // The control that had the focus is gone, and the next one would be the search field.
@@ -277,10 +290,25 @@ public final class AuctionsScreen implements Screen {
         refresh();
     }
 
-    private void bidAgain(String auctionId) {
+    /** Shows the auction or the lot of a notification. In an auction it fills in the minimum, which only the user can send. */
+    private void showNews(SaleNotification news) {
+        if (model.sales().containsKey(news.saleId())) {
+            showSale(news.saleId());
+            openSale.page().showLot(news.lot());
+            return;
+        }
         desk.open(ScreenId.AUCTIONS);
-        select(auctionId);
-        bidding.bidAgain(auctionId, form);
+        select(news.saleId());
+        bidding.model().fillMinimum();
+        bidding.model().endHold();
+        refresh();
+        detail.focusBid();
+    }
+
+    /** The clerk's tab shows the news of its sale, and the card beside the ring shows that the user is outbid. */
+    private boolean isOnScreen(SaleNotification news) {
+        SaleModel sale = model.sales().get(news.saleId());
+        return sale == null ? news.outbid() && panel.isShowing(news.saleId()) : sale.isClerk() && openSale.page().isShowingClerk();
     }
 
     private void showSale(String saleId) {
@@ -303,7 +331,7 @@ public final class AuctionsScreen implements Screen {
             if (starting.isOpen()) {
                 starting(false);
             }
-            form.focusAmount();
+            detail.focusBid();
             return true;
         }
         return false;

@@ -9,6 +9,8 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.screens.bidform.BidFormModel;
+import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -77,7 +79,11 @@ final class BidCard extends VBox {
         group.ifPresentOrElse(
                 recorded -> show(AuctionViews.recorded(recorded.auctionId()), true, false),
                 () -> showNothing("No auction is running at this point of the replay."));
+        BidFormModel closed = new BidFormModel();
+        closed.market(BidStanding.closed("You can't bid during a replay."), 0);
+        form.offerOtherName(false);
         form.showBidder(desk.settings().name(), 0);
+        form.show(closed);
         offer("", false, () -> {});
         return group.map(GroupView::auctionId).orElse("");
     }

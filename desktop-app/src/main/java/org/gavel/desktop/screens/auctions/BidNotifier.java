@@ -1,61 +1,67 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 
-/** Notifies the user of what happened to their bids, whichever screen is open. */
+/** Notifies the user of what happened to their bids in auctions and sales, whichever screen is open. */
 final class BidNotifier {
     private final Desk desk;
-    private final Consumer<String> onBidAgain;
-    private final Predicate<String> besideRing;
-    /** The outbid notices on display, by auction ID. */
-    private final Map<String, Notice> outbid = new HashMap<>();
+    private final Consumer<SaleNotification> onAction;
+    private final Predicate<SaleNotification> isOnScreen;
+    /** The outbid notices on display. */
+    private final Map<SaleNotification, Notice> outbid = new HashMap<>();
 
     /**
-     * @param onBidAgain receives the ID of the auction in which the user wants to bid again
-     * @param besideRing tells whether an auction's card is on screen beside the ring
+     * @param onAction shows the auction or the lot, so that the user can bid again
+     * @param isOnScreen tells whether the user already sees the news, so that a notice would only cover controls
      */
-    BidNotifier(Desk desk, Consumer<String> onBidAgain, Predicate<String> besideRing) {
-        this.besideRing = besideRing;
+    BidNotifier(Desk desk, Consumer<SaleNotification> onAction, Predicate<SaleNotification> isOnScreen) {
         this.desk = desk;
-        this.onBidAgain = onBidAgain;
+        this.onAction = onAction;
+        this.isOnScreen = isOnScreen;
     }
 
-    void update(AuctionsModel model) {
-        model.happenings().forEach(this::notifyUser);
-        withdrawOutdated(model);
-    }
-
-    private void notifyUser(Happening happening) {
-        if (happening.bidAgain() && besideRing.test(happening.auctionId())) {
-            return; // The card already shows it, and a notice would cover the ring.
-        }
-        Notice notice = happening.bidAgain()
-                ? Notice.warning(happening.title(), happening.sentence())
-                : Notice.of(happening.title(), happening.sentence());
-        Notice offered = happening.bidAgain() && !desk.readOnly()
-                ? notice.withAction("Bid again", () -> onBidAgain.accept(happening.auctionId()))
-                : notice;
-        if (happening.bidAgain()) {
-            outbid.put(happening.auctionId(), offered);
-        }
-        desk.notify(offered);
-    }
-
-    /** Withdraws each outbid notice that no longer applies, so that the user does not see an outdated price. */
-    private void withdrawOutdated(AuctionsModel model) {
-        outbid.entrySet().removeIf(each -> {
-            boolean outdated = model.row(each.getKey())
-                    .filter(row -> row.mine() == AuctionRow.Mine.OUTBID)
-                    .isEmpty();
-            if (outdated) {
-                desk.withdraw(each.getValue());
+    /** Shows the new notices, and withdraws those that no longer apply, so that the user sees no outdated price. */
+    void update(BoardModel board) {
+        for (SaleNotification news : board.notifications()) {
+            if (!isOnScreen.test(news)) {
+                notifyUser(news, board.sales().containsKey(news.saleId()));
             }
-            return outdated;
-        });
+        }
+        for (SaleNotification news : List.copyOf(outbid.keySet())) {
+            if (!isStillOutbid(news, board)) {
+                desk.withdraw(outbid.remove(news));
+            }
+        }
+    }
+
+    private void notifyUser(SaleNotification news, boolean inSale) {
+        Notice notice = news.outbid()
+                ? Notice.warning(news.title(), news.sentence())
+                : Notice.of(news.title(), news.sentence());
+        boolean ofSeveralLots = inSale && news.lot().isEmpty();
+        boolean canBid = news.outbid() && !desk.readOnly();
+        if (inSale || canBid) {
+            notice = notice.withAction(
+                    ofSeveralLots ? "Show lots" : canBid ? "Bid again" : "Show lot", () -> onAction.accept(news));
+        }
+        if (news.outbid() && !ofSeveralLots) {
+            outbid.put(news, notice);
+        }
+        desk.notify(notice);
+    }
+
+    private static boolean isStillOutbid(SaleNotification news, BoardModel board) {
+        return board.row(news.saleId())
+                .filter(row -> row.terms().sale()
+                        ? board.sale(news.saleId()).isOutbid(news.lot())
+                        : row.mine() == AuctionRow.Mine.OUTBID)
+                .isPresent();
     }
 }

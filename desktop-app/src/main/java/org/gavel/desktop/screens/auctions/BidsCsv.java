@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.node.text.RegionalCsv;
 
 /** Bids for a spreadsheet, the oldest first. */

@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.screens.sale.BidLog;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
@@ -16,7 +17,7 @@ import org.gavel.desktop.ui.SaveDialog;
 final class BidsExport {
     private BidsExport() {}
 
-    static void ask(Desk desk, AuctionsModel model) {
+    static void ask(Desk desk, BoardModel model) {
         SaveDialog.ask(
                 desk,
                 "Export the bids of all auctions",
@@ -28,9 +29,9 @@ final class BidsExport {
     }
 
     /** Writes the file and returns the notice for the user. */
-    static Notice write(Path file, AuctionsModel model) throws IOException {
+    static Notice write(Path file, BoardModel model) throws IOException {
         List<BidsCsv.Auction> auctions = model.rows().stream()
-                .map(row -> auction(row, model.book(row.auctionId())))
+                .map(row -> auction(row, model.sale(row.auctionId()).log()))
                 .toList();
         Files.writeString(
                 file, new BidsCsv(Locale.getDefault(Locale.Category.FORMAT), ZoneId.systemDefault()).of(auctions));

@@ -7,15 +7,18 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.screens.sale.LotDetail;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -29,6 +32,10 @@ final class Board extends HBox {
     private final BoardTable table;
     private final ItemBrowser<BoardTable.Choice> browser;
     private final EmptyBoard empty;
+    private final LotDetail detail;
+    private final Label state = Labels.untruncated("", "chip", "warning");
+    private final Tooltip protocol = new Tooltip();
+    private final ReleaseButton release;
     private final Button newAuction = new Button("New auction", new FontIcon(Feather.PLUS));
 
     @FXML
@@ -55,8 +62,9 @@ final class Board extends HBox {
     /** What the user can ask for on the board. */
     record Actions(Consumer<String> select, Runnable changed, Runnable start, Runnable startSale, Runnable export) {}
 
-    Board(Desk desk, AuctionDetail detail, Actions actions) {
+    Board(Desk desk, LotDetail detail, Actions actions) {
         this.desk = desk;
+        this.detail = detail;
         photos = new PublishedPhotos(desk);
         Fxml.loadInto(this, "auctions-board.fxml");
         table = new BoardTable(actions.select());
@@ -74,9 +82,11 @@ final class Board extends HBox {
         }
         export.setOnAction(event -> actions.export().run());
         side.prefWidthProperty().bind(widthProperty().multiply(SIDE_SHARE));
-        side.heightProperty()
-                .addListener((property, was, now) ->
-                        detail.fit(now.doubleValue() / desk.letters().get()));
+        detail.prefWidthProperty().bind(side.prefWidthProperty());
+        getChildren().add(detail);
+        state.setId(Ids.Auctions.DETAIL_STATE);
+        release = new ReleaseButton(desk);
+        detail.addToFoot(state, release);
         desk.letters().addListener((property, was, now) -> table.dress(now.intValue()));
         table.dress(desk.letters().get());
     }
@@ -106,7 +116,7 @@ final class Board extends HBox {
     }
 
     /** @param starting whether the form for a new auction is open */
-    void show(AuctionsModel model, String selected, boolean starting) {
+    void show(BoardModel model, String selected, boolean starting) {
         ClusterView view = desk.view().get();
         browser.setNoun(desk.event().isPresent() ? "sale" : "auction");
         List<AuctionRow> rows = model.rows();
@@ -148,9 +158,22 @@ final class Board extends HBox {
 
     /** Shows this panel beside the list, or none if it is null. */
     void showBeside(Node panel) {
-        Visibility.show(panel != null, side);
-        if (panel != null) {
+        boolean other = panel != null && panel != detail;
+        Visibility.show(panel == detail, detail);
+        Visibility.show(other, side);
+        if (other) {
             scroll.setContent(panel);
         }
+    }
+
+    /** Fills the detail panel with an auction, and says what holds it up. */
+    void showDetail(BoardEntry entry) {
+        AuctionRow row = entry.row();
+        detail.showAuction(entry.sale(), AuctionViews.item(row, photos));
+        release.show(row.isOver() ? "" : row.auctionId());
+        state.setText(row.isOver() ? "ended" : row.state().word());
+        Visibility.show(!row.isOver() && row.state() != AuctionRow.State.RUNNING, state);
+        protocol.setText(entry.notice());
+        state.setTooltip(entry.notice().isEmpty() ? null : protocol);
     }
 }

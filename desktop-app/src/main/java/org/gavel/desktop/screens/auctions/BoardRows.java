@@ -1,7 +1,5 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
@@ -10,11 +8,13 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
 import org.gavel.desktop.screens.auctions.AuctionRow.State;
+import org.gavel.desktop.screens.sale.BidLog;
 import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ItemInfo;
@@ -26,39 +26,28 @@ import org.gavel.protocol.text.PlainText;
  * Builds the board's row for an auction from the manager's report, or from the auction's own events if they are newer.
  */
 final class BoardRows {
-    private final String me;
-    private final Map<String, Countdown> clocks = new HashMap<>();
-
-    /** @param me the user's bidder ID, as 16 hex digits */
-    BoardRows(String me) {
-        this.me = me;
-    }
+    private BoardRows() {}
 
     static boolean isOver(AuctionInfo info, BidLog book) {
-        return info.status().isOver() || book != null && book.isClosed();
-    }
-
-    /** Drops what is kept for an auction that has left the board. */
-    void forget(String auctionId) {
-        clocks.remove(auctionId);
+        return info.status().isOver() || book.isClosed();
     }
 
     /**
      * Builds the row for an auction of one item.
      *
-     * @param single the auction as its own nodes report it, or null if the app never followed it
      * @param listed the item as the catalogue listed it, or null
      */
-    AuctionRow row(AuctionInfo info, SaleModel single, BidLog book, ItemInfo listed, ClusterView view) {
+    static AuctionRow ofItem(AuctionInfo info, SaleModel single, Countdown clock, ItemInfo listed, ClusterView view) {
+        BidLog book = single.log();
         MoneyFormat money = SampleItems.money(info.itemId(), info.title());
-        LotInfo lot = single == null ? null : single.currentLot().lot();
+        LotInfo lot = single.isKnown() ? single.currentLot().lot() : null;
         boolean over = isOver(info, book);
         boolean newer = lot != null && (!lot.isOpen() || lot.bids() >= info.bids());
         // An auction that ended without events and without bids has no price.
         long price = newer ? lot.priceCents() : (over ? info.bids() > 0 : info.isReported()) ? info.priceCents() : -1;
         String leader = newer ? single.highBidder(lot) : info.leader() == null ? "" : PlainText.line(info.leader());
         boolean belowReserve = newer && lot.bids() > 0 && Boolean.FALSE.equals(lot.reserveMet());
-        long leftMs = over ? 0 : leftMs(info, book, view);
+        long leftMs = over ? 0 : leftMs(info, book, clock, view);
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
         boolean starting = leftMs == Countdown.UNKNOWN
                 && !info.standsStill()
@@ -73,11 +62,17 @@ final class BoardRows {
                 newer ? Math.max(lot.bids(), info.bids()) : info.bids(),
                 !over && newer && lot.isOpen() ? lot.minimumCents() : -1,
                 leftMs,
-                !over && !starting && clocks.get(info.auctionId()).isStopped(),
+                !over && !starting && clock.isStopped(),
                 !over && belowReserve,
-                single == null ? Mine.NOTHING : mine(info, single, book, newer, over),
-                over ? result(info, book, leader, money) : "",
-                new AuctionRow.Terms(info.itemId(), description(info, lot, listed), money, false, info.buyNowCents()));
+                single.isKnown() ? mine(info, single, newer, over) : Mine.NOTHING,
+                over ? result(info, single, leader, money) : "",
+                new AuctionRow.Terms(
+                        info.itemId(),
+                        description(info, lot, listed),
+                        money,
+                        false,
+                        info.buyNowCents(),
+                        incrementCents(single, listed)));
     }
 
     private static State state(AuctionInfo info, boolean over, ClusterView view) {
@@ -97,6 +92,12 @@ final class BoardRows {
         };
     }
 
+    /** Returns one unit of money while the increment is unknown. */
+    private static long incrementCents(SaleModel single, ItemInfo listed) {
+        SaleTerms terms = single.isKnown() ? single.info().terms() : null;
+        return terms != null ? terms.steps().above(0) : listed != null ? listed.incrementCents() : 100;
+    }
+
     private static String description(AuctionInfo info, LotInfo lot, ItemInfo listed) {
         if (lot != null && lot.description() != null) {
             return lot.description();
@@ -107,15 +108,11 @@ final class BoardRows {
                 .orElse("");
     }
 
-    /**
-     * Builds the row for a sale, with its total and the user's status across all its lots.
-     *
-     * @param sale null until the sale's lots are known
-     */
-    AuctionRow ofSale(AuctionInfo info, SaleModel sale, ClusterView view) {
-        boolean over = info.status().isOver() || sale != null && sale.isOver();
+    /** Builds the row for a sale, with its total and the user's status across all its lots. */
+    static AuctionRow ofSale(AuctionInfo info, SaleModel sale, ClusterView view) {
+        boolean over = info.status().isOver() || sale.isOver();
         Mine mine = Mine.NOTHING;
-        if (sale != null) {
+        if (sale.isKnown()) {
             SaleModel.MyLots own = sale.mine();
             mine = own.outbid() > 0
                     ? Mine.OUTBID
@@ -124,35 +121,35 @@ final class BoardRows {
                             : sale.isClerk() && !over ? Mine.SELLING : own.won() > 0 ? Mine.WON : Mine.NOTHING;
         }
         State state = state(info, over, view);
-        boolean prepared = sale != null
+        boolean prepared = sale.isKnown()
                 && sale.info().phase() == SalePhase.PREPARED
                 && (state == State.RUNNING || state == State.PENDING);
         return new AuctionRow(
                 info.auctionId(),
-                PlainText.line(sale == null ? info.title() : sale.info().title()),
+                PlainText.line(!sale.isKnown() ? info.title() : sale.info().title()),
                 prepared ? State.PREPARED : state,
-                sale == null ? -1 : sale.boardPriceCents(),
+                !sale.isKnown() ? -1 : sale.boardPriceCents(),
                 "",
-                sale == null ? info.bids() : sale.bids(),
+                !sale.isKnown() ? info.bids() : sale.bids(),
                 -1,
                 over ? 0 : -1,
                 !over && Countdown.standsStill(info, view),
                 false,
                 mine,
-                !over ? "" : sale == null ? "ended" : sale.soldSummary(),
-                sale == null
-                        ? new AuctionRow.Terms("", "", MoneyFormat.PLAIN, true, null)
+                !over ? "" : !sale.isKnown() ? "ended" : sale.soldSummary(),
+                !sale.isKnown()
+                        ? new AuctionRow.Terms("", "", MoneyFormat.PLAIN, true, null, 0)
                         : new AuctionRow.Terms(
                                 "",
                                 "A " + sale.info().way() + " sale: " + sale.soldSummary(),
                                 sale.money(),
                                 true,
-                                null));
+                                null,
+                                0));
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
-    private long leftMs(AuctionInfo info, BidLog book, ClusterView view) {
-        Countdown clock = clocks.computeIfAbsent(info.auctionId(), id -> new Countdown());
+    private static long leftMs(AuctionInfo info, BidLog book, Countdown clock, ClusterView view) {
         long reportedAtMs = view.market().atMs();
         boolean newer = book.leftMs() != Outcome.ABSENT
                 && (!info.isReported()
@@ -168,9 +165,10 @@ final class BoardRows {
     }
 
     /** @param newer whether the lot has every known bid; if it lacks one, the high bidder is unknown */
-    private Mine mine(AuctionInfo info, SaleModel single, BidLog book, boolean newer, boolean over) {
+    private static Mine mine(AuctionInfo info, SaleModel single, boolean newer, boolean over) {
+        BidLog book = single.log();
         LotRow row = single.currentLot();
-        boolean leads = me.equals(row.lot().leader());
+        boolean leads = single.isUser(row.lot().leader());
         boolean hasBid = leads
                 || !book.ownBids().isEmpty()
                 || single.user().filter(user -> user.bids() > 0).isPresent();
@@ -195,9 +193,9 @@ final class BoardRows {
     }
 
     /** Describes the result, for example "sold to you for 70.00", "not sold: no bids" or "cancelled: ...". */
-    private String result(AuctionInfo info, BidLog book, String leader, MoneyFormat money) {
-        Outcome closing = book.closing();
-        if (isCancelled(info, book)) {
+    private static String result(AuctionInfo info, SaleModel single, String leader, MoneyFormat money) {
+        Outcome closing = single.log().closing();
+        if (isCancelled(info, single.log())) {
             return withReason("cancelled", closing);
         }
         if (closing == null) {
@@ -206,8 +204,8 @@ final class BoardRows {
                     : "sold to " + leader + " for " + money.format(info.priceCents());
         }
         if (closing.sold()) {
-            return "sold to " + (closing.winner().equals(me) ? "you" : PlainText.line(closing.winnerName())) + " for "
-                    + money.format(closing.priceCents());
+            return "sold to " + (single.isUser(closing.winner()) ? "you" : PlainText.line(closing.winnerName()))
+                    + " for " + money.format(closing.priceCents());
         }
         // The auction's own reason is not used because it names the reserve, which only the seller may know.
         return "not sold: " + (closing.bids() == 0 ? "no bids" : "reserve not met");

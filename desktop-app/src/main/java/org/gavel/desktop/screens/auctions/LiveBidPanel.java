@@ -2,11 +2,14 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javafx.scene.Node;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.screens.sale.BidLine;
+import org.gavel.desktop.screens.sale.BidSender;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Visibility;
@@ -15,23 +18,25 @@ import org.gavel.desktop.ui.Visibility;
 final class LiveBidPanel implements BidPanel {
     private static final int BIDS_MAX = 50;
 
-    private final BidController bidding;
+    private final Function<Desk, BidSender> senders;
     private final Consumer<String> onOpenSale;
     private final Consumer<String> onStarted;
     private Desk desk;
+    private BidSender bidding;
     private PublishedPhotos photos;
     private BidCard card;
     private BidForm form;
     private StartController starting;
-    private AuctionsModel auctions;
+    private BoardModel auctions;
     private String auctionId = "";
 
     /**
+     * @param senders gives the sender that the card shares with the Auctions screen
      * @param onOpenSale receives the ID of a sale that the user wants to see
      * @param onStarted receives the ID of an auction that was started from the card
      */
-    LiveBidPanel(BidController bidding, Consumer<String> onOpenSale, Consumer<String> onStarted) {
-        this.bidding = bidding;
+    LiveBidPanel(Function<Desk, BidSender> senders, Consumer<String> onOpenSale, Consumer<String> onStarted) {
+        this.senders = senders;
         this.onOpenSale = onOpenSale;
         this.onStarted = onStarted;
     }
@@ -40,13 +45,14 @@ final class LiveBidPanel implements BidPanel {
     public Node build(Desk window) {
         desk = window;
         photos = new PublishedPhotos(desk);
+        bidding = senders.apply(desk);
         form = bidding.newForm();
         card = new BidCard(form);
         return card;
     }
 
     /** Starts again with a new model, after the feed or the bidder has changed. */
-    void begin(AuctionsModel fresh, StartController starter) {
+    void begin(BoardModel fresh, StartController starter) {
         auctions = fresh;
         starting = starter;
     }
@@ -108,12 +114,11 @@ final class LiveBidPanel implements BidPanel {
 
     @Override
     public List<Bid> bids(String id) {
-        if (auctions == null) {
+        if (auctions == null || auctions.row(id).isEmpty()) {
             return List.of();
         }
-        MoneyFormat money = auctions.money(id);
-        return auctions.book(id).ladder().stream()
-                .filter(BidLine::accepted)
+        MoneyFormat money = auctions.entry(id).row().terms().money();
+        return auctions.sale(id).log().ladder(BidLine::accepted).stream()
                 .limit(BIDS_MAX)
                 .map(bid -> new Bid(bid.seq(), bid.heardMs(), bid.bidder(), bid.own(), money.format(bid.amountCents())))
                 .toList();
@@ -121,7 +126,9 @@ final class LiveBidPanel implements BidPanel {
 
     @Override
     public boolean hasBid(String id) {
-        return auctions != null && !auctions.book(id).ownBids().isEmpty();
+        return auctions != null
+                && auctions.sale(id) != null
+                && !auctions.sale(id).log().ownBids().isEmpty();
     }
 
     @Override
@@ -131,7 +138,9 @@ final class LiveBidPanel implements BidPanel {
 
     @Override
     public void bidMinimum() {
-        bidding.bidMinimum();
+        bidding.model().useMaximum(false);
+        bidding.model().fillMinimum();
+        bidding.submit(() -> {});
     }
 
     @Override

@@ -29,7 +29,7 @@ final class OpenSale {
     private SaleForm form;
     private boolean preparing;
     private final Runnable changed;
-    private AuctionsModel auctions;
+    private BoardModel auctions;
     private String opened = "";
     /** Whether the user has chosen to leave the sale, which then does not open automatically. */
     private boolean leftByUser;
@@ -40,7 +40,7 @@ final class OpenSale {
     OpenSale(Desk desk, Runnable changed) {
         this.desk = desk;
         this.changed = changed;
-        page = new SalePage(desk, () -> open(""), (sale, lot) -> open(sale));
+        page = new SalePage(desk, () -> open(""), id -> auctions.sale(id));
         card = new SaleCard(this::open);
         start = new SaleStart(desk, this::started);
         form = emptyForm();
@@ -112,7 +112,7 @@ final class OpenSale {
         }
     }
 
-    void begin(AuctionsModel fresh) {
+    void begin(BoardModel fresh) {
         auctions = fresh;
         lookUps = new SaleLookUps(fresh, id -> desk.house().sale(id), desk.ui(), changed);
     }
@@ -122,6 +122,7 @@ final class OpenSale {
         opened = "";
         leftByUser = false;
         preparing = false;
+        page.forget();
     }
 
     SalePage page() {
@@ -145,7 +146,7 @@ final class OpenSale {
 
     /** Updates all sales, whether or not they are visible. */
     void tick() {
-        auctions.sales().forEach((id, sale) -> page.tick(sale, auctions.group(id)));
+        auctions.sales().values().forEach(page::tick);
         start.tick(auctions.sales().values());
         lookUps.tick(desk.view().get().nowMs());
         openTheOnlyOne();
@@ -177,14 +178,11 @@ final class OpenSale {
         }
         SaleModel chosen = auctions.sales().get(selected);
         if (isOpen()) {
-            String id = opened;
+            // An event has a banner for a delay.
+            boolean explained = desk.event().isEmpty() && auctions.row(opened).isPresent();
             page.show(
-                    auctions.sales().get(id),
-                    auctions.lines(false).stream()
-                            .filter(line -> line.auctionId().equals(id))
-                            .map(line -> desk.event().isEmpty() ? line.notice() : "") // An event has a banner for this.
-                            .findFirst()
-                            .orElse(""));
+                    auctions.sale(opened),
+                    explained ? AuctionViews.line(auctions.entry(opened), false).notice() : "");
         } else if (chosen != null) {
             card.show(chosen);
         }

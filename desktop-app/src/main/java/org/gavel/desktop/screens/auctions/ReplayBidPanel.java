@@ -4,22 +4,17 @@ import java.util.List;
 import javafx.scene.Node;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
-import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 
 /** The card beside the ring while the app replays its own recording. Nobody can bid in the past. */
 final class ReplayBidPanel implements BidPanel {
-    static final String REASON = "You can't bid during a replay.";
-
     private BidCard card;
     private String auctionId = "";
 
     @Override
     public Node build(Desk desk) {
-        BidFormModel closed = new BidFormModel();
-        closed.market(BidStanding.closed(REASON), 0);
-        card = new BidCard(new BidForm(closed, () -> {}, yes -> {}));
+        card = new BidCard(new BidForm(new BidFormModel(), () -> {}, yes -> {}));
         desk.view().addListener((property, was, now) -> auctionId = card.showRecording(desk));
         desk.selectedAuction().addListener((property, was, now) -> auctionId = card.showRecording(desk));
         return card;

@@ -16,7 +16,7 @@ final class SaleLookUps {
 
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final AuctionsModel auctions;
+    private final BoardModel auctions;
     private final Function<String, CompletableFuture<SaleInfo>> request;
     private final Executor ui;
     private final Runnable changed;
@@ -25,10 +25,7 @@ final class SaleLookUps {
 
     /** @param changed called when an answer has changed the model */
     SaleLookUps(
-            AuctionsModel auctions,
-            Function<String, CompletableFuture<SaleInfo>> request,
-            Executor ui,
-            Runnable changed) {
+            BoardModel auctions, Function<String, CompletableFuture<SaleInfo>> request, Executor ui, Runnable changed) {
         this.auctions = auctions;
         this.request = request;
         this.ui = ui;

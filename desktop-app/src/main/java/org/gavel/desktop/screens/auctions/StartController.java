@@ -28,7 +28,7 @@ final class StartController {
     private final StartForm form;
     private final Consumer<String> onStarted;
     private final Runnable onLeave;
-    private AuctionsModel auctions;
+    private BoardModel auctions;
     private boolean open;
     private boolean sampleStarting;
     private boolean hasStarted;
@@ -82,7 +82,7 @@ final class StartController {
         return form;
     }
 
-    void begin(AuctionsModel fresh) {
+    void begin(BoardModel fresh) {
         auctions = fresh;
     }
 

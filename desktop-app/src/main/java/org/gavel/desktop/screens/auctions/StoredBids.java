@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.sale.BidLog;
 
 /**
  * Encodes the user's own bids for the preferences. The nodes tell a client that connects late only how an auction
@@ -15,11 +16,8 @@ import org.gavel.desktop.screens.bidform.OwnBid;
  * <p>The text has one line per auction, newest last. A line holds the auction's key and its bids, separated by tabs.
  */
 final class StoredBids {
-    /** Together with {@link #BIDS_MAX}, this keeps the preferences below 100 kB. */
+    /** Together with {@link BidLog#OWN_MAX}, this keeps the preferences below 100 kB. */
     static final int AUCTIONS_MAX = 20;
-
-    /** The number of bids kept for one auction or sale. */
-    static final int BIDS_MAX = 100;
 
     private static final String TAB = "\t";
     private static final Pattern BID = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (.*)");
@@ -52,7 +50,7 @@ final class StoredBids {
         List<String> lines = new ArrayList<>(
                 stored.lines().filter(line -> !line.startsWith(key + TAB)).toList());
         lines.add(oldestFirst.stream()
-                .skip(Math.max(0, oldestFirst.size() - BIDS_MAX))
+                .skip(Math.max(0, oldestFirst.size() - BidLog.OWN_MAX))
                 .map(bid -> bid.seq() + " " + bid.timeMs() + " " + bid.receivedMs() + " " + bid.amountCents() + " "
                         + bid.lot())
                 .collect(Collectors.joining(TAB, key + TAB, "")));

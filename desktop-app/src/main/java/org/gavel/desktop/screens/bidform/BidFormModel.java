@@ -39,8 +39,6 @@ public final class BidFormModel {
         UNANSWERED
     }
 
-    private String auctionId = "";
-    private long group;
     private String title = "";
     private String text = "";
     private Phase phase = Phase.EDITING;
@@ -61,40 +59,15 @@ public final class BidFormModel {
     private long minimumWhenTyped = -1;
     private BidStanding standing = BidStanding.NONE;
 
-    /**
-     * Switches to an auction and clears the form, unless a bid is in flight.
-     *
-     * @param newGroup the number of the auction's group; a cluster that was restarted may reuse an ID such as lamp-1
-     */
-    public boolean choose(String newAuctionId, long newGroup, String newTitle) {
-        if (isFor(newAuctionId, newGroup)) {
-            // An auction may be known before the catalogue entry that gives its title.
-            title = newTitle;
-            return true;
-        }
-        if (phase == Phase.SENDING) {
-            return false;
-        }
-        auctionId = newAuctionId;
-        group = newGroup;
+    /** Sets the name of the item. An auction may be known before the catalogue entry that gives its title. */
+    public void setTitle(String newTitle) {
         title = newTitle;
-        kind = BidKind.BID;
-        offer = null;
-        text = "";
-        suggested = true;
-        become(Phase.EDITING, "");
-        minimumWhenTyped = -1;
-        return true;
     }
 
     private void become(Phase next, String status) {
         phase = next;
         statusText = status;
         confirmation = null;
-    }
-
-    public boolean isFor(String anAuctionId, long itsGroup) {
-        return anAuctionId.equals(auctionId) && itsGroup == group;
     }
 
     /** Updates the auction's current state. */
@@ -483,14 +456,6 @@ public final class BidFormModel {
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
-    }
-
-    public String auctionId() {
-        return auctionId;
-    }
-
-    public long group() {
-        return group;
     }
 
     public String title() {

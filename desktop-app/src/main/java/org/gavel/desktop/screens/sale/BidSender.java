@@ -2,14 +2,14 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
+import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.Offer;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -18,37 +18,86 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.host.BoundedCollections;
 
-/** Follows a bid on a lot or in a single auction from its form to its answer, however late the answer arrives. */
+/**
+ * Points bid forms at a lot or a single auction, and follows a bid from there to its answer, however late that arrives.
+ * Each lot and auction has a form model of its own, so a bid in flight does not block bids on the others.
+ */
 public final class BidSender {
+    /** The number of form models kept, which is far more lots than a user bids on at the same time. */
+    private static final int MODELS_MAX = 1_000;
+
     /**
-     * What a form bids on at present.
+     * What a form bids on.
+     *
+     * @param group tells the auction from another one with the same ID, after a restart of the cluster
+     * @param lot the lot's number, or an empty string in a single auction
+     */
+    private record Target(String auctionId, long group, String lot) {}
+
+    private record Awaited(Target target, BidFormModel model, UnansweredBid bid) {}
+
+    private final Desk desk;
+    private final Function<String, SaleModel> sales;
+    private final Runnable changed;
+    private final Map<Target, BidFormModel> models = BoundedCollections.map(MODELS_MAX);
+    private final List<BidForm> forms = new ArrayList<>();
+    private final List<Awaited> awaited = new ArrayList<>();
+    private Target chosen;
+    private BidFormModel shown = new BidFormModel();
+
+    /**
+     * @param sales finds an auction's model by its ID, or returns null; a model is replaced when the user enters a name
+     * @param changed called when the screen must be refreshed
+     */
+    public BidSender(Desk desk, Function<String, SaleModel> sales, Runnable changed) {
+        this.desk = desk;
+        this.sales = sales;
+        this.changed = changed;
+    }
+
+    /** Creates a form. All forms of a sender show the same bid, so that a bid in flight locks each of them. */
+    public BidForm newForm() {
+        int index = forms.size();
+        Runnable focus = () -> forms.get(index).focusAfterBid();
+        BidForm form = new BidForm(shown, () -> submit(focus), yes -> answerQuestion(yes, focus));
+        form.onOtherName(name -> desk.feeds().switchBidder(name));
+        forms.add(form);
+        return form;
+    }
+
+    /**
+     * Points the forms at a lot.
      *
      * @param lot the lot's number, or an empty string in a single auction
      * @param name the name for a notice, such as "lot 12, Lamp"
-     * @param sale gives the auction's model, or null while the app does not follow it
-     * @param shown tells whether the user can see the answer in the form, so that it needs no notice
      */
-    public record Target(
-            BidFormModel form,
-            String auctionId,
-            String lot,
-            String name,
-            Supplier<SaleModel> sale,
-            BooleanSupplier shown,
-            Consumer<BidResult> onAnswer) {}
+    public void choose(SaleModel sale, String lot, String name, BidStanding standing) {
+        chosen = new Target(sale.id(), sale.group(), lot);
+        shown = models.computeIfAbsent(chosen, any -> new BidFormModel());
+        shown.setTitle(name);
+        shown.market(standing, desk.view().get().nowMs());
+        for (BidForm form : forms) {
+            form.offerOtherName(sale.isSingleAuction() && sale.isClerk() && !desk.readOnly());
+            form.showBidder(desk.settings().name(), sale.isSingleAuction() ? 0 : sale.myPaddle());
+            form.show(shown);
+        }
+    }
 
-    /** A form may show another auction by the time that the outcome is known. */
-    private record Awaited(Target target, String key, long group, UnansweredBid bid) {}
+    /** Points the forms at nothing, so that they send no bid. */
+    public void chooseNothing() {
+        shown = new BidFormModel();
+    }
 
-    private final Desk desk;
-    private final Runnable changed;
-    private final List<Awaited> awaited = new ArrayList<>();
+    /** Drops what was typed and answered, because another feed may repeat the IDs and groups of its auctions. */
+    public void forget() {
+        models.clear();
+    }
 
-    /** @param changed called when the screen must be refreshed */
-    public BidSender(Desk desk, Runnable changed) {
-        this.desk = desk;
-        this.changed = changed;
+    /** Returns the model that the forms show. */
+    public BidFormModel model() {
+        return shown;
     }
 
     /**
@@ -56,18 +105,17 @@ public final class BidSender {
      *
      * @param submitted called when the user has entered a name, if one was needed
      */
-    public void submit(Supplier<Target> target, Runnable submitted) {
+    public void submit(Runnable submitted) {
         // The minimum may rise while the user enters a name. Only the amount that the user saw is sent.
-        String seen = target.get().form.text();
-        desk.feeds()
-                .withName(() -> send(target.get(), submitted, form -> {
-                    form.type(seen);
-                    return form.submit();
-                }));
+        String seen = shown.text();
+        desk.feeds().withName(sending(submitted, model -> {
+            model.type(seen);
+            return model.submit();
+        }));
     }
 
-    public void answerQuestion(Supplier<Target> target, boolean yes, Runnable submitted) {
-        Runnable answer = () -> send(target.get(), submitted, form -> form.answerQuestion(yes));
+    private void answerQuestion(boolean yes, Runnable submitted) {
+        Runnable answer = sending(submitted, model -> model.answerQuestion(yes));
         if (yes) {
             desk.feeds().withName(answer); // A purchase is confirmed before the user has been asked for a name.
         } else {
@@ -75,39 +123,44 @@ public final class BidSender {
         }
     }
 
-    private void send(Target target, Runnable submitted, Function<BidFormModel, Optional<Offer>> decision) {
-        Optional<Offer> offer = decision.apply(target.form);
-        submitted.run();
-        offer.ifPresent(confirmed -> send(target, confirmed));
-        changed.run();
+    /** Returns an action on the lot that is shown now, although another one may be shown by the time that it runs. */
+    private Runnable sending(Runnable submitted, Function<BidFormModel, Optional<Offer>> decision) {
+        Target target = chosen;
+        BidFormModel model = shown;
+        return () -> {
+            Optional<Offer> offer = decision.apply(model);
+            submitted.run();
+            offer.ifPresent(confirmed -> send(target, model, confirmed));
+            changed.run();
+        };
     }
 
-    private void send(Target target, Offer offer) {
-        BidFormModel form = target.form();
+    private void send(Target target, BidFormModel model, Offer offer) {
         String lot = target.lot().isEmpty() ? AuctionRelay.ONLY_LOT : target.lot();
-        Awaited sent = new Awaited(
-                target,
-                form.auctionId(),
-                form.group(),
-                UnansweredBid.of(
-                        target.sale.get(), lot, offer.cents(), form.standing().money()));
+        UnansweredBid bid = UnansweredBid.of(
+                saleOf(target).orElse(null),
+                lot,
+                offer.cents(),
+                model.standing().money());
         request(target, offer)
                 .whenCompleteAsync(
                         (result, failure) -> {
                             if (failure == null) {
-                                target.onAnswer.accept(result);
-                                form.answered(result);
+                                saleOf(target)
+                                        .ifPresent(sale -> sale.answered(
+                                                result, desk.view().get().nowMs()));
+                                model.answered(result);
                             } else if (Failures.cause(failure) instanceof NoAnswerException) {
                                 if (offer.kind() == BidKind.BID) {
-                                    awaited.add(sent);
+                                    awaited.add(new Awaited(target, model, bid));
                                 }
-                                form.unanswered();
+                                model.unanswered();
                             } else {
-                                form.failed(Failures.message(failure));
+                                model.failed(Failures.message(failure));
                             }
                             // The list of lots shows an accepted bid by itself.
-                            if (!target.shown.getAsBoolean() && (target.lot.isEmpty() || form.isError())) {
-                                notifyUser(target, form.message(), form.isError());
+                            if (model != shown && (target.lot().isEmpty() || model.isError())) {
+                                notifyUser(model, model.message(), model.isError());
                             }
                             changed.run();
                         },
@@ -120,25 +173,28 @@ public final class BidSender {
                 : desk.house().say(target.auctionId(), SaleWord.bid(offer.kind(), target.lot(), offer.cents(), 0));
     }
 
+    private Optional<SaleModel> saleOf(Target target) {
+        return Optional.ofNullable(sales.apply(target.auctionId())).filter(sale -> sale.group() == target.group());
+    }
+
     /** Reports the outcome of unanswered bids once their auctions show it. */
     public void settle() {
         for (Awaited one : List.copyOf(awaited)) {
-            Optional.ofNullable(one.target.sale.get()).flatMap(one.bid::resolve).ifPresent(outcome -> {
+            saleOf(one.target).flatMap(one.bid::resolve).ifPresent(outcome -> {
                 awaited.remove(one);
-                BidFormModel form = one.target.form;
-                boolean waiting = form.isFor(one.key, one.group) && form.phase() == BidFormModel.Phase.UNANSWERED;
+                boolean waiting = one.model.phase() == BidFormModel.Phase.UNANSWERED;
                 if (waiting) {
-                    form.settled(outcome.accepted(), outcome.sentence());
+                    one.model.settled(outcome.accepted(), outcome.sentence());
                 }
-                if (!waiting || !one.target.shown.getAsBoolean()) {
-                    notifyUser(one.target, outcome.sentence(), !outcome.accepted());
+                if (!waiting || one.model != shown) {
+                    notifyUser(one.model, outcome.sentence(), !outcome.accepted());
                 }
             });
         }
     }
 
-    private void notifyUser(Target target, String sentence, boolean trouble) {
-        String title = "Your bid on " + target.name();
+    private void notifyUser(BidFormModel model, String sentence, boolean trouble) {
+        String title = "Your bid on " + model.title();
         desk.notify(trouble ? Notice.warning(title, sentence) : Notice.of(title, sentence));
     }
 }

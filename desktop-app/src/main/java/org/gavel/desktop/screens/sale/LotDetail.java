@@ -1,15 +1,18 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.List;
-import java.util.function.Consumer;
 import javafx.fxml.FXML;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
-import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidHistory;
+import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
@@ -17,14 +20,17 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 
-/** The detail panel of one lot: its status, the bid control and its bids. Its photo opens in a dialog. */
-final class LotDetail extends VBox {
+/** The detail panel of a lot or a single auction: its status, the bid control and its bids. */
+public final class LotDetail extends VBox {
     private static final double FULL_FROM_EM = 36;
+    private static final double CHART_FROM_EM = 48;
     private static final double LARGE_FROM_EM = 60;
 
     private final Desk desk;
-    private final LotBids bids;
-    private final ItemSummary summary = new ItemSummary("lot");
+    private final BidSender bids;
+    private final ItemSummary summary;
+    private final PriceChart chart = new PriceChart();
+    private final Tooltip wholeCaption = new Tooltip();
     private final BidForm form;
     private final PurchaseForm purchase;
 
@@ -35,7 +41,10 @@ final class LotDetail extends VBox {
     private BidHistory history;
 
     @FXML
-    private Label premium;
+    private HBox foot;
+
+    @FXML
+    private Label caption;
 
     @FXML
     private Button star;
@@ -43,59 +52,89 @@ final class LotDetail extends VBox {
     @FXML
     private Button enlarge;
 
-    private LotRow row;
     private ItemView.About about;
 
-    /** @param onStar receives the number of the lot whose star the user toggles */
-    LotDetail(Desk desk, LotBids bids, Consumer<String> onStar) {
+    /** @param idPrefix starts the IDs of the parts, such as lot-title and lot-price */
+    public LotDetail(Desk desk, String idPrefix, BidSender bids) {
         this.desk = desk;
         this.bids = bids;
         Fxml.loadInto(this, "lot-detail.fxml");
-        form = new BidForm(new BidFormModel(), () -> bids.submit(row), yes -> bids.answerQuestion(row, yes));
+        body.setId(idPrefix + "-detail");
+        summary = new ItemSummary(idPrefix);
+        form = bids.newForm();
         purchase = new PurchaseForm(desk);
         VBox.setVgrow(purchase, Priority.ALWAYS);
-        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, purchase) : List.of(summary, form, purchase));
-        star.setOnAction(event -> onStar.accept(row.number()));
+        body.getChildren()
+                .addAll(
+                        0,
+                        desk.readOnly() ? List.of(summary, purchase, chart) : List.of(summary, form, purchase, chart));
+        Visibility.show(false, purchase, chart, star);
+        wholeCaption.getStyleClass().add("telling");
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
         summary.setOnPhotoClicked(enlarge::fire);
         heightProperty().addListener((property, was, now) -> {
-            double em = now.doubleValue() / desk.letters().get();
-            summary.brief(em < FULL_FROM_EM);
-            body.getStyleClass().setAll("detail-panel", em >= LARGE_FROM_EM ? "large-figures" : "usual-figures");
+            summary.brief(heightEm() < FULL_FROM_EM);
+            body.getStyleClass()
+                    .setAll("detail-panel", heightEm() >= LARGE_FROM_EM ? "large-figures" : "usual-figures");
         });
     }
 
-    void show(SaleModel sale, LotRow now, ItemView item) {
-        row = now;
-        summary.show(item, !desk.preferences().get().reducedMotion());
-        about = item.about();
-        Visibility.show(about.photo() != Photo.NONE, enlarge);
-        long total = now.lot().bids();
-        history.show(
-                LotViews.history(sale, now),
-                total,
-                total == 0 ? "No bids yet" : total + (total == 1 ? " earlier bid" : " earlier bids"));
-        boolean fixed = now.lot().hasFixedPrice();
+    private double heightEm() {
+        return getHeight() / desk.letters().get();
+    }
+
+    void setOnStar(Runnable action) {
+        star.setOnAction(event -> action.run());
+    }
+
+    /** Adds controls to the panel's last line. */
+    public void addToFoot(Node... controls) {
+        foot.getChildren().addAll(controls);
+    }
+
+    /** Shows a single auction, at which the sender already points, with its price over time and its participants. */
+    public void showAuction(SaleModel sale, ItemView item) {
+        BidStanding standing = bids.model().standing();
+        show(sale, "", item, standing.priceCents(), standing.money());
+        Visibility.show(!item.clock().equals(ItemView.Clock.ENDED), form);
+        List<PriceStep> steps = sale.log().steps();
+        Visibility.show(heightEm() >= CHART_FROM_EM && steps.size() > 1, chart);
+        chart.show(steps, sale.log().estimatedTimeMs(), standing.money());
+        caption.setText(LotViews.participants(sale, item));
+        wholeCaption.setText(caption.getText());
+        caption.setTooltip(wholeCaption);
+    }
+
+    void showLot(SaleModel sale, LotRow row, ItemView item) {
+        bids.choose(sale, row.number(), row.name(), LotViews.standing(sale, row));
+        show(sale, row.number(), item, row.lot().bids() > 0 ? row.lot().priceCents() : -1, sale.money());
+        boolean fixed = row.lot().hasFixedPrice();
         Visibility.show(fixed, purchase);
         Visibility.show(!fixed, history);
         if (fixed) {
-            purchase.show(sale, now);
+            purchase.show(sale, row);
         }
         int permille = fixed ? 0 : sale.info().premiumPermille();
-        premium.setText(
+        caption.setWrapText(true);
+        caption.setText(
                 permille == 0
                         ? ""
                         : "A " + permille / 10 + (permille % 10 == 0 ? "" : "." + permille % 10)
                                 + "% buyer's premium is added to the winning bid.");
-        star.setText(now.starred() ? "Remove star" : "Star");
+        star.setText(row.starred() ? "Remove star" : "Star");
         Visibility.show(!sale.isOver(), star);
         Visibility.show(!sale.isOver() && !fixed, form);
-        form.showBidder(desk.settings().name(), sale.myPaddle());
-        form.show(bids.form(now));
+    }
+
+    private void show(SaleModel sale, String lot, ItemView item, long highCents, MoneyFormat money) {
+        summary.show(item, !desk.preferences().get().reducedMotion());
+        about = item.about();
+        Visibility.show(about.photo() != Photo.NONE, enlarge);
+        history.show(LotViews.history(sale, lot, highCents, money), item.price().bids(), LotViews.noBids(sale, item));
     }
 
     /** Moves the focus to the amount when the user presses B. */
-    void focusBid() {
+    public void focusBid() {
         if (purchase.isVisible()) {
             purchase.focus();
         } else {

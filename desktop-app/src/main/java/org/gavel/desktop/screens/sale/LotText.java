@@ -90,17 +90,18 @@ final class LotText {
     private static String bids(Outcome outcome, SaleModel sale) {
         Deque<String> lines = new ArrayDeque<>();
         for (PlacedBid bid : outcome.placedBids()) {
-            String text = sale.money().format(bid.amountCents()) + "  " + bidderLabel(bid, sale);
+            String text =
+                    sale.money().format(bid.amountCents()) + "  " + bidderLabel(bid.bidder(), bid.shownName(), sale);
             lines.addFirst(outcome.lot() + ": " + BidOrigin.of(bid, outcome).addTo(text));
         }
         return String.join("\n", lines);
     }
 
-    static String bidderLabel(PlacedBid bid, SaleModel sale) {
+    static String bidderLabel(String bidderId, String name, SaleModel sale) {
         return sale.info().bidders().stream()
-                .filter(one -> one.uid().equals(bid.bidder()))
+                .filter(one -> one.uid().equals(bidderId))
                 .findFirst()
                 .map(one -> one.paddle() + " " + sale.nameOf(one.paddle()))
-                .orElse(PlainText.line(bid.shownName()));
+                .orElse(PlainText.line(name));
     }
 }

@@ -1,21 +1,18 @@
 package org.gavel.desktop.screens.sale;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
-import org.gavel.desktop.screens.bidform.BidOrigin;
+import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
-import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.protocol.auction.LotPhase;
-import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.auction.Reason;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
 
@@ -144,47 +141,93 @@ final class LotViews {
                 : "At the hammer: not sold (" + lot.state() + ")";
     }
 
-    /** Returns the lot's recent bids and all known bids of the user, newest first. */
-    static List<HistoryRow> history(SaleModel sale, LotRow row) {
-        NavigableMap<Long, List<HistoryRow>> bySeq = new TreeMap<>();
-        for (OwnBid bid : sale.ownBids()) {
-            if (bid.lot().equals(row.number())) {
-                HistoryRow own = new HistoryRow(
-                        bid.seq(),
-                        bid.timeMs(),
-                        HistoryRow.YOU,
-                        sale.money().format(bid.amountCents()),
-                        isPrice(row, bid.amountCents()),
-                        "",
-                        BidOrigin.DIRECT);
-                bySeq.put(bid.seq(), List.of(own));
-            }
-        }
-        for (AuctionEvent event : sale.events()) {
-            if (event.kind() == EventKind.BID && event.outcome().lot().equals(row.number())) {
-                bySeq.put(event.seq(), rows(sale, row, event));
-            }
-        }
-        List<HistoryRow> all = new ArrayList<>();
-        bySeq.values().forEach(all::addAll);
-        Collections.reverse(all);
-        return HistoryRow.withOneHighBid(all);
+    static BidStanding standing(SaleModel sale, LotRow row) {
+        LotInfo lot = row.lot();
+        long minimum = lot.isOpen() ? lot.minimumCents() : -1;
+        long increment = lot.bids() > 0 && minimum > 0 ? minimum - lot.priceCents() : Steps.usual(lot.priceCents());
+        return new BidStanding(
+                lot.priceCents(),
+                minimum,
+                increment,
+                row.isHighBidder(),
+                row.mine() == LotRow.Mine.TOO_LOW,
+                closedWhy(sale, row),
+                "",
+                sale.money(),
+                new BidStanding.Options(
+                        sale.info().takesMaximums(),
+                        lot.maximumCents(),
+                        lot.buyNowCents(),
+                        Boolean.FALSE.equals(lot.reserveMet())));
     }
 
-    private static List<HistoryRow> rows(SaleModel sale, LotRow row, AuctionEvent event) {
-        return event.outcome().placedBids().stream()
-                .map(bid -> new HistoryRow(
-                        event.seq(),
-                        event.timeMs(),
-                        sale.isUser(bid.bidder()) ? HistoryRow.YOU : LotText.bidderLabel(bid, sale),
-                        sale.money().format(bid.amountCents()),
-                        isPrice(row, bid.amountCents()),
-                        "",
-                        BidOrigin.of(bid, event.outcome())))
-                .toList();
+    private static String closedWhy(SaleModel sale, LotRow row) {
+        LotInfo lot = row.lot();
+        String name = "Lot " + lot.lot();
+        return switch (lot.phase()) {
+            case OPEN ->
+                sale.info().phase() == SalePhase.PAUSED ? "The sale is paused. You can bid again when it resumes." : "";
+            case WAITING ->
+                name + " is not open yet. "
+                        + (row.starred()
+                                ? "You will be notified when it opens."
+                                : "Star it to be notified when it opens.");
+            case SOLD ->
+                name + " was sold to " + sale.highBidder(lot) + " for "
+                        + sale.money().format(lot.priceCents());
+            case PASSED, WITHDRAWN -> name + " was " + lot.state() + ".";
+        };
     }
 
-    private static boolean isPrice(LotRow row, long cents) {
-        return row.lot().bids() > 0 && cents == row.lot().priceCents();
+    /**
+     * Returns the latest bids, newest first. Only a single auction shows rejected bids.
+     *
+     * @param lot the lot's number, or an empty string in a single auction
+     * @param highCents the high bid, or -1 if there is none
+     */
+    static List<HistoryRow> history(SaleModel sale, String lot, long highCents, MoneyFormat money) {
+        return HistoryRow.withOneHighBid(
+                sale.log().ladder(bid -> bid.lot().equals(lot) && (bid.accepted() || lot.isEmpty())).stream()
+                        .map(bid -> new HistoryRow(
+                                bid.seq(),
+                                bid.timeMs(),
+                                bid.own()
+                                        ? HistoryRow.YOU
+                                        : lot.isEmpty()
+                                                ? bid.bidder()
+                                                : LotText.bidderLabel(bid.bidderId(), bid.bidder(), sale),
+                                money.format(bid.amountCents()),
+                                bid.accepted() && bid.amountCents() == highCents,
+                                bid.accepted() ? "" : rejection(bid.reason(), money),
+                                bid.origin()))
+                        .toList());
+    }
+
+    private static String rejection(Reason reason, MoneyFormat money) {
+        return reason.equals(Reason.NONE) ? "no reason given" : reason.sentence(money::format);
+    }
+
+    /** Explains an empty history: bids may exist that the app has not received. */
+    static String noBids(SaleModel sale, ItemView item) {
+        long bids = item.price().bids();
+        if (bids == 0) {
+            return "No bids yet";
+        }
+        if (sale.isSingleAuction() && item.clock().equals(ItemView.Clock.ENDED)) {
+            return "Bid history not available";
+        }
+        return sale.isSingleAuction() && sale.log().isEmpty()
+                ? "Loading bids…"
+                : bids + (bids == 1 ? " earlier bid" : " earlier bids");
+    }
+
+    static String participants(SaleModel sale, ItemView item) {
+        List<String> names = sale.isKnown() ? sale.bidderNames() : List.of();
+        if (names.isEmpty()) {
+            return item.clock().equals(ItemView.Clock.ENDED)
+                    ? ""
+                    : !sale.isKnown() && item.price().bids() > 0 ? "Loading participants…" : "No participants yet";
+        }
+        return names.size() + (names.size() == 1 ? " participant: " : " participants: ") + String.join(", ", names);
     }
 }

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -18,7 +19,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
     private static final double CARD_SHARE = 0.29;
 
     private final Desk desk;
-    private final LotBids bids;
+    private final BidSender bids;
     private final Pictures pictures;
     private final LotsTable table;
     private final ItemBrowser<LotsTable.Choice> browser;
@@ -30,13 +31,14 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
     /** Whether the selection follows the current lot. It does so until the user selects another lot. */
     private boolean follows = true;
 
-    LotsPane(Desk desk, Pictures pictures) {
+    LotsPane(Desk desk, Pictures pictures, Function<String, SaleModel> sales) {
         super();
         this.desk = desk;
-        bids = new LotBids(desk, this::refresh);
+        bids = new BidSender(desk, sales, this::refresh);
         this.pictures = pictures;
         table = new LotsTable(this);
-        card = new LotDetail(desk, bids, this::star);
+        card = new LotDetail(desk, "lot", bids);
+        card.setOnStar(() -> star(chosen));
         browser = new ItemBrowser<>("lot", List.of(LotsTable.Choice.values()), table, this::choose, this::refresh);
         getStyleClass().add("content");
         search = browser.search();
@@ -54,14 +56,16 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
     @Override
     public void show(SaleModel now) {
         sale = now;
-        bids.follow(now);
         refresh();
     }
 
     /** Reports late answers, whether or not the pane is visible. */
-    void settle(SaleModel now) {
-        bids.follow(now);
+    void settle() {
         bids.settle();
+    }
+
+    void forget() {
+        bids.forget();
     }
 
     private void refresh() {
@@ -69,8 +73,9 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
             return;
         }
         LotRow front = sale.currentLot();
+        String before = chosen;
         if (follows && front != null || chosen.isEmpty() && !sale.rows().isEmpty()) {
-            advanceTo(front != null ? front.number() : sale.rows().get(0).number());
+            chosen = front != null ? front.number() : sale.rows().get(0).number();
         }
         String[] words = search.getText().strip().toLowerCase(Locale.ROOT).split("\\s+");
         matching = filtered(browser.filter())
@@ -84,8 +89,10 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         LotRow row = sale.row(chosen);
         card.setVisible(row != null);
         if (row != null) {
-            bids.chosen(chosen);
-            card.show(sale, row, item(row));
+            card.showLot(sale, row, item(row));
+            if (!before.isEmpty() && !before.equals(chosen)) {
+                bids.model().holdBriefly(); // A click at this moment was meant for the previous lot.
+            }
         }
     }
 
@@ -101,14 +108,6 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
                 pictures.photo(sale.info(), row.lot()),
                 desk.event().isEmpty(), // An organiser would think that her guests see the drawing too.
                 desk.view().get().nowMs());
-    }
-
-    /** Selects the sale's current lot. A click at this moment was meant for the previous lot, so it does not bid. */
-    private void advanceTo(String number) {
-        if (!number.equals(chosen) && !chosen.isEmpty()) {
-            bids.form(sale.row(number)).holdBriefly();
-        }
-        chosen = number;
     }
 
     /** Selects the best match when the user presses Enter or Down in the search field. */
@@ -137,7 +136,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
             if (sale.row(chosen).lot().hasFixedPrice()) {
                 card.askToBuy();
             } else {
-                bids.submit(sale.row(chosen));
+                bids.submit(() -> {});
             }
         }
     }

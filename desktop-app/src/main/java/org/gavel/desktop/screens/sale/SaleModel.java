@@ -15,13 +15,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.desktop.screens.sale.LotRow.Mine;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.BidderInfo;
@@ -46,7 +46,10 @@ public final class SaleModel {
     static final int EVENTS_MAX = 60;
 
     private final String me;
+    private final String id;
+    private final long group;
     private final boolean single;
+    private final BidLog log;
     private final Set<String> starred = new HashSet<>();
     private final Set<String> announced = new HashSet<>();
     /** The user's latest bids, accepted or not, newest first, from the sale's ordered events. */
@@ -64,7 +67,6 @@ public final class SaleModel {
 
     private long receivedMs;
     private List<LotRow> rows = List.of();
-    private List<OwnBid> ownBids = List.of();
     private Map<Integer, String> guests = Map.of();
     private Map<String, ResultRow> corrections = Map.of();
     private boolean clockStopped;
@@ -89,21 +91,28 @@ public final class SaleModel {
         }
     }
 
-    /** @param me the user's bidder ID, as 16 hex digits */
+    /** Creates the model of a sale that is on no board. */
     public SaleModel(String me) {
-        this(me, false);
+        this(me, "", 0, false);
     }
 
-    private SaleModel(String me, boolean single) {
+    /**
+     * @param me the user's bidder ID, as 16 hex digits
+     * @param listed the manager's report of the sale or single auction
+     */
+    public SaleModel(String me, AuctionInfo listed) {
+        this(me, listed.auctionId(), listed.group(), !listed.isSale());
+    }
+
+    SaleModel(String me, String id, long group, boolean single) {
         this.me = me;
+        this.id = id;
+        this.group = group;
         this.single = single;
+        log = new BidLog(me);
     }
 
-    /** Returns the model of a single auction. It has no notifications, because those of the board name the item. */
-    public static SaleModel ofSingleAuction(String me) {
-        return new SaleModel(me, true);
-    }
-
+    /** A single auction has no notifications here, because the board may learn of its end first. */
     public boolean isSingleAuction() {
         return single;
     }
@@ -118,7 +127,10 @@ public final class SaleModel {
      * @param nowMs the feed's clock
      */
     public void update(List<AuctionEvent> events, SaleInfo now, long nowMs) {
-        events.forEach(this::update);
+        for (AuctionEvent event : events) {
+            log.absorb(event, nowMs);
+            update(event);
+        }
         if (now != null) {
             update(now, nowMs);
         }
@@ -127,7 +139,11 @@ public final class SaleModel {
     /**
      * Shows the answer to the user's bid in a single auction until its state has caught up, which a failover may delay.
      */
-    public void answered(BidResult result) {
+    public void answered(BidResult result, long nowMs) {
+        if (!single) {
+            return;
+        }
+        log.answered(result, nowMs);
         if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
             answer = result;
             update(info, receivedMs);
@@ -274,6 +290,7 @@ public final class SaleModel {
             }
             if (purchases(row.lot()).size() < purchases(was.lot()).size()) {
                 notifications.add(new SaleNotification(
+                        id,
                         row.number(),
                         "Your purchase was undone: " + row.name(),
                         "A clerk has taken it off your bill.",
@@ -288,6 +305,7 @@ public final class SaleModel {
             }
             if (row.starred() && row.lot().isOpen() && was.lot().phase() == LotPhase.WAITING && !row.isHighBidder()) {
                 notifications.add(new SaleNotification(
+                        id,
                         row.number(),
                         "Lot " + row.number() + " is open",
                         row.lot().title() + ", from " + money().format(row.lot().minimumCents()),
@@ -329,6 +347,7 @@ public final class SaleModel {
                 .map(event -> event.outcome().reason())
                 .orElse(null);
         notifications.add(new SaleNotification(
+                id,
                 row.number(),
                 (was.mine() == Mine.WON ? "Reopened: " : "Your bid was undone: ") + row.name(),
                 (why == null ? "" : "Reason: " + why + ". ")
@@ -348,9 +367,10 @@ public final class SaleModel {
         }
         if (which.size() == 1) {
             notifications.add(new SaleNotification(
-                    which.get(0).number(), what + which.get(0).name(), sentence.apply(which.get(0)), outbid));
+                    id, which.get(0).number(), what + which.get(0).name(), sentence.apply(which.get(0)), outbid));
         } else {
             notifications.add(new SaleNotification(
+                    id,
                     "",
                     what + which.size() + " lots",
                     String.join(", ", which.stream().map(LotRow::number).toList()),
@@ -369,11 +389,11 @@ public final class SaleModel {
                 .filter(LotRow::starred)
                 .filter(row -> announced.add(row.number()))
                 .forEach(row -> notifications.add(new SaleNotification(
-                        row.number(), "Coming up: " + row.name(), SOON_LOTS + " lots come before it", false)));
+                        id, row.number(), "Coming up: " + row.name(), SOON_LOTS + " lots come before it", false)));
     }
 
     /** Returns and clears the notifications since the last call. */
-    List<SaleNotification> notifications() {
+    public List<SaleNotification> notifications() {
         List<SaleNotification> all = List.copyOf(notifications);
         notifications.clear();
         return all;
@@ -384,6 +404,24 @@ public final class SaleModel {
     /** Returns a number that changes whenever anything except the clock changes. */
     long version() {
         return version;
+    }
+
+    public String id() {
+        return id;
+    }
+
+    /** Returns the number of the sale's group. A cluster that was restarted may reuse an ID, but not a group. */
+    public long group() {
+        return group;
+    }
+
+    public BidLog log() {
+        return log;
+    }
+
+    /** Returns whether the sale's nodes have sent its state. Until then it has no lots, and no {@link #info}. */
+    public boolean isKnown() {
+        return info != null;
     }
 
     public SaleInfo info() {
@@ -406,6 +444,11 @@ public final class SaleModel {
     /** Returns the current lot of a live or timed sale, or null if no lot has been opened. */
     public LotRow currentLot() {
         return info.front() == null ? null : row(info.front());
+    }
+
+    public boolean isOutbid(String number) {
+        LotRow row = row(number);
+        return row != null && row.mine() == Mine.OUTBID;
     }
 
     void star(String number) {
@@ -479,7 +522,7 @@ public final class SaleModel {
         return user().map(BidderInfo::paddle).orElse(0);
     }
 
-    boolean isUser(String bidderId) {
+    public boolean isUser(String bidderId) {
         return me.equals(bidderId);
     }
 
@@ -493,15 +536,18 @@ public final class SaleModel {
 
     /** Returns the user's entry among the bidders, or nothing if the user has not joined or has left. */
     public Optional<BidderInfo> user() {
-        return info.bidders().stream().filter(one -> one.uid().equals(me)).findFirst();
+        return Stream.ofNullable(info)
+                .flatMap(known -> known.bidders().stream())
+                .filter(one -> one.uid().equals(me))
+                .findFirst();
     }
 
     public boolean isClerk() {
-        return info.clerks().contains(me);
+        return isKnown() && info.clerks().contains(me);
     }
 
     public boolean isOver() {
-        return info.phase() == SalePhase.FINISHED;
+        return isKnown() && info.phase() == SalePhase.FINISHED;
     }
 
     /** Returns a lot's remaining time, or -1 if it has no closing time. */
@@ -551,15 +597,6 @@ public final class SaleModel {
     /** Returns the format of this sale's amounts. */
     public MoneyFormat money() {
         return new MoneyFormat(info.currency());
-    }
-
-    /** Sets the user's accepted bids, including those from earlier runs of the app. */
-    public void ownBids(List<OwnBid> oldestFirst) {
-        ownBids = oldestFirst;
-    }
-
-    List<OwnBid> ownBids() {
-        return ownBids;
     }
 
     boolean isClockStopped() {

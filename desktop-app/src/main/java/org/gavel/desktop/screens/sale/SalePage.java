@@ -3,13 +3,12 @@ package org.gavel.desktop.screens.sale;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -25,7 +24,6 @@ import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
-import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.auction.SalePhase;
@@ -53,7 +51,6 @@ public final class SalePage extends VBox {
     private static final long CLOCK_MS = 250;
 
     private final Desk desk;
-    private final BiConsumer<String, String> lookAt;
     private final Label title = Labels.of("", "headline");
     private final Label state = Labels.untruncated("");
     private final Label mine = Labels.wrapping("", "subtle");
@@ -71,8 +68,6 @@ public final class SalePage extends VBox {
     private final Map<Tab, ToggleButton> buttons = new EnumMap<>(Tab.class);
     private final StackPane area = new StackPane();
     private Tab selectedTab = Tab.LOTS;
-    /** The outbid notices on display, by sale and lot. */
-    private final Map<String, Notice> outbid = new HashMap<>();
 
     private SaleModel sale;
     private long shownVersion;
@@ -80,17 +75,16 @@ public final class SalePage extends VBox {
 
     /**
      * @param onBack called when the user returns to the list of auctions
-     * @param lookAt opens a sale, given its ID, at a lot, given its number
+     * @param sales finds a sale's model by its ID, or returns null
      */
-    public SalePage(Desk desk, Runnable onBack, BiConsumer<String, String> lookAt) {
+    public SalePage(Desk desk, Runnable onBack, Function<String, SaleModel> sales) {
         super();
         this.desk = desk;
-        this.lookAt = lookAt;
         setId(Ids.Sale.PAGE);
         getStyleClass().add("sale-page");
         guests = new GuestNames(desk);
         pictures = new Pictures(new PublishedPhotos(desk)::of);
-        lots = new LotsPane(desk, pictures);
+        lots = new LotsPane(desk, pictures, sales);
         projector = new ProjectorWindow(desk, pictures);
         tabs.put(Tab.LOTS, lots);
         tabs.put(Tab.CLERK, new ClerkPane(desk, this::toggleProjector));
@@ -180,60 +174,33 @@ public final class SalePage extends VBox {
 
     // ---------------------------------------------------------------- updates
 
-    /**
-     * Shows the sale's notifications and saves the user's marks, whether or not the page is visible.
-     *
-     * @param group the number of the sale's group; a cluster that was restarted may reuse an ID such as evening-1
-     */
-    public void tick(SaleModel model, long group) {
-        String sale = model.info().saleId() + "/" + group;
+    /** Saves the user's marks and reports late answers, whether or not the page is visible. */
+    public void tick(SaleModel model) {
+        String sale = model.id() + "/" + model.group();
         String stored = desk.preferences().get().lots();
         if (restored.add(model)) {
             model.restoreMarks(LotMarks.of(stored, sale));
         } else if (!model.marks().equals(LotMarks.of(stored, sale))) {
             desk.preferences().set(desk.preferences().get().withLots(LotMarks.with(stored, sale, model.marks())));
         }
-        model.notifications().forEach(notification -> notifyUser(model, notification));
-        withdrawOutdated(model);
         projector.show(model);
-        if (this.sale != null && this.sale.info().saleId().equals(model.info().saleId())) {
-            lots.settle(model);
-        }
+        lots.settle();
     }
 
-    private void notifyUser(SaleModel model, SaleNotification notification) {
-        if (model.isClerk() && selectedTab == Tab.CLERK && getScene() != null) {
-            return; // The summary line shows it too, and a notice would cover the clerk's controls.
-        }
-        Notice notice = notification.outbid()
-                ? Notice.warning(notification.title(), notification.sentence())
-                : Notice.of(notification.title(), notification.sentence());
-        String action = notification.lot().isEmpty()
-                ? "Show lots"
-                : notification.outbid() && !desk.readOnly() ? "Bid again" : "Show lot";
-        Notice offered = notice.withAction(action, () -> {
-            lookAt.accept(model.info().saleId(), notification.lot());
-            open(Tab.LOTS);
-            lots.showLot(notification.lot());
-        });
-        if (notification.outbid() && !notification.lot().isEmpty()) {
-            outbid.put(model.info().saleId() + "/" + notification.lot(), offered);
-        }
-        desk.notify(offered);
+    /** Drops what was typed into the bid forms, because another feed has other sales. */
+    public void forget() {
+        lots.forget();
     }
 
-    /** Withdraws the outbid notice of each lot on which the user has bid again or can no longer bid. */
-    private void withdrawOutdated(SaleModel model) {
-        String prefix = model.info().saleId() + "/";
-        outbid.entrySet().removeIf(each -> {
-            LotRow row =
-                    each.getKey().startsWith(prefix) ? model.row(each.getKey().substring(prefix.length())) : null;
-            boolean old = row != null && row.mine() != LotRow.Mine.OUTBID;
-            if (old) {
-                desk.withdraw(each.getValue());
-            }
-            return old;
-        });
+    /** Returns whether the clerk's tab is on screen. */
+    public boolean isShowingClerk() {
+        return selectedTab == Tab.CLERK && getScene() != null;
+    }
+
+    /** Shows a lot, or all of the user's lots if the number is empty. */
+    public void showLot(String number) {
+        open(Tab.LOTS);
+        lots.showLot(number);
     }
 
     /** @param why a sentence on why the sale is held up; empty if it is not */

@@ -6,8 +6,11 @@
  *
  * <p>{@code SaleModel}, {@code SaleDraft}, {@code ProjectorView}, {@code ClerkLine}, {@code ClerkKey},
  * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate}, {@code LotMarks}, {@code LotText}, {@code LotViews}
- * and {@code DisplayedPrice} use no controls. {@code LotBids}, {@code ClerkController} and {@code SaleStart} send the
+ * and {@code DisplayedPrice} use no controls. {@code BidSender}, {@code ClerkController} and {@code SaleStart} send the
  * user's requests and handle the answers.
+ *
+ * <p>A single auction is a sale of one lot, and uses the same {@code SaleModel}, {@code BidSender} and
+ * {@code LotDetail}.
  *
  * <p>An unchanged lot keeps its row. One click bids the amount that the user saw, on the lot that the user saw. The
  * clerk's focus stays in one input line, and rejections appear below it. A running sale never shows a reserve.

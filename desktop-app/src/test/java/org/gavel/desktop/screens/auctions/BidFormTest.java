@@ -80,6 +80,33 @@ class BidFormTest extends AuctionsWindow {
                 () -> robot.lookup(TOO_LOW).tryQuery().isPresent());
     }
 
+    @Test
+    void shouldGiveEachAuctionItsOwnAmountAndLock() {
+        open(
+                false,
+                Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000),
+                Auctions.info("vase-2", "vase", "running", 9_000, null, 0, 60_000));
+        TestWindow.await("both are followed", () -> house.listeners.size() == 2);
+        TextField amount = window.find(Ids.Auctions.AMOUNT, TextField.class);
+        Button bid = window.find(Ids.Auctions.BID, Button.class);
+
+        TestWindow.run(() -> {
+            amount.setText("60");
+            bid.fire();
+            window.window().selectedAuction().set("vase-2");
+            assertThat(amount.getText()).isEmpty();
+            amount.setText("95");
+            bid.fire();
+            window.window().selectedAuction().set("lamp-1");
+            assertThat(amount.getText()).isEqualTo("60");
+            assertThat(amount.isEditable()).isFalse();
+        });
+
+        assertThat(house.bids)
+                .extracting(sent -> sent.auctionId() + " " + sent.amountCents())
+                .containsExactly("lamp-1 6000", "vase-2 9500");
+    }
+
     /** All nodes were restarted, so a new auction has the same ID. */
     @Test
     void shouldClearTheAnswerWhenANewAuctionReusesTheId() {

@@ -8,7 +8,9 @@ import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.screens.bidform.BidForm;
+import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
@@ -58,8 +60,8 @@ class BidPanelTest extends AuctionsWindow {
         AuctionInfo info = Auctions.info("lamp-1", "lamp", "electing", 0, null, 0, 0);
         open(false, info);
 
-        AuctionRow row =
-                new BoardRows("").row(info, null, new BidLog(""), null, Auctions.view(0, Auctions.market(0, info)));
+        AuctionRow row = BoardRows.ofItem(
+                info, new SaleModel("", info), new Countdown(), null, Auctions.view(0, Auctions.market(0, info)));
 
         assertThat(row.paused()).isFalse();
     }

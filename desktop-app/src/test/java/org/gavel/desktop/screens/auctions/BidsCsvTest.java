@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import org.gavel.desktop.screens.bidform.BidOrigin;
+import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionListener;
 import org.junit.jupiter.api.Test;
@@ -25,12 +27,14 @@ class BidsCsvTest {
                 seq,
                 timeMs,
                 EVENING_MS + receivedMs,
+                "",
                 bidder,
                 false,
                 cents,
                 reason.isEmpty(),
                 Reason.ofText(reason),
-                "");
+                "",
+                BidOrigin.DIRECT);
     }
 
     private static String csv(Locale region, BidsCsv.Auction... auctions) {
@@ -117,7 +121,7 @@ class BidsCsvTest {
     @Test
     void shouldExportAllAuctionsToOneFileAndReportMissingBids(@TempDir Path dir) throws IOException {
         Map<String, AuctionListener> listeners = new TreeMap<>();
-        AuctionsModel model = new AuctionsModel(
+        BoardModel model = new BoardModel(
                 Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
         model.tick(Auctions.view(
                 1_000,
@@ -140,7 +144,8 @@ class BidsCsvTest {
 
     @Test
     void shouldNameTheLotOfASale() {
-        BidLine bid = new BidLine(3, 0, EVENING_MS, "noa", false, 5_050, true, Reason.NONE, "12a");
+        BidLine bid =
+                new BidLine(3, 0, EVENING_MS, "", "noa", false, 5_050, true, Reason.NONE, "12a", BidOrigin.DIRECT);
         assertThat(csv(Locale.US, new BidsCsv.Auction("An evening", "evening-1", List.of(bid), 0, false)))
                 .contains("\"An evening, lot 12a\",\"evening-1\",3,");
     }

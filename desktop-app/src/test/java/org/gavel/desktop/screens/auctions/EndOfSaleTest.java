@@ -19,7 +19,7 @@ class EndOfSaleTest {
 
     private final SampleSale lots = SampleSale.waiting("silent", 1, Auctions.ME).open(1);
     private final List<AuctionListener> listeners = new ArrayList<>();
-    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, one) -> listeners.add(one));
+    private final BoardModel model = new BoardModel(Auctions.ME, "mika", (id, one) -> listeners.add(one));
     private AuctionListener listener;
     private long nowMs;
 

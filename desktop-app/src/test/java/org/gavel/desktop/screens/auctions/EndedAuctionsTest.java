@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.junit.jupiter.api.Test;
@@ -13,8 +14,8 @@ import org.junit.jupiter.api.Test;
 /** Tests how the board shows auctions that have ended. */
 class EndedAuctionsTest {
     private final Map<String, AuctionListener> listeners = new LinkedHashMap<>();
-    private final AuctionsModel model = new AuctionsModel(
-            Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+    private final BoardModel model =
+            new BoardModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
 
     private AuctionRow row() {
         return model.rows().get(0);
@@ -42,7 +43,7 @@ class EndedAuctionsTest {
 
     /** Lets the user bid, delivers the outcome, and returns the row's status and result, such as "won, sold to you". */
     private String ended(String outcome) {
-        AuctionsModel fresh = new AuctionsModel(
+        BoardModel fresh = new BoardModel(
                 Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
         Market market = Auctions.market(1_000, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000));
         fresh.tick(Auctions.view(1_000, market));
@@ -65,8 +66,8 @@ class EndedAuctionsTest {
         assertThat(row().result()).isEqualTo("sold to you for €50");
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.ME, "mika", 5_000));
         model.tick(Auctions.view(61_000, Auctions.market(61_000, finished)));
-        assertThat(model.happenings())
-                .extracting(Happening::title)
+        assertThat(model.notifications())
+                .extracting(SaleNotification::title)
                 .as("notified once")
                 .containsExactly("You won Banker's lamp");
     }
@@ -78,13 +79,13 @@ class EndedAuctionsTest {
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 1, 1_000, Auctions.ME, "mika", 5_000));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_000, Auctions.NOA, "noa", 6_000));
         tick(2_000);
-        model.happenings();
+        model.notifications();
         AuctionInfo finished = Auctions.info("lamp-1", "lamp", "finished", 7_000, "mika", 3, 0);
         model.tick(Auctions.view(60_000, Auctions.market(60_000, finished)));
         assertThat(row().mine()).isNotIn(Mine.LOST, Mine.WON);
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.ME, "mika", 7_000));
         model.tick(Auctions.view(61_000, Auctions.market(61_000, finished)));
-        assertThat(model.happenings()).extracting(Happening::title).containsExactly("You won Banker's lamp");
+        assertThat(model.notifications()).extracting(SaleNotification::title).containsExactly("You won Banker's lamp");
     }
 
     @Test
@@ -98,9 +99,9 @@ class EndedAuctionsTest {
                 2_000, Auctions.market(2_000, lapsed, Auctions.info("vase-2", "vase", "lapsed", 0, null, 0, 0))));
         model.tick(Auctions.view(3_000, Auctions.market(3_000, lapsed)));
         assertThat(model.rows()).isEmpty();
-        assertThat(model.happenings())
+        assertThat(model.notifications())
                 .as("notified once, and only for the user's own auction")
-                .extracting(Happening::title)
+                .extracting(SaleNotification::title)
                 .containsExactly("Your auction of Banker's lamp did not start");
     }
 
@@ -117,7 +118,7 @@ class EndedAuctionsTest {
         model.tick(Auctions.view(2_000, Auctions.market(2_000, won)));
         assertThat(model.rows()).extracting(AuctionRow::mine).containsExactly(Mine.WON, Mine.NOTHING);
         assertThat(model.summary()).isEqualTo("You won 1 for €70 · 0 running, 2 ended");
-        assertThat(model.happenings())
+        assertThat(model.notifications())
                 .as("an old result causes no notification")
                 .isEmpty();
     }
@@ -131,6 +132,6 @@ class EndedAuctionsTest {
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.ME, "mika", 6_000));
         tick(3_000);
         assertThat(row().mine()).isEqualTo(Mine.WON);
-        assertThat(model.happenings()).extracting(Happening::title).containsExactly("You won Banker's lamp");
+        assertThat(model.notifications()).extracting(SaleNotification::title).containsExactly("You won Banker's lamp");
     }
 }

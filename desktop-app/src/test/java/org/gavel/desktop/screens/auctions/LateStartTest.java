@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.sale.PriceStep;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
@@ -18,8 +19,8 @@ class LateStartTest {
     private static final long END_MS = 600_000;
 
     private final Map<String, AuctionListener> listeners = new HashMap<>();
-    private final AuctionsModel model = new AuctionsModel(
-            Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+    private final BoardModel model =
+            new BoardModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
 
     /** Returns a snapshot of an auction whose last entry was noa's bid of 60.00 at 0:38. */
     static AuctionEvent snapshot() {
@@ -44,12 +45,12 @@ class LateStartTest {
         assertThat(model.rows().get(0).leftMs()).isEqualTo(END_MS - 133_000);
 
         AuctionEvent bid = Auctions.bid("lamp-1", 6, 133_400, Auctions.ME, "mika", 6_500);
-        model.answered("lamp-1", new BidResult(6, bid.outcome()), 2_000);
-        assertThat(model.book("lamp-1").steps()).endsWith(new PriceStep(133_000, 6_500));
+        model.sale("lamp-1").answered(new BidResult(6, bid.outcome()), 2_000);
+        assertThat(model.sale("lamp-1").log().steps()).endsWith(new PriceStep(133_000, 6_500));
 
         listeners.get("lamp-1").onEvent(bid);
         tick(2_050, at132);
-        assertThat(model.book("lamp-1").steps())
+        assertThat(model.sale("lamp-1").log().steps())
                 .containsExactly(new PriceStep(38_000, 6_000), new PriceStep(133_400, 6_500));
     }
 
@@ -64,7 +65,7 @@ class LateStartTest {
         model.syncOwnBids(stored);
         tick(1_000, Auctions.info("lamp-1", 2, "lamp", "finished", 6_000, "noa", 5, 0));
 
-        assertThat(model.book("lamp-1").ownBids()).containsExactly(own);
+        assertThat(model.sale("lamp-1").log().ownBids()).containsExactly(own);
         assertThat(model.syncOwnBids(stored)).isEqualTo(stored);
     }
 

@@ -16,7 +16,7 @@ class MaximumAndBuyNowTest {
 
     @BeforeEach
     void choose() {
-        form.choose("lamp-1", 1, "Lamp");
+        form.setTitle("Lamp");
         market(20_00, false, null, null);
     }
 

@@ -19,7 +19,7 @@ class TicketModelTest {
 
     @BeforeEach
     void choose() {
-        ticket.choose("lamp-1", 1, "Lamp");
+        ticket.setTitle("Lamp");
         market(12_000, false);
     }
 
@@ -46,8 +46,8 @@ class TicketModelTest {
 
     @Test
     void shouldTakeTheItemsNameWhenItComesAfterTheAuction() {
-        ticket.choose("clock-2", 2, "clock");
-        assertThat(ticket.choose("clock-2", 2, "Mantel clock")).isTrue();
+        ticket.setTitle("clock");
+        ticket.setTitle("Mantel clock");
         assertThat(ticket.title()).isEqualTo("Mantel clock");
     }
 
@@ -110,7 +110,6 @@ class TicketModelTest {
         waiting("Another computer takes it over.");
         assertThat(ticket.message()).isEqualTo("Sending… Another computer takes it over.");
         market(12_000, false);
-        assertThat(ticket.choose("vase-2", 2, "Vase")).isFalse();
 
         ticket.answered(accepted(41, 12_500));
         assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
@@ -267,13 +266,5 @@ class TicketModelTest {
         market(13_500, false);
         assertThat(ticket.text()).isEqualTo("140.00");
         assertThat(ticket.canSubmit()).isTrue();
-    }
-
-    @Test
-    void shouldBeginAFreshTicketForAnotherAuction() {
-        ticket.type("125");
-        assertThat(ticket.choose("vase-2", 2, "Vase")).isTrue();
-        assertThat(ticket.text()).isEmpty();
-        assertThat(ticket.auctionId()).isEqualTo("vase-2");
     }
 }

@@ -16,7 +16,7 @@ class UnansweredBidTest {
     private static final String ME = "0000000000000007";
     private static final String NOA = "00000000000000aa";
 
-    private final SaleModel sale = SaleModel.ofSingleAuction(ME);
+    private final SaleModel sale = new SaleModel(ME, "lamp-1", 2, true);
     private UnansweredBid unanswered;
 
     @BeforeEach

@@ -1,10 +1,12 @@
-package org.gavel.desktop.screens.auctions;
+package org.gavel.desktop.screens.sale;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.desktop.screens.bidform.OwnBid;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionEvent;
@@ -13,12 +15,14 @@ import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
 
 /**
- * The history of one auction or sale, from its ordered events: the bids, the prices over time and the clock. How its
- * lots stand now is in a {@link SaleModel}. It uses no controls and is confined to one thread.
+ * The history of one auction or sale, from its ordered events: the bids, the prices over time and the clock. It is part
+ * of a {@link SaleModel}, uses no controls and is confined to one thread.
  */
-final class BidLog {
-    /** The number of bids kept for the export. {@link AuctionsModel#BOOKS_MAX} full logs take 60 MB. */
-    static final int LINES_MAX = 2_000;
+public final class BidLog {
+    /** The number of the user's bids that are kept, also across restarts of the app. */
+    public static final int OWN_MAX = 100;
+    /** The number of bids kept for the export. A full board of full logs takes 60 MB. */
+    public static final int LINES_MAX = 2_000;
     /** The number of bids that the history shows. */
     static final int LADDER_MAX = 200;
     /** The number of prices kept for the chart. */
@@ -37,6 +41,7 @@ final class BidLog {
     private long endsAtMs = Outcome.ABSENT;
     private long timeMs;
     private long heardMs;
+    private long countdownMs = -1;
     private long lastSeq;
     private Outcome closing;
     private boolean current;
@@ -57,14 +62,10 @@ final class BidLog {
         record(event, nowMs);
     }
 
-    /**
-     * Records the answer to one of the user's bids, whose event may come later or never, as after a failover.
-     *
-     * @param estimatedTimeMs the auction time, which an answer does not carry
-     */
-    void answered(BidResult result, long estimatedTimeMs, long nowMs) {
+    /** Records the answer to one of the user's bids, whose event may come later or never, as after a failover. */
+    void answered(BidResult result, long nowMs) {
         if (result.seq() > 0 && result.outcome().isBid() && !lines.containsKey(result.seq())) {
-            record(AuctionEvent.of("", result.seq(), estimatedTimeMs, result.outcome(), true), nowMs);
+            record(AuctionEvent.of("", result.seq(), estimatedTimeMs(), result.outcome(), true), nowMs);
         }
     }
 
@@ -96,8 +97,15 @@ final class BidLog {
     }
 
     private void addLines(AuctionEvent event, long nowMs) {
-        List<BidLine> placed = BidLines.of(event, me, nowMs);
-        put(lines, event.seq(), placed, LINES_MAX);
+        List<BidLine> placed = BidLine.of(event, me, nowMs);
+        lines.put(event.seq(), placed);
+        if (lines.size() > LINES_MAX) {
+            // The user's own bids stay, however many others follow in a large sale.
+            lines.keySet().stream()
+                    .filter(seq -> !ownBids.containsKey(seq))
+                    .findFirst()
+                    .ifPresent(lines::remove);
+        }
         for (BidLine line : placed) {
             if (line.own() && line.accepted()) {
                 keep(new OwnBid(
@@ -111,7 +119,7 @@ final class BidLog {
     }
 
     private void keep(OwnBid bid) {
-        put(ownBids, bid.seq(), bid, StoredBids.BIDS_MAX);
+        put(ownBids, bid.seq(), bid, OWN_MAX);
     }
 
     private static <T> void put(NavigableMap<Long, T> kept, long seq, T value, int max) {
@@ -122,80 +130,90 @@ final class BidLog {
     }
 
     /** Adds the user's bids from an earlier run of the app. */
-    void restore(List<OwnBid> earlier, String myName) {
+    public void restore(List<OwnBid> earlier, String myName) {
         for (OwnBid bid : earlier) {
             keep(bid);
             BidLine line = new BidLine(
                     bid.seq(),
                     bid.timeMs(),
                     bid.receivedMs(),
+                    "",
                     myName,
                     true,
                     bid.amountCents(),
                     true,
                     Reason.NONE,
-                    bid.lot());
+                    bid.lot(),
+                    BidOrigin.DIRECT);
             lines.putIfAbsent(bid.seq(), List.of(line));
         }
     }
 
     /** Returns the user's latest accepted bids, oldest first. */
-    List<OwnBid> ownBids() {
+    public List<OwnBid> ownBids() {
         return List.copyOf(ownBids.values());
     }
 
     /** Returns false after a snapshot, which carries the time of the log's last entry, however long ago that was. */
-    boolean isCurrent() {
+    public boolean isCurrent() {
         return current;
     }
 
-    /** Returns the auction time at which this much time is left, or that of the newest event if either is unknown. */
-    long timeMsAt(long leftMs) {
-        return leftMs < 0 || endsAtMs == Outcome.ABSENT ? timeMs : Math.max(timeMs, endsAtMs - leftMs);
+    /** @param leftMs the time left as the board shows it, or -1 */
+    public void setCountdownMs(long leftMs) {
+        countdownMs = leftMs;
     }
 
-    boolean isEmpty() {
+    /** Returns the present auction time by the countdown, or that of the newest event if the end is unknown. */
+    long estimatedTimeMs() {
+        return countdownMs < 0 || endsAtMs == Outcome.ABSENT ? timeMs : Math.max(timeMs, endsAtMs - countdownMs);
+    }
+
+    public boolean isEmpty() {
         return lastSeq == 0 && closing == null;
     }
 
-    boolean isClosed() {
+    public boolean isClosed() {
         return closing != null;
     }
 
     /** Returns the outcome that ended the auction, or null. */
-    Outcome closing() {
+    public Outcome closing() {
         return closing;
     }
 
     /** Returns the feed's clock at the newest event. */
-    long heardMs() {
+    public long heardMs() {
         return heardMs;
     }
 
     /** Returns the time that was left at the newest event, or {@link Outcome#ABSENT} while no end is known. */
-    long leftMs() {
+    public long leftMs() {
         return endsAtMs == Outcome.ABSENT || heardMs == 0 ? Outcome.ABSENT : Math.max(0, endsAtMs - timeMs);
     }
 
-    /** Returns the latest bids, newest first. */
-    List<BidLine> ladder() {
+    /** Returns the latest bids that meet a condition, newest first. */
+    public List<BidLine> ladder(Predicate<BidLine> wanted) {
         List<BidLine> newest = new ArrayList<>();
-        lines.descendingMap().values().stream().limit(LADDER_MAX).forEach(placed -> newest.addAll(0, placed));
+        lines.descendingMap().values().stream()
+                .filter(placed -> wanted.test(placed.get(0)))
+                .limit(LADDER_MAX)
+                .forEach(placed -> newest.addAll(0, placed));
         Collections.reverse(newest);
         return newest.subList(0, Math.min(newest.size(), LADDER_MAX));
     }
 
     /** Returns all bids that are kept, oldest first. */
-    List<BidLine> lines() {
+    public List<BidLine> lines() {
         return lines.values().stream().flatMap(List::stream).toList();
     }
 
     /** Returns how many of an auction's accepted bids were never received or have been dropped. */
-    long missing(long bids) {
+    public long missing(long bids) {
         return Math.max(0, bids - lines().stream().filter(BidLine::accepted).count());
     }
 
-    List<PriceStep> steps() {
+    public List<PriceStep> steps() {
         return List.copyOf(steps.values());
     }
 }

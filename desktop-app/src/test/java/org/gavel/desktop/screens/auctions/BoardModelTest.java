@@ -7,6 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.desktop.screens.bidform.BidOrigin;
+import org.gavel.desktop.screens.sale.BidLine;
+import org.gavel.desktop.screens.sale.BidLog;
+import org.gavel.desktop.screens.sale.PriceStep;
+import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
@@ -15,9 +20,9 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartResult;
 import org.junit.jupiter.api.Test;
 
-class AuctionsModelTest {
+class BoardModelTest {
     private final Map<String, AuctionListener> listeners = new LinkedHashMap<>();
-    private final AuctionsModel model = new AuctionsModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+    private final BoardModel model = new BoardModel(Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
 
     private AuctionRow row() {
         return model.rows().get(0);
@@ -96,19 +101,19 @@ class AuctionsModelTest {
         tick(2_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
         assertThat(row().leader()).isEqualTo("you");
-        assertThat(model.happenings()).isEmpty();
+        assertThat(model.notifications()).isEmpty();
 
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 6_000));
         tick(3_000);
         assertThat(row().mine()).isEqualTo(Mine.OUTBID);
-        assertThat(model.happenings()).containsExactly(new Happening("lamp-1", "Outbid on Banker's lamp", "noa bid €60. Min bid is now €65", true));
+        assertThat(model.notifications()).containsExactly(new SaleNotification("lamp-1", "", "Outbid on Banker's lamp", "noa bid €60. Min bid is now €65", true));
 
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.NOA, "noa", 6_000));
         tick(4_000);
         assertThat(row().mine()).isEqualTo(Mine.LOST);
         assertThat(row().result()).isEqualTo("sold to noa for €60");
-        assertThat(model.happenings()).extracting(Happening::bidAgain).containsExactly(false);
-        assertThat(model.happenings()).as("told once").isEmpty();
+        assertThat(model.notifications()).extracting(SaleNotification::outbid).containsExactly(false);
+        assertThat(model.notifications()).as("told once").isEmpty();
     }
 
     @Test
@@ -121,11 +126,11 @@ class AuctionsModelTest {
             + "\",\"name\":\"mika\",\"amountCents\":5000,\"priceCents\":5000,\"leader\":\"" + Auctions.NOA + "\",\"leaderName\":\"noa\",\"minimumCents\":5500,\"bids\":1,"
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
-        BidLog book = model.book("lamp-1");
-        assertThat(book.ladder()).containsExactly(new BidLine(4, 1_100, 2_000, "mika", true, 5_000, false, Reason.ofText("bid at least 55.00"), ""),
-            new BidLine(3, 1_000, 2_000, "noa", false, 5_000, true, Reason.NONE, ""));
+        BidLog book = model.sale("lamp-1").log();
+        assertThat(book.ladder(bid -> true)).containsExactly(new BidLine(4, 1_100, 2_000, Auctions.ME, "mika", true, 5_000, false, Reason.ofText("bid at least 55.00"), "", BidOrigin.DIRECT),
+            new BidLine(3, 1_000, 2_000, Auctions.NOA, "noa", false, 5_000, true, Reason.NONE, "", BidOrigin.DIRECT));
         assertThat(book.steps()).containsExactly(new PriceStep(1_000, 5_000));
-        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).containsExactly("noa");
+        assertThat(model.sale("lamp-1").bidderNames()).containsExactly("noa");
     }
 
     @Test
@@ -136,7 +141,7 @@ class AuctionsModelTest {
         lamp.onEvent(Auctions.bid("lamp-1", 2, 0, "", "", 4_000));
         lamp.onEvent(Auctions.bid("lamp-1", 3, 900, Auctions.NOA, "noa", 5_000));
         tick(2_000);
-        assertThat(model.book("lamp-1").steps()).containsExactly(new PriceStep(0, 4_000), new PriceStep(900, 5_000));
+        assertThat(model.sale("lamp-1").log().steps()).containsExactly(new PriceStep(0, 4_000), new PriceStep(900, 5_000));
     }
 
     @Test
@@ -149,8 +154,8 @@ class AuctionsModelTest {
         tick(2_000);
         assertThat(row().mine()).isEqualTo(Mine.SELLING);
         assertThat(row().leftMs()).isEqualTo(40_000);
-        assertThat(model.incrementCents("lamp-1")).isEqualTo(700);
-        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).containsExactly("noa");
+        assertThat(row().terms().incrementCents()).isEqualTo(700);
+        assertThat(model.sale("lamp-1").bidderNames()).containsExactly("noa");
     }
 
     @Test
@@ -180,7 +185,7 @@ class AuctionsModelTest {
 
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_500, Auctions.NOA, "noa", 7_000));
         tick(4_000);
-        assertThat(model.happenings()).extracting(Happening::title).containsExactly("Outbid on Banker's lamp");
+        assertThat(model.notifications()).extracting(SaleNotification::title).containsExactly("Outbid on Banker's lamp");
     }
 
     /** A 'leave' in the terminal ends all sessions of its bidder, the window's among them. */
@@ -201,13 +206,13 @@ class AuctionsModelTest {
         AuctionListener first = listeners.remove("lamp-1");
         first.onNotice("reconnecting", "birch is silent; looking for the active of lamp-1");
         tick(1_050);
-        assertThat(model.notice("lamp-1")).isNotEmpty();
+        assertThat(model.entry("lamp-1").notice()).isNotEmpty();
         first.onEnd(new RefusedException("nobody knows lamp-1 any more"));
         tick(1_100);
         model.tick(Auctions.view(2_000, Auctions.market(2_000, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000))));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 5_000, Auctions.NOA, "noa", 5_000));
         tick(2_100);
-        assertThat(model.notice("lamp-1")).isEmpty();
+        assertThat(model.entry("lamp-1").notice()).isEmpty();
     }
 
     /** Its number is known before the order has told it, or after a take-over, when the order never does. */
@@ -216,17 +221,17 @@ class AuctionsModelTest {
         tick(1_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.NOA, "noa", 5_000));
         tick(2_000);
-        model.answered("lamp-1", new BidResult(5, Auctions.bid("lamp-1", 5, 0, Auctions.ME, "mika", 7_000).outcome()), 2_500);
+        model.sale("lamp-1").answered(new BidResult(5, Auctions.bid("lamp-1", 5, 0, Auctions.ME, "mika", 7_000).outcome()), 2_500);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 1_200, Auctions.NOA, "noa", 6_000));
         tick(2_600);
         assertThat(row().priceCents()).isEqualTo(7_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
         assertThat(model.lines(false).get(0).price()).as("in the middle of the ring, too").isEqualTo("€70");
-        assertThat(model.happenings()).isEmpty();
+        assertThat(model.notifications()).isEmpty();
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 1_500, Auctions.ME, "mika", 7_000));
         tick(2_700);
-        assertThat(model.book("lamp-1").ladder()).extracting(BidLine::amountCents).as("each once, in its order").containsExactly(7_000L, 6_000L, 5_000L);
-        assertThat(model.book("lamp-1").steps()).extracting(PriceStep::priceCents).containsExactly(5_000L, 7_000L);
+        assertThat(model.sale("lamp-1").log().ladder(bid -> true)).extracting(BidLine::amountCents).as("each once, in its order").containsExactly(7_000L, 6_000L, 5_000L);
+        assertThat(model.sale("lamp-1").log().steps()).extracting(PriceStep::priceCents).containsExactly(5_000L, 7_000L);
     }
 
     @Test
@@ -267,7 +272,7 @@ class AuctionsModelTest {
         assertThat(row().title() + row().leader()).doesNotContain("\n", "\u202e");
         listeners.get("vase-1").onEvent(Auctions.bid("vase-1", 3, 1_000, Auctions.NOA, "\u202ezed", 5_000));
         model.tick(Auctions.view(2_000, Auctions.market(1_000, vase)));
-        assertThat(row().leader() + model.book("vase-1").ladder().get(0).bidder()).isEqualTo("zedzed");
+        assertThat(row().leader() + model.sale("vase-1").log().ladder(bid -> true).get(0).bidder()).isEqualTo("zedzed");
     }
 
     @Test
@@ -284,7 +289,7 @@ class AuctionsModelTest {
         assertThat(row().mine()).isEqualTo(Mine.NOTHING);
         lamp.onEvent(Auctions.event("lamp-1", 9, 300, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{},\"participants\":[]}"));
         tick(4_000);
-        assertThat(model.single("lamp-1").orElseThrow().bidderNames()).as("left while the cluster was unreachable").isEmpty();
+        assertThat(model.sale("lamp-1").bidderNames()).as("left while the cluster was unreachable").isEmpty();
     }
 
     @Test
@@ -294,7 +299,7 @@ class AuctionsModelTest {
         tick(2_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_000, Auctions.NOA, "noa", 6_000));
         model.tick(Auctions.view(3_000, Auctions.market(3_000, Auctions.info("lamp-1", "lamp", "running", 7_000, "zed", 3, 50_000))));
-        assertThat(model.happenings()).extracting(Happening::sentence).containsExactly("zed bid €70");
+        assertThat(model.notifications()).extracting(SaleNotification::sentence).containsExactly("zed bid €70");
     }
 
     @Test
@@ -302,7 +307,7 @@ class AuctionsModelTest {
         AuctionInfo[] infos = IntStream.range(0, 50).mapToObj(i -> Auctions.info("lamp-" + (100 + i), "lamp", "running", 4_000, null, 0, 60_000))
             .toArray(AuctionInfo[]::new);
         model.tick(Auctions.view(1_000, Auctions.market(1_000, infos)));
-        assertThat(listeners).hasSize(AuctionsModel.FOLLOWED_MAX);
+        assertThat(listeners).hasSize(BoardModel.FOLLOWED_MAX);
         assertThat(model.rows()).hasSize(50);
     }
 
@@ -314,14 +319,14 @@ class AuctionsModelTest {
         }
         tick(2_000);
         assertThat(row().priceCents()).isEqualTo(5_000 + AuctionInbox.EVENTS_MAX + 10);
-        assertThat(model.book("lamp-1").lines()).hasSize(BidLog.LINES_MAX);
+        assertThat(model.sale("lamp-1").log().lines()).hasSize(BidLog.LINES_MAX);
     }
 
     /** The manager knows its auction no more, as after all nodes were started again; the client has not given it up yet. */
     @Test
     void shouldRememberWhatItFollowsHoweverManyAuctionsCameAfterIt() {
         AuctionInfo lamp = Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000);
-        for (int i = 2; i <= AuctionsModel.BOOKS_MAX + 1; i++) {
+        for (int i = 2; i <= BoardModel.KEPT_MAX + 1; i++) {
             AuctionInfo vase = Auctions.info("vase-" + i, "vase", "running", 9_000, null, 0, 60_000);
             model.tick(Auctions.view(1_000L * i, Auctions.market(1_000L * i, lamp, vase)));
             listeners.get("vase-" + i).onEvent(Auctions.closed("vase-" + i, 5, Auctions.NOA, "noa", 9_000));
@@ -329,10 +334,10 @@ class AuctionsModelTest {
         AuctionInfo first = Auctions.info("vase-1", 4711, "vase", "running", 9_000, null, 0, 60_000);
         model.tick(Auctions.view(900_000, Auctions.market(900_000, first)));
         assertThat(model.rows()).filteredOn(row -> !row.isOver()).extracting(AuctionRow::auctionId).containsExactly("vase-1");
-        assertThat(model.rows()).as("what is over stays").hasSizeGreaterThan(AuctionsModel.BOOKS_MAX / 2);
+        assertThat(model.rows()).as("what is over stays").hasSizeGreaterThan(BoardModel.KEPT_MAX / 2);
         listeners.get("lamp-1").onEnd(new RefusedException("it is gone"));
         model.tick(Auctions.view(901_000, Auctions.market(901_000, first)));
-        assertThat(model.book("lamp-1").isEmpty()).isTrue();
+        assertThat(model.sale("lamp-1").log().isEmpty()).isTrue();
     }
 
     /** The nodes were all started again while the window stayed open. */

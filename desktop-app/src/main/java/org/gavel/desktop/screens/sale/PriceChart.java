@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.auctions;
+package org.gavel.desktop.screens.sale;
 
 import java.util.List;
 import javafx.scene.control.Label;

@@ -1,0 +1,127 @@
+package org.gavel.desktop.screens.auctions;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Countdown;
+import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.desktop.screens.sale.SaleNotification;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.text.Names;
+
+/** One auction or sale on the board: the manager's report of it, and the stream of events that feeds its model. */
+final class BoardEntry {
+    private final SaleModel sale;
+    private final Countdown clock = new Countdown();
+    private AuctionInfo info;
+    private AuctionRow row;
+    /** Null while the auction is not followed. */
+    private AuctionInbox inbox;
+
+    private boolean wasFollowed;
+    /** Whether the auction had ended before the app followed it. Its result is then no news. */
+    private boolean followedAfterEnd;
+    /** The time of the manager's report when the stream broke off. It is opened again with the next report. */
+    private long brokenOffMs = Long.MIN_VALUE;
+
+    private String notice = "";
+    private List<OwnBid> savedBids;
+
+    BoardEntry(SaleModel sale) {
+        this.sale = sale;
+        savedBids = sale.log().ownBids();
+    }
+
+    void reported(AuctionInfo now) {
+        info = now;
+    }
+
+    /** An ended auction is followed once if the user may have won or lost it, because only its nodes can tell. */
+    boolean wantsFollowing(String myName, long reportMs) {
+        boolean involved = info.leader() != null && !myName.isEmpty() && Names.isSame(info.leader(), myName)
+                || sale.isSingleAuction() && !savedBids.isEmpty();
+        return !isFollowed() && reportMs > brokenOffMs && (!isOver() || involved && !wasFollowed);
+    }
+
+    /** Returns the listener for a new stream of events. */
+    AuctionListener follow() {
+        wasFollowed = true;
+        followedAfterEnd = isOver();
+        inbox = new AuctionInbox(sale.isSingleAuction());
+        return inbox;
+    }
+
+    /** Passes on to the model what has arrived since the last call. */
+    void absorb(ClusterView view) {
+        if (inbox == null) {
+            return;
+        }
+        AuctionInbox.Mail mail = inbox.take();
+        sale.update(mail.events(), mail.sale(), view.nowMs());
+        if (!mail.code().isEmpty()) {
+            notice = mail.code().equals("resumed") ? "" : mail.notice();
+        }
+        if (mail.ended() && !sale.log().isClosed()) {
+            // The manager may not have known the auction yet, or the user may have left it from another program.
+            brokenOffMs = view.market().atMs();
+            notice = "";
+            inbox = null;
+        } else if (sale.log().isClosed() && (mail.ended() || sale.isOver())) {
+            // The final state of the lots arrives after the closing event, and a tick may fall between the two.
+            inbox = null;
+        }
+    }
+
+    /**
+     * Rebuilds the row.
+     *
+     * @param item the item as the catalogue listed it, or null
+     * @param notifications receives a change of the user's status in a single auction
+     */
+    AuctionRow updateRow(ItemInfo item, ClusterView view, Consumer<SaleNotification> notifications) {
+        AuctionRow before = row;
+        row = info.isSale() ? BoardRows.ofSale(info, sale, view) : BoardRows.ofItem(info, sale, clock, item, view);
+        sale.clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused());
+        sale.log().setCountdownMs(row.isOver() ? -1 : row.leftMs());
+        if (!info.isSale() && !followedAfterEnd && before != null && before.mine() != row.mine()) {
+            AuctionViews.notification(row).ifPresent(notifications);
+        }
+        return row;
+    }
+
+    /** Returns the user's bids if they have changed since the last call. */
+    Optional<List<OwnBid>> takeUnsavedBids() {
+        List<OwnBid> before = savedBids;
+        savedBids = sale.log().ownBids();
+        return Optional.of(savedBids).filter(own -> !own.equals(before));
+    }
+
+    boolean isFollowed() {
+        return inbox != null;
+    }
+
+    boolean isOver() {
+        return BoardRows.isOver(info, sale.log());
+    }
+
+    SaleModel sale() {
+        return sale;
+    }
+
+    AuctionInfo info() {
+        return info;
+    }
+
+    AuctionRow row() {
+        return row;
+    }
+
+    /** Returns the protocol's own explanation of a delay, or an empty string. */
+    String notice() {
+        return notice;
+    }
+}
