@@ -13,7 +13,6 @@ import java.util.function.Supplier;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.requests.Answers;
 import org.gavel.protocol.client.requests.ErasureCalls;
 import org.gavel.protocol.client.requests.FaultCalls;
 import org.gavel.protocol.client.requests.LedgerReader;
@@ -22,6 +21,7 @@ import org.gavel.protocol.client.requests.NameClaim;
 import org.gavel.protocol.client.requests.NodePolls;
 import org.gavel.protocol.client.requests.RecoveryCalls;
 import org.gavel.protocol.client.requests.ReplicaCalls;
+import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.client.requests.WebDirectoryReader;
 import org.gavel.protocol.client.session.AuctionSession;
@@ -370,7 +370,7 @@ public final class AuctionClient {
     }
 
     public static <T> T read(String body, Class<T> type) {
-        return Answers.read(body, type);
+        return ReplyJson.read(body, type);
     }
 
     /** From the link layer to whom it concerns; decides nothing else. */

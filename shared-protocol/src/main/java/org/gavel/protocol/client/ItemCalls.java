@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.client.requests.Answers;
+import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.wire.Json;
 
@@ -32,7 +32,7 @@ public final class ItemCalls {
     /** Returns a page of the available items, and every running auction. */
     public CompletableFuture<AuctionList> list(ItemQuery query) {
         return calls.call("list", query.equals(ItemQuery.ALL) ? "{}" : GSON.toJson(query))
-                .thenApply(body -> Answers.read(body, AuctionList.class)
+                .thenApply(body -> ReplyJson.read(body, AuctionList.class)
                         .withWarning(calls.warning().current()));
     }
 
@@ -41,7 +41,7 @@ public final class ItemCalls {
         return item.complaint().map(ItemCalls::<ItemInfo>refused).orElseGet(() -> calls.call(
                         "item-add", item.toJson().toString())
                 .thenApply(body ->
-                        ItemInfo.of(item.withId(Answers.read(body, Added.class).id()))));
+                        ItemInfo.of(item.withId(ReplyJson.read(body, Added.class).id()))));
     }
 
     /** Changes an available item. */
@@ -72,7 +72,7 @@ public final class ItemCalls {
         if (!fitsInMessage(argument)) {
             return refused("these items have too much text for one import; split the list");
         }
-        return calls.call("item-import", argument).thenApply(body -> Answers.read(body, ImportResult.class));
+        return calls.call("item-import", argument).thenApply(body -> ReplyJson.read(body, ImportResult.class));
     }
 
     /** Returns true if a request or a reply can carry this JSON, which it escapes once more. */

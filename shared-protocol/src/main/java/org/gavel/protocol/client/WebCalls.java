@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.gavel.protocol.client.requests.Answers;
 import org.gavel.protocol.client.requests.LedgerReader;
 import org.gavel.protocol.client.requests.LedgerWriter;
 import org.gavel.protocol.client.requests.NameClaim;
+import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.client.requests.WebDirectoryReader;
 import org.gavel.protocol.identity.Uid;
@@ -110,12 +110,12 @@ public final class WebCalls {
                     new RefusedException("a token must be 22 to 128 characters of base64url"));
         }
         return call(kind, Json.add(argument, "tokenHash", Tokens.hash(token)))
-                .thenApply(body -> Answers.parse(body, reader));
+                .thenApply(body -> ReplyJson.parse(body, reader));
     }
 
     /** Returns the contact details of all guests. It needs no quorum, and is refused unless the client may be clerk. */
     public CompletableFuture<GuestContacts> contacts() {
-        return call("contacts", new JsonObject()).thenApply(body -> Answers.parse(body, GuestContacts::within));
+        return call("contacts", new JsonObject()).thenApply(body -> ReplyJson.parse(body, GuestContacts::within));
     }
 
     /** Replaces the contact details of these paddles. An empty contact removes them. */
@@ -191,7 +191,7 @@ public final class WebCalls {
                                     Json.object("shortCodes", ShortCode.toJson(batch), "replace", replace)))
                     .thenCompose(nothing -> call("short-codes", Json.object("paddles", asked)))
                     .thenCompose(body -> {
-                        Map<Integer, ShortCode> codes = Answers.parse(body, ShortCode::allWithin);
+                        Map<Integer, ShortCode> codes = ReplyJson.parse(body, ShortCode::allWithin);
                         if (codes.isEmpty() && !paddles.isEmpty()) {
                             throw new RefusedException(whyNoToken(paddles.get(0), ledger));
                         }

@@ -110,7 +110,7 @@ public final class LedgerReader {
     /** Each reading extends the copy that it started with, so several may be in flight at once. */
     private CompletableFuture<Ledger> readFrom(Copy before, long minEntries, int attempts) {
         return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
-            LedgerPage page = Answers.read(body, LedgerPage.class);
+            LedgerPage page = ReplyJson.read(body, LedgerPage.class);
             Copy after = extend(before, page);
             if (!after.next().erasure().equals(before.next().erasure())) {
                 known.clear();

@@ -69,7 +69,7 @@ public final class WebDirectoryReader {
         String argument =
                 Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
         return calls.call("web", argument).thenCompose(body -> {
-            DirectoryPage page = Answers.parse(body, DirectoryPage::fromJson);
+            DirectoryPage page = ReplyJson.parse(body, DirectoryPage::fromJson);
             WebDirectory after = before.with(page);
             if (lacksPages && after == before) {
                 throw new NoAnswerException("the nodes that answer are out of date; try again");

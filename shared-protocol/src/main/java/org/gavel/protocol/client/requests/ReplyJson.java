@@ -8,10 +8,10 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /** Reads the JSON of the answer to a request. An answer that cannot be read counts as no answer. */
-public final class Answers {
+public final class ReplyJson {
     private static final Gson GSON = new Gson();
 
-    private Answers() {}
+    private ReplyJson() {}
 
     public static <T> T read(String body, Class<T> type) {
         try {
