@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Locale;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.node.text.Durations;
 
 /**
@@ -41,33 +42,8 @@ public record AuctionRow(String auctionId, String title, State state, long price
         }
     }
 
-    /** What the person at the window has to do with an auction. */
-    public enum Mine {
-        NOTHING(""), JOINED("joined"), SELLING("selling"), LEADING("winning"),
-        /** The own bid is the highest, and below the reserve: it wins nothing. */
-        TOO_LOW("too low"),
-        OUTBID("outbid"), WON("won"), LOST("lost"), SOLD("sold"), UNSOLD("unsold"),
-        /** It ended, and nobody has it. */
-        NOBODYS("not sold"), CANCELLED("cancelled");
-
-        private final String words;
-
-        Mine(String words) {
-            this.words = words;
-        }
-
-        public String words() {
-            return words;
-        }
-    }
-
     public boolean isOver() {
         return state == State.FINISHED;
-    }
-
-    /** The highest bid is the person's own. */
-    boolean iLead() {
-        return mine == Mine.LEADING || mine == Mine.TOO_LOW;
     }
 
     /** Returns the time left for a table. */
@@ -88,7 +64,7 @@ public record AuctionRow(String auctionId, String title, State state, long price
 
     /** Returns whether the search text occurs in what the board shows of this auction. */
     boolean matches(String search) {
-        return String.join(" ", auctionId, title, terms.description(), leader, state.word(), mine.words()).toLowerCase(Locale.ROOT)
+        return String.join(" ", auctionId, title, terms.description(), leader, state.word(), mine.label()).toLowerCase(Locale.ROOT)
             .contains(search.strip().toLowerCase(Locale.ROOT));
     }
 }

@@ -5,6 +5,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.screens.sale.SaleModel;
@@ -63,18 +64,8 @@ final class AuctionViews {
     }
 
     private static Badge badge(AuctionRow row) {
-        return switch (row.mine()) {
-            case LEADING -> Badge.WINNING;
-            case TOO_LOW -> Badge.BELOW_RESERVE;
-            case OUTBID -> Badge.OUTBID;
-            case WON -> Badge.WON;
-            case LOST -> Badge.LOST;
-            case SELLING -> Badge.SELLING;
-            default ->
-                !row.isOver() || row.terms().sale()
-                        ? Badge.NONE
-                        : row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
-        };
+        Badge ofEnd = row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
+        return row.mine().badgeOr(row.isOver() && !row.terms().sale() ? ofEnd : Badge.NONE);
     }
 
     private static String status(AuctionRow row) {
@@ -82,9 +73,7 @@ final class AuctionViews {
             return row.isOver() ? capitalised(row.result()) : "Open the sale to see its lots.";
         }
         if (row.isOver()) {
-            return row.mine() == AuctionRow.Mine.WON
-                    ? "You won it for " + row.price() + "."
-                    : capitalised(row.result());
+            return row.mine() == Mine.WON ? "You won it for " + row.price() + "." : capitalised(row.result());
         }
         String standing = row.bids() == 0
                 ? "No bids yet."
@@ -124,18 +113,15 @@ final class AuctionViews {
                     case SOLD, UNSOLD ->
                         new SaleNotification(
                                 id, "", "Your auction of " + row.title() + " has ended", row.result(), false);
-                    case NOTHING, JOINED, SELLING, LEADING, TOO_LOW -> null;
+                    case NOTHING, JOINED, SELLING, LEADING, TOO_LOW, BOUGHT -> null;
                 });
     }
 
     static BoardLine line(BoardEntry entry, boolean stale) {
         AuctionRow row = entry.row();
-        BoardLine.Tone tone =
-                switch (row.mine()) {
-                    case LEADING -> BoardLine.Tone.GOOD;
-                    case OUTBID, TOO_LOW -> BoardLine.Tone.BAD;
-                    default -> BoardLine.Tone.PLAIN;
-                };
+        BoardLine.Tone tone = row.mine() == Mine.LEADING
+                ? BoardLine.Tone.GOOD
+                : row.mine().isBad() ? BoardLine.Tone.BAD : BoardLine.Tone.PLAIN;
         String delay =
                 switch (row.state()) {
                     case NO_QUORUM -> PlainText.line(entry.info().notice());
@@ -153,7 +139,7 @@ final class AuctionViews {
                 row.leader(),
                 row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
                 row.remaining(),
-                row.mine().words(),
+                row.mine().label(),
                 row.isOver() ? BoardLine.Tone.OVER : tone,
                 stale ? "" : delay,
                 row.paused(),
@@ -168,7 +154,7 @@ final class AuctionViews {
                 row.priceCents(),
                 row.minimumCents(),
                 row.terms().incrementCents(),
-                row.iLead(),
+                row.mine().isHighBidder(),
                 row.belowReserve(),
                 closedWhy(entry, readOnly, view),
                 delayed ? delayMessage(entry, view) : "",
@@ -182,7 +168,9 @@ final class AuctionViews {
         }
         LotInfo lot = sale.isKnown() ? sale.currentLot().lot() : null;
         return new BidStanding.Options(
-                true, lot != null && row.iLead() ? lot.maximumCents() : null, lot != null ? lot.buyNowCents() : null);
+                true,
+                lot != null && row.mine().isHighBidder() ? lot.maximumCents() : null,
+                lot != null ? lot.buyNowCents() : null);
     }
 
     private static String closedWhy(BoardEntry entry, boolean readOnly, ClusterView view) {

@@ -18,6 +18,7 @@ import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.BiddingStyles;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.BidSender;
 import org.gavel.desktop.screens.sale.LotDetail;
@@ -205,7 +206,7 @@ public final class AuctionsScreen implements Screen {
     private void refreshBid() {
         // Until the user chooses one, a running auction replaces an ended one in which the user took no part.
         boolean replaceable = selected.isEmpty() || desk.selectedAuction().get().isEmpty()
-            && model.row(selected).filter(row -> !row.isOver() || row.mine() != AuctionRow.Mine.NOTHING).isEmpty();
+            && model.row(selected).filter(row -> !row.isOver() || row.mine() != Mine.NOTHING).isEmpty();
         if (replaceable && !model.rows().isEmpty() && (model.row(selected).isEmpty() || !model.rows().get(0).isOver())) {
             selected = model.rows().get(0).auctionId();
         }

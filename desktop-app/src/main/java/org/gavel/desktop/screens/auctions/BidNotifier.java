@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -59,9 +60,8 @@ final class BidNotifier {
 
     private static boolean isStillOutbid(SaleNotification news, BoardModel board) {
         return board.row(news.saleId())
-                .filter(row -> row.terms().sale()
-                        ? board.sale(news.saleId()).isOutbid(news.lot())
-                        : row.mine() == AuctionRow.Mine.OUTBID)
+                .filter(row ->
+                        row.terms().sale() ? board.sale(news.saleId()).isOutbid(news.lot()) : row.mine() == Mine.OUTBID)
                 .isPresent();
     }
 }

@@ -87,8 +87,8 @@ final class Board extends HBox {
         state.setId(Ids.Auctions.DETAIL_STATE);
         release = new ReleaseButton(desk);
         detail.addToFoot(state, release);
-        desk.letters().addListener((property, was, now) -> table.dress(now.intValue()));
-        table.dress(desk.letters().get());
+        desk.letters().addListener((property, was, now) -> table.setFontSize(now.intValue()));
+        table.setFontSize(desk.letters().get());
     }
 
     /** Returns the area on which a lot list can be dropped. */

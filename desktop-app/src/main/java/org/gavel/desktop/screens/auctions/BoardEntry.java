@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
-import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.protocol.client.AuctionInfo;
@@ -29,7 +29,7 @@ final class BoardEntry {
     private long brokenOffMs = Long.MIN_VALUE;
 
     private String notice = "";
-    private List<OwnBid> savedBids;
+    private List<BidLine> savedBids;
 
     BoardEntry(SaleModel sale) {
         this.sale = sale;
@@ -94,8 +94,8 @@ final class BoardEntry {
     }
 
     /** Returns the user's bids if they have changed since the last call. */
-    Optional<List<OwnBid>> takeUnsavedBids() {
-        List<OwnBid> before = savedBids;
+    Optional<List<BidLine>> takeUnsavedBids() {
+        List<BidLine> before = savedBids;
         savedBids = sale.log().ownBids();
         return Optional.of(savedBids).filter(own -> !own.equals(before));
     }

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
@@ -120,7 +121,7 @@ final class BoardModel {
         BoardEntry entry = entries.get(info.auctionId());
         if (entry == null || entry.info().group() != info.group()) {
             SaleModel sale = new SaleModel(me, info);
-            sale.log().restore(StoredBids.of(storedBids, storageKey(sale)), myName);
+            sale.log().restore(StoredBids.of(storedBids, storageKey(sale), myName));
             entry = new BoardEntry(sale);
             entries.put(info.auctionId(), entry);
         }
@@ -250,7 +251,7 @@ final class BoardModel {
         Map<MoneyFormat, Long> totals = new LinkedHashMap<>();
         for (AuctionRow row : rows) {
             SaleModel.MyLots lots = sale(row.auctionId()).mine();
-            int won = row.terms().sale() ? lots.won() : row.mine() == AuctionRow.Mine.WON ? 1 : 0;
+            int won = row.terms().sale() ? lots.won() : row.mine() == Mine.WON ? 1 : 0;
             if (won > 0) {
                 things += won;
                 totals.merge(row.terms().money(), row.terms().sale() ? lots.wonCents() : row.priceCents(), Long::sum);

@@ -6,8 +6,8 @@ import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
-import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
 import org.gavel.desktop.screens.auctions.AuctionRow.State;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.BidLog;
 import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
@@ -187,7 +187,7 @@ final class BoardRows {
                     : !hasBid ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
         }
         if (leads) {
-            return !newer ? Mine.JOINED : row.mine() == LotRow.Mine.TOO_LOW ? Mine.TOO_LOW : Mine.LEADING;
+            return !newer ? Mine.JOINED : row.mine() == Mine.TOO_LOW ? Mine.TOO_LOW : Mine.LEADING;
         }
         return hasBid ? Mine.OUTBID : single.user().isPresent() ? Mine.JOINED : Mine.NOTHING;
     }

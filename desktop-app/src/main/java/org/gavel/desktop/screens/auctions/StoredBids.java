@@ -6,8 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.bidform.BidOrigin;
+import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.BidLog;
+import org.gavel.protocol.auction.Reason;
 
 /**
  * Encodes the user's own bids for the preferences. The nodes tell a client that connects late only how an auction
@@ -30,28 +32,34 @@ final class StoredBids {
     }
 
     /** Returns the bids that are stored under a key. Damaged entries are skipped. */
-    static List<OwnBid> of(String stored, String key) {
+    static List<BidLine> of(String stored, String key, String myName) {
         return stored.lines()
                 .filter(line -> line.startsWith(key + TAB))
                 .flatMap(line -> Stream.of(line.split(TAB)))
                 .map(BID::matcher)
                 .filter(Matcher::matches)
-                .map(bid -> new OwnBid(
+                .map(bid -> new BidLine(
                         Long.parseLong(bid.group(1)),
                         Long.parseLong(bid.group(2)),
                         Long.parseLong(bid.group(3)),
+                        "",
+                        myName,
+                        true,
                         Long.parseLong(bid.group(4)),
-                        bid.group(5)))
+                        true,
+                        Reason.NONE,
+                        bid.group(5),
+                        BidOrigin.DIRECT))
                 .toList();
     }
 
     /** Returns the stored text with the bids under this key replaced. */
-    static String with(String stored, String key, List<OwnBid> oldestFirst) {
+    static String with(String stored, String key, List<BidLine> oldestFirst) {
         List<String> lines = new ArrayList<>(
                 stored.lines().filter(line -> !line.startsWith(key + TAB)).toList());
         lines.add(oldestFirst.stream()
                 .skip(Math.max(0, oldestFirst.size() - BidLog.OWN_MAX))
-                .map(bid -> bid.seq() + " " + bid.timeMs() + " " + bid.receivedMs() + " " + bid.amountCents() + " "
+                .map(bid -> bid.seq() + " " + bid.timeMs() + " " + bid.heardMs() + " " + bid.amountCents() + " "
                         + bid.lot())
                 .collect(Collectors.joining(TAB, key + TAB, "")));
         return String.join("\n", lines.subList(Math.max(0, lines.size() - AUCTIONS_MAX), lines.size()));

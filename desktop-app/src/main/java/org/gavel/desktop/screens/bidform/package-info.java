@@ -1,5 +1,5 @@
 /**
- * The views that auctions and the lots of a sale share: item cards, the detail panel's parts and the bid control.
+ * The views that auctions and the lots of a sale share: cards, the table, the detail panel's parts and the bid form.
  * {@code ItemView} and {@code BidFormModel} hold their state and use no controls.
  *
  * <p>A typed amount is never overwritten, and an amount that has just changed is never sent. One submission is one bid,

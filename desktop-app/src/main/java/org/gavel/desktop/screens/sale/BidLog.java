@@ -6,9 +6,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.gavel.desktop.screens.bidform.BidOrigin;
-import org.gavel.desktop.screens.bidform.OwnBid;
-import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.EventKind;
@@ -37,7 +34,7 @@ public final class BidLog {
     /** The prices by sequence number, so that an event corrects the time that was estimated for its answer. */
     private final NavigableMap<Long, PriceStep> steps = new TreeMap<>();
 
-    private final NavigableMap<Long, OwnBid> ownBids = new TreeMap<>();
+    private final NavigableMap<Long, BidLine> ownBids = new TreeMap<>();
     private long endsAtMs = Outcome.ABSENT;
     private long timeMs;
     private long heardMs;
@@ -106,20 +103,9 @@ public final class BidLog {
                     .findFirst()
                     .ifPresent(lines::remove);
         }
-        for (BidLine line : placed) {
-            if (line.own() && line.accepted()) {
-                keep(new OwnBid(
-                        event.seq(),
-                        event.timeMs(),
-                        nowMs,
-                        line.amountCents(),
-                        event.outcome().lot()));
-            }
-        }
-    }
-
-    private void keep(OwnBid bid) {
-        put(ownBids, bid.seq(), bid, OWN_MAX);
+        placed.stream()
+                .filter(bid -> bid.own() && bid.accepted())
+                .forEach(bid -> put(ownBids, bid.seq(), bid, OWN_MAX));
     }
 
     private static <T> void put(NavigableMap<Long, T> kept, long seq, T value, int max) {
@@ -130,27 +116,15 @@ public final class BidLog {
     }
 
     /** Adds the user's bids from an earlier run of the app. */
-    public void restore(List<OwnBid> earlier, String myName) {
-        for (OwnBid bid : earlier) {
-            keep(bid);
-            BidLine line = new BidLine(
-                    bid.seq(),
-                    bid.timeMs(),
-                    bid.receivedMs(),
-                    "",
-                    myName,
-                    true,
-                    bid.amountCents(),
-                    true,
-                    Reason.NONE,
-                    bid.lot(),
-                    BidOrigin.DIRECT);
-            lines.putIfAbsent(bid.seq(), List.of(line));
+    public void restore(List<BidLine> earlier) {
+        for (BidLine bid : earlier) {
+            put(ownBids, bid.seq(), bid, OWN_MAX);
+            lines.putIfAbsent(bid.seq(), List.of(bid));
         }
     }
 
     /** Returns the user's latest accepted bids, oldest first. */
-    public List<OwnBid> ownBids() {
+    public List<BidLine> ownBids() {
         return List.copyOf(ownBids.values());
     }
 

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.protocol.client.LotInfo;
 
 /**
@@ -11,32 +12,9 @@ import org.gavel.protocol.client.LotInfo;
 public record LotRow(LotInfo lot, Mine mine, boolean starred) {
     private static final int TITLE_CHARS = 36;
 
-    /** The user's status on a lot. */
-    public enum Mine {
-        NOTHING(""),
-        LEADING("winning"),
-        /** The user's bid is the highest, but it cannot win because it is below the reserve. */
-        TOO_LOW("too low"),
-        OUTBID("outbid"),
-        WON("won"),
-        LOST("lost"),
-        /** The user has bought at the fixed price. */
-        BOUGHT("bought");
-
-        private final String label;
-
-        Mine(String words) {
-            this.label = words;
-        }
-
-        String label() {
-            return label;
-        }
-    }
-
     /** Returns whether the user is the high bidder. */
     boolean isHighBidder() {
-        return mine == Mine.LEADING || mine == Mine.TOO_LOW;
+        return mine.isHighBidder();
     }
 
     String number() {

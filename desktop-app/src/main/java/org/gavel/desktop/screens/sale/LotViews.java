@@ -8,6 +8,7 @@ import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Reason;
@@ -52,7 +53,7 @@ final class LotViews {
                 clock(sale, row, nowMs),
                 sale.correction(lot)
                         .map(now -> now.isSold() ? Badge.SOLD : Badge.NOT_SOLD)
-                        .orElseGet(() -> badge(row)),
+                        .orElseGet(() -> row.mine().badgeOr(badge(row))),
                 sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)));
     }
 
@@ -85,20 +86,13 @@ final class LotViews {
     }
 
     private static Badge badge(LotRow row) {
-        return switch (row.mine()) {
-            case LEADING -> Badge.WINNING;
-            case TOO_LOW -> Badge.BELOW_RESERVE;
-            case OUTBID -> Badge.OUTBID;
-            case WON -> Badge.WON;
-            case LOST -> Badge.LOST;
-            case BOUGHT -> Badge.BOUGHT;
-            case NOTHING ->
-                LotText.isSoldOut(row.lot())
-                        ? Badge.SOLD_OUT
-                        : row.lot().isOpen() || isWaiting(row.lot())
-                                ? row.starred() ? Badge.STARRED : Badge.NONE
-                                : row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
-        };
+        if (LotText.isSoldOut(row.lot())) {
+            return Badge.SOLD_OUT;
+        }
+        if (row.lot().isOpen() || isWaiting(row.lot())) {
+            return row.starred() ? Badge.STARRED : Badge.NONE;
+        }
+        return row.lot().isSold() ? Badge.SOLD : Badge.NOT_SOLD;
     }
 
     private static String status(SaleModel sale, LotRow row) {
@@ -150,7 +144,7 @@ final class LotViews {
                 minimum,
                 increment,
                 row.isHighBidder(),
-                row.mine() == LotRow.Mine.TOO_LOW,
+                row.mine() == Mine.TOO_LOW,
                 closedWhy(sale, row),
                 "",
                 sale.money(),

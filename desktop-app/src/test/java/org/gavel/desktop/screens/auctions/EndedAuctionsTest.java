@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.gavel.desktop.feed.Market;
-import org.gavel.desktop.screens.auctions.AuctionRow.Mine;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
@@ -51,7 +51,7 @@ class EndedAuctionsTest {
         fresh.tick(Auctions.view(2_000, market));
         listeners.get("lamp-1").onEvent(Auctions.event("lamp-1", 4, 60_000, outcome));
         fresh.tick(Auctions.view(3_000, market));
-        return fresh.rows().get(0).mine().words() + ", " + fresh.rows().get(0).result();
+        return fresh.rows().get(0).mine().label() + ", " + fresh.rows().get(0).result();
     }
 
     /** The auctioneer crashed just after the close, and the client is still looking for the new one. */

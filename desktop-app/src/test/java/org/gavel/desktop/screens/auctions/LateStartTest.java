@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.desktop.screens.bidform.OwnBid;
+import org.gavel.desktop.screens.bidform.BidOrigin;
+import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.PriceStep;
 import org.gavel.desktop.testing.SampleSale;
+import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
@@ -30,6 +32,10 @@ class LateStartTest {
                 38_000,
                 "{\"type\":\"snapshot\",\"state\":\"running\",\"priceCents\":6000,\"leader\":\"" + Auctions.NOA
                         + "\",\"leaderName\":\"noa\",\"minimumCents\":6500,\"bids\":5,\"endsAtMs\":" + END_MS + "}");
+    }
+
+    private static BidLine ownBid(long seq, long timeMs, long heardMs, long cents) {
+        return new BidLine(seq, timeMs, heardMs, "", "mika", true, cents, true, Reason.NONE, "", BidOrigin.DIRECT);
     }
 
     private void tick(long nowMs, AuctionInfo info) {
@@ -56,8 +62,8 @@ class LateStartTest {
 
     @Test
     void shouldRestoreOnlyThisBiddersBidsInThisAuction() {
-        OwnBid own = new OwnBid(3, 20_000, 500, 5_500, "");
-        List<OwnBid> other = List.of(new OwnBid(4, 30_000, 600, 5_800, ""));
+        BidLine own = ownBid(3, 20_000, 500, 5_500);
+        List<BidLine> other = List.of(ownBid(4, 30_000, 600, 5_800));
         String stored = StoredBids.with("damaged\tline", StoredBids.key(Auctions.ME, "lamp-1", 2), List.of(own));
         stored = StoredBids.with(stored, StoredBids.key(Auctions.NOA, "lamp-1", 2), other);
         stored = StoredBids.with(stored, StoredBids.key(Auctions.ME, "lamp-1", 77), other);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.screens.bidform.ItemView;
-import org.gavel.desktop.screens.sale.LotRow.Mine;
+import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;

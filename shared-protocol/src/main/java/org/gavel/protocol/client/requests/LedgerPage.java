@@ -28,31 +28,6 @@ public record LedgerPage(
         boolean hasWebGuests,
         String doubt,
         boolean electing) {
-    /** Creates a page from a manager with a quorum. */
-    public LedgerPage(
-            int after,
-            List<JsonObject> entries,
-            Position next,
-            boolean more,
-            List<AuctionInfo> auctions,
-            List<String> withoutLots,
-            long forgotten,
-            boolean hasWebGuests) {
-        this(after, entries, next, more, auctions, withoutLots, forgotten, hasWebGuests, null, false);
-    }
-
-    /** Creates a page of a ring without web guests. */
-    public LedgerPage(
-            int after,
-            List<JsonObject> entries,
-            Position next,
-            boolean more,
-            List<AuctionInfo> auctions,
-            List<String> withoutLots,
-            long forgotten) {
-        this(after, entries, next, more, auctions, withoutLots, forgotten, false);
-    }
-
     /**
      * The argument of a {@code ledger} request, which describes the entries that the client already has.
      *
