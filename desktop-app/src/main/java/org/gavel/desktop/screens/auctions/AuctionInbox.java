@@ -21,15 +21,13 @@ final class AuctionInbox implements AuctionListener {
      * What has come since the last time.
      *
      * @param events  in the auction's order
-     * @param code    of the last notice: reconnecting, resumed, paused; empty if there was none
-     * @param notice  its sentence
+     * @param notice  why the auction is delayed at present; empty if it is not
      * @param sale    how all lots stand, if any has changed; else null
      * @param ended   nothing follows
      */
-    record Mail(List<AuctionEvent> events, String code, String notice, SaleInfo sale, boolean ended) { }
+    record Mail(List<AuctionEvent> events, String notice, SaleInfo sale, boolean ended) { }
 
     private final Deque<AuctionEvent> events = new ArrayDeque<>();
-    private String code = "";
     private String notice = "";
     private SaleInfo sale;
     private boolean ended;
@@ -59,9 +57,8 @@ final class AuctionInbox implements AuctionListener {
     }
 
     @Override
-    public synchronized void onNotice(String newCode, String sentence) {
-        code = newCode;
-        notice = sentence;
+    public synchronized void onNotice(String code, String sentence) {
+        notice = code.equals("resumed") ? "" : sentence;
     }
 
     @Override
@@ -70,10 +67,8 @@ final class AuctionInbox implements AuctionListener {
     }
 
     synchronized Mail take() {
-        Mail mail = new Mail(new ArrayList<>(events), code, notice, sale, ended);
+        Mail mail = new Mail(new ArrayList<>(events), notice, sale, ended);
         events.clear();
-        code = "";
-        notice = "";
         sale = null;
         return mail;
     }

@@ -39,7 +39,7 @@ import org.gavel.protocol.identity.Uid;
 public final class AuctionsScreen implements Screen {
     private static final String STALE = "stale-screen";
     
-    private final LiveBidPanel panel = new LiveBidPanel(this::sender, this::showSale, this::select);
+    private final RingBidPanel panel = new RingBidPanel(this::sender, this::showSale, this::select);
     private Desk desk;
     private BoardModel model;
     private Board board;
@@ -67,7 +67,7 @@ public final class AuctionsScreen implements Screen {
 
     /** Returns a card for a replay, in which nobody can bid. */
     public static BidPanel replayPanel() {
-        return new ReplayBidPanel();
+        return new RingBidPanel(window -> new BidSender(window, id -> null, () -> { }), id -> { }, id -> { });
     }
 
     @Override

@@ -62,9 +62,7 @@ final class BoardEntry {
         }
         AuctionInbox.Mail mail = inbox.take();
         sale.update(mail.events(), mail.sale(), view.nowMs());
-        if (!mail.code().isEmpty()) {
-            notice = mail.code().equals("resumed") ? "" : mail.notice();
-        }
+        notice = mail.notice();
         if (mail.ended() && !sale.log().isClosed()) {
             // The manager may not have known the auction yet, or the user may have left it from another program.
             brokenOffMs = view.market().atMs();

@@ -14,8 +14,8 @@ import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Visibility;
 
-/** The card beside the ring. It shares its selection and its bid with the Auctions screen. */
-final class LiveBidPanel implements BidPanel {
+/** The card beside the ring. It shares its selection and its bid with the Auctions screen, or shows a recording. */
+final class RingBidPanel implements BidPanel {
     private static final int BIDS_MAX = 50;
 
     private final Function<Desk, BidSender> senders;
@@ -35,7 +35,7 @@ final class LiveBidPanel implements BidPanel {
      * @param onOpenSale receives the ID of a sale that the user wants to see
      * @param onStarted receives the ID of an auction that was started from the card
      */
-    LiveBidPanel(Function<Desk, BidSender> senders, Consumer<String> onOpenSale, Consumer<String> onStarted) {
+    RingBidPanel(Function<Desk, BidSender> senders, Consumer<String> onOpenSale, Consumer<String> onStarted) {
         this.senders = senders;
         this.onOpenSale = onOpenSale;
         this.onStarted = onStarted;
@@ -48,7 +48,19 @@ final class LiveBidPanel implements BidPanel {
         bidding = senders.apply(desk);
         form = bidding.newForm();
         card = new BidCard(form);
+        desk.view().addListener((property, was, now) -> showRecording());
+        desk.selectedAuction().addListener((property, was, now) -> showRecording());
         return card;
+    }
+
+    private void showRecording() {
+        if (isReplay()) {
+            auctionId = card.showRecording(desk);
+        }
+    }
+
+    private boolean isReplay() {
+        return desk.feed().mode() == FeedMode.REPLAY;
     }
 
     /** Starts again with a new model, after the feed or the bidder has changed. */
@@ -59,11 +71,7 @@ final class LiveBidPanel implements BidPanel {
 
     /** Shows the selected auction, if the card has been built. */
     void show(String selected) {
-        if (card == null) {
-            return;
-        }
-        if (desk.feed().mode() == FeedMode.REPLAY) {
-            auctionId = card.showRecording(desk);
+        if (card == null || isReplay()) {
             return;
         }
         AuctionRow row = auctions.row(selected).orElse(null);
@@ -150,6 +158,8 @@ final class LiveBidPanel implements BidPanel {
 
     @Override
     public void focusAmount() {
-        form.focusAmount();
+        if (!isReplay()) {
+            form.focusAmount();
+        }
     }
 }
