@@ -36,7 +36,6 @@ public final class ClerkInput {
     private static final Pattern PADDLES_BUY = Pattern.compile("(?i)(\\d[\\d,\\s]*[,\\s])buys?(?:[\\s-]*now)?");
     private static final Pattern PADDLE_UNDO = Pattern.compile("(?i)(\\d+)\\s+undo");
     private static final Pattern SEVERAL_NUMBERS = Pattern.compile(".*\\d\\s+\\d.*");
-    private static final List<String> KNOWN = ClerkSyntax.allWords();
     private static final List<String> LOT_COMMANDS = ClerkSyntax.wordsAfterLot();
 
     private final SaleInfo sale;
@@ -116,13 +115,24 @@ public final class ClerkInput {
             throw new IllegalArgumentException(
                     "'" + word + "' is not a command for a lot; use a paddle, or " + String.join(", ", LOT_COMMANDS));
         }
-        if (isName(afterFirstWord(rest))) {
-            return named(rest);
+        if (!isOffer(afterFirstWord(rest))) {
+            throw new IllegalArgumentException(notAnOffer(lot, word, afterFirstWord(rest)));
         }
         if (!lot.isOpen()) {
             throw new IllegalArgumentException("lot " + lot.lot() + " is " + lot.state() + ", so it takes no bids");
         }
         return bid(lot.lot(), lot.minimumCents(), rest);
+    }
+
+    /** Shows the forms of a line for this lot. Such a line never names a guest. */
+    private static String notAnOffer(LotInfo lot, String paddle, String text) {
+        String start = "'#" + lot.lot() + " " + paddle;
+        String forms = lot.hasFixedPrice()
+                ? start + " buy' sells one, " + start + " " + paddle + " buy' two, and " + start
+                        + " undo' takes one back"
+                : start + " 130' bids, " + start + " max 200' enters a maximum, and '#" + lot.lot()
+                        + " undo' takes it back";
+        return "'" + text + "' is not understood; " + forms + "; for a name, write 'name " + paddle + " NAME'";
     }
 
     /** Parses a line that starts with a paddle. */
@@ -131,7 +141,8 @@ public final class ClerkInput {
         if (purchase.isPresent()) {
             return purchase.get();
         }
-        if (isName(afterFirstWord(text))) {
+        if (!isOffer(afterFirstWord(text))) {
+            UnmarkedNames.requireName(firstWord(text), afterFirstWord(text));
             return named(text);
         }
         if (isSilent(sale)) {
@@ -187,20 +198,14 @@ public final class ClerkInput {
         return offer.isEmpty() ? SaleWord.bid(lot, minimumCents, paddle) : offer(lot, paddle, offer);
     }
 
-    /** Tells whether a name follows a paddle. Max is also a name, so it is a command only before an amount. */
-    private boolean isName(String text) {
+    /** Tells whether what follows a paddle is a bid of any kind. Max is also a name, so it needs an amount. */
+    private boolean isOffer(String text) {
         Matcher maximum = MAXIMUM.matcher(text);
         Matcher buyNow = BUY_NOW.matcher(text);
-        if (text.isEmpty()
+        return text.isEmpty()
                 || isAmount(text)
                 || maximum.matches() && (text.equals("max") || isAmount(maximum.group(1)))
-                || buyNow.matches() && (buyNow.group(1).isEmpty() || isAmount(buyNow.group(1)))) {
-            return false;
-        }
-        if (KNOWN.contains(text)) {
-            throw new IllegalArgumentException("'" + text + "' is a command, so leave out the paddle before it");
-        }
-        return true;
+                || buyNow.matches() && (buyNow.group(1).isEmpty() || isAmount(buyNow.group(1)));
     }
 
     /** A text that starts like a number counts too, so that a mistyped amount is refused and names nobody. */
@@ -236,7 +241,7 @@ public final class ClerkInput {
     }
 
     private static IllegalArgumentException unknown(String typed, String word) {
-        String remedy = Spelling.nearest(word, KNOWN)
+        String remedy = Spelling.nearest(word, ClerkSyntax.allWords())
                 .map(nearest -> "did you mean '" + nearest + "'?")
                 .orElse("'help' lists them");
         return new IllegalArgumentException("'" + typed + "' is not a clerk command; " + remedy);
