@@ -24,7 +24,9 @@ public final class ClockTimes {
     private static final Pattern AFTER_DAY =
             Pattern.compile("(?:^|[ ,]|(?<=\\d)t)(?:at )?" + TIME + "(?: ?(?:h|uhr))?$");
     private static final String EXAMPLES = "write it like 'until 20:30'";
+    private static final int MORNING = 6;
     private static final int NOON = 12;
+    private static final int EVENING = 18;
 
     /** From this hour on, no leading zero can show that the morning is meant. */
     private static final int TWO_DIGITS = 10;
@@ -56,7 +58,8 @@ public final class ClockTimes {
 
     /**
      * Returns the moment that {@code text} names, in ms since 1970. It is a time of today, or follows a day as in
-     * {@code tomorrow 0:30} or {@code 14 March 9:30pm}. A time that has passed is never moved to another day.
+     * {@code tomorrow 0:30} or {@code 14 March 9:30pm}. Only a time in the small hours that is typed in the afternoon
+     * or evening means the coming night; any other that has passed is refused.
      *
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
@@ -69,13 +72,17 @@ public final class ClockTimes {
                     + " is not a time of day; write it like 21:30, 9:30pm or '14 March 21:30'");
         }
         String before = typed.substring(0, time.start()).replace(',', ' ').strip();
-        LocalDate day = CalendarDays.parse(before, now.toLocalDate());
+        boolean tonight = before.isEmpty()
+                && !written.endsDay()
+                && written.time().getHour() < MORNING
+                && now.getHour() >= (written.plain() ? NOON : EVENING);
+        LocalDate day = tonight ? now.toLocalDate().plusDays(1) : CalendarDays.parse(before, now.toLocalDate());
         ZonedDateTime at =
                 day.plusDays(written.endsDay() ? 1 : 0).atTime(written.time()).atZone(now.getZone());
         boolean eveningIsLikely = at.isAfter(now)
                 ? !day.equals(now.toLocalDate()) && written.time().getHour() < TWO_DIGITS
                 : at.plusHours(NOON).isAfter(now) && written.time().getHour() < NOON;
-        if (!written.plain() && eveningIsLikely) {
+        if (!written.plain() && !tonight && eveningIsLikely) {
             throw ambiguous(text, before.isEmpty() ? "" : before + " ", written);
         }
         if (!at.isAfter(now)) {

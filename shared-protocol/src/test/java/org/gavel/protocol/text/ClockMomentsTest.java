@@ -24,6 +24,8 @@ class ClockMomentsTest {
                 "9 P.M.|2026-12-26T21:00",
                 "at 21:30:15|2026-12-26T21:30:15",
                 "midnight|2026-12-27T00:00",
+                "00:30|2026-12-27T00:30",
+                "1:15|2026-12-27T01:15",
                 "tomorrow 0:30|2026-12-27T00:30",
                 "tomorrow at noon|2026-12-27T12:00",
                 "Friday 21:30|2027-01-01T21:30",
@@ -48,7 +50,8 @@ class ClockMomentsTest {
             delimiter = '|',
             value = {
                 "17:30|has passed",
-                "0:30|tomorrow 00:30",
+                "06:30|tomorrow 06:30",
+                "today 0:30|has passed",
                 "25 December 21:30|has passed",
                 "9:30|morning or evening",
                 "tomorrow 9:30|morning or evening",
