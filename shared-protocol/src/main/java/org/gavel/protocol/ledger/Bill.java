@@ -56,4 +56,9 @@ public record Bill(Guest guest, String currency, List<ResultRow> purchases, List
     public String format(long cents) {
         return Amount.format(cents, currency);
     }
+
+    /** Says what is to be given back, if more was paid than is due. */
+    public String refundSentence() {
+        return "A refund of " + format(-balanceCents()) + " is due to " + guest.label() + ".";
+    }
 }

@@ -149,7 +149,12 @@ public final class Changes {
             throw new LedgerException(
                     Kind.NOTHING_TO_DO, target.label() + " already has one bill; choose two different guests");
         }
-        return checked(new Change.Merge(source.reference(), target.reference()));
+        return checked(new Change.Merge(personOf(from), personOf(into)));
+    }
+
+    /** Returns the bidder for an entry, which stays with this person if a merge of their bill is reversed. */
+    private Bidder personOf(Guest guest) {
+        return ledger.unmerged().guest(guest.reference()).orElse(guest).reference();
     }
 
     /**
@@ -232,9 +237,8 @@ public final class Changes {
                     guest.label() + " may have paid for lots that are missing from the "
                             + "bill, so give no refund yet. " + ledger.gaps().get(0));
         }
-        Bidder reference = ledger.guest(guest.reference()).orElse(guest).reference();
-        return checked(
-                new Change.Payment(reference, method, amounts, ledger.entries().size()));
+        return checked(new Change.Payment(
+                personOf(guest), method, amounts, ledger.entries().size()));
     }
 
     /** Marks the lots that the guest has bought so far as collected, if they fit into one entry. */

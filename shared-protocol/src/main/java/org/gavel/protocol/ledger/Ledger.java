@@ -225,9 +225,10 @@ public final class Ledger {
                 .toList();
         return joint.isEmpty()
                 ? Optional.empty()
-                : Optional.of("The entries that were made for the joint bill ("
-                        + join(joint, one -> Integer.toString(one.number()))
-                        + ") stay with the guest who got that bill. Reverse and repeat any that belong to the other.");
+                : Optional.of(
+                        "The entries that were made for the joint bill ("
+                                + join(joint, one -> Integer.toString(one.number()))
+                                + ") stay with the guests for whom they were entered. Reverse and repeat any that belong to the other.");
     }
 
     public List<LedgerEntry> entries() {
@@ -369,6 +370,16 @@ public final class Ledger {
     }
 
     /**
+     * Returns the person whom a text names, even on a merged bill. A charge or payment for that person goes on the
+     * joint bill, and stays with the person if the merge is reversed.
+     */
+    public Guest person(String typed) {
+        Guest billed = guest(typed);
+        List<Guest> people = unmerged().find(typed);
+        return people.size() == 1 ? people.get(0) : billed;
+    }
+
+    /**
      * Returns the guest with this paddle.
      *
      * @param name the guest's name or label; it may be null or empty unless several guests hold the paddle
@@ -487,9 +498,7 @@ public final class Ledger {
                                 bill.currency().isEmpty() && bills(bill.guest()).size() > 1)
                         .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
                                 + bill.guest().label() + "."));
-        refundsDue()
-                .forEach(bill -> warnings.add("A refund of " + bill.format(-bill.balanceCents()) + " is due to "
-                        + bill.guest().label() + "."));
+        refundsDue().forEach(bill -> warnings.add(bill.refundSentence()));
         // A reversed correction, or a void before a second sale, also gives a lot to another guest.
         entries.stream()
                 .filter(entry ->

@@ -106,10 +106,23 @@ final class CheckoutDialogs {
                 : model.bills().get(0).currency();
         // Before the first sale, the ledger knows no currency.
         TextField currency = currencies.size() == 1 ? new TextField(usual) : form.field("currency", "Currency", usual);
+        boolean isJoint = !guest.equals(
+                        source.ledger().unmerged().guest(guest.reference()).orElse(guest))
+                && guest.paddles().size() > 1;
+        TextField paddle = isJoint
+                ? form.field(
+                        "paddle",
+                        "For paddle",
+                        Integer.toString(guest.reference().paddle()))
+                : null;
         form.show(desk, "Add the line", () -> {
             FormDialog.require(title, amount);
             long cents = new MoneyFormat(currency.getText().strip()).parse(amount.getText());
-            return recording(changes().charge(guest, title.getText(), cents, currency.getText()));
+            Guest person = isJoint ? source.ledger().person(paddle.getText()) : guest;
+            if (isJoint && !guest.bidders().contains(person.reference())) {
+                throw new IllegalArgumentException("Enter one of this bill's paddles.");
+            }
+            return recording(changes().charge(person, title.getText(), cents, currency.getText()));
         });
     }
 

@@ -35,7 +35,7 @@ public final class ChargeCommand extends EntryCommand {
     @Override
     public int run(AuctionHouse house) {
         Ledger ledger = await(house.ledger());
-        Change charge = ledger.changes().charge(ledger.guest(who), String.join(" ", words), amountCents, currency);
+        Change charge = ledger.changes().charge(ledger.person(who), String.join(" ", words), amountCents, currency);
         warnOfChanges(ledger, recordAndShow(house, charge));
         return ExitCode.DONE;
     }

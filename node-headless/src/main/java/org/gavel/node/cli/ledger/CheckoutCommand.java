@@ -101,7 +101,7 @@ public final class CheckoutCommand extends EntryCommand {
         ledger.gaps().forEach(this::notice);
         Guest guest = ledger.guest(String.join(" ", who));
         // All changes are prepared first, so that a refusal of any one records nothing.
-        Change payment = undoPayment ? reversal(ledger, guest) : payment(ledger, guest);
+        Change payment = undoPayment ? reversal(ledger, guest) : payment(ledger, ledger.person(String.join(" ", who)));
         List<Change> collections = collections(ledger, guest);
         if (payment != null) {
             ledger = recordPayment(house, ledger, payment);

@@ -134,7 +134,7 @@ public final class GuestsCommand extends EntryCommand {
         } else if (merge != null) {
             Ledger ledger = await(house.ledger());
             warnOfChanges(
-                    ledger, recordAndShow(house, ledger.changes().merge(ledger.guest(merge), ledger.guest(into))));
+                    ledger, recordAndShow(house, ledger.changes().merge(ledger.person(merge), ledger.person(into))));
         } else if (file != null) {
             importList(house, list.readGuests(file));
         } else if (who != null) {
