@@ -3,7 +3,7 @@ import { LotRows } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
 import { isOver } from "./sales.js";
-import { count } from "./text.js";
+import { count, isolate } from "./text.js";
 import { lotName, times } from "./wording.js";
 
 /** The desk may renew the short code while the bill is open. */
@@ -91,13 +91,14 @@ export class BillView {
   #createBill(bill, isFinal) {
     const { byId: sales } = this.#page.sales;
     const money = (/** @type {number} */ cents) => formatMoney(cents, bill, true);
-    const rows = groupUnits(bill.purchases).map(({ purchase, units }) => {
+    const rows = groupUnits(bill.purchases).map(({ purchase, numbers }) => {
+      const units = numbers.length;
       const picture = new Picture("small");
       this.#pictures.push([picture, purchase.picture]);
       const number =
         sales.get(purchase.saleId)?.way === "single"
           ? ""
-          : element("span", "muted small", lotName({ lot: purchase.listedLot ?? purchase.lot }));
+          : element("span", "muted small", purchase.listedLot ? `No. ${isolate(numbers.join(", "))}` : lotName(purchase));
       const name = element("span", "lines", element("span", "title", times(units, purchase.title)), " ", number);
       return element(
         "li",
@@ -146,11 +147,11 @@ function createDue(bill, isFinal) {
  * @param {Purchase[]} purchases
  */
 function groupUnits(purchases) {
-  /** @type {Map<string, {purchase: Purchase, units: number}>} */
+  /** @type {Map<string, {purchase: Purchase, numbers: string[]}>} */
   const lines = new Map();
   for (const purchase of purchases) {
     const key = JSON.stringify([purchase.saleId, purchase.listedLot ?? purchase.lot, purchase.priceCents]);
-    lines.set(key, { purchase, units: (lines.get(key)?.units ?? 0) + 1 });
+    lines.set(key, { purchase, numbers: [...(lines.get(key)?.numbers ?? []), purchase.lot] });
   }
   return [...lines.values()];
 }
