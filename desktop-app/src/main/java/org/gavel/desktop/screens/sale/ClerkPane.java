@@ -26,6 +26,7 @@ import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.ClerkNaming;
+import org.gavel.node.client.ClerkRefund;
 import org.gavel.node.text.ClerkSyntax;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
@@ -382,7 +383,7 @@ final class ClerkPane extends HBox implements SaleTab {
         }
     }
 
-    /** Sends a command. A new name also goes to the ledger, for which the sale does not wait. */
+    /** Sends a command. A new name or an undone purchase also concerns the ledger, for which the sale does not wait. */
     private CompletableFuture<BidResult> say(String saleId, SaleWord command) {
         return desk.house().say(saleId, command).thenApply(result -> {
             if (result.accepted() && command.action() == SaleAction.PADDLE) {
@@ -391,8 +392,18 @@ final class ClerkPane extends HBox implements SaleTab {
                                 .thenAcceptAsync(notes -> notes.forEach(this::warnOfName), desk.ui()),
                         ClerkNaming.UNCHECKED);
             }
+            result.outcome()
+                    .undone()
+                    .ifPresent(undone -> desk.notifyFailure(
+                            ClerkRefund.after(desk.house(), undone)
+                                    .thenAcceptAsync(notes -> notes.forEach(this::warnOfRefund), desk.ui()),
+                            ClerkRefund.UNCHECKED));
             return result;
         });
+    }
+
+    private void warnOfRefund(String note) {
+        desk.notify(Notice.warning("The guest had already paid", note));
     }
 
     private void warnOfName(String note) {

@@ -300,6 +300,8 @@ public final class ClerkCommand extends BidderCommand {
             ledger.lookUp(lot == null ? 0 : lot.paddle(), now);
             print(describe(command, result, now.withGuestNames(ledger.names())));
         }
+        ledger.refundsAfter(result.outcome().undone().orElse(null))
+                .forEach(note -> context.lines().err(Tables.plain(note)));
         return result.accepted();
     }
 
@@ -365,6 +367,9 @@ public final class ClerkCommand extends BidderCommand {
 
     /** Says what the lot's line does not show. It leaves out a maximum, because others may see the clerk's screen. */
     private static String describeBid(SaleWord bid, BidResult result) {
+        if (result.reason() != null) {
+            return result.reason() + "; ";
+        }
         if (!result.winning()) {
             return "paddle " + bid.paddle() + " was outbid at once by an earlier maximum; ";
         }

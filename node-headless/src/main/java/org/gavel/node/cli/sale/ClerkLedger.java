@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkNaming;
+import org.gavel.node.client.ClerkRefund;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Undone;
 import org.gavel.protocol.client.RoomPaddles;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -81,6 +83,14 @@ final class ClerkLedger {
         List<String> unchecked = List.of(ClerkNaming.UNCHECKED);
         return await(ClerkNaming.settle(house, sale.saleId(), naming)
                 .thenCompose(notes -> house.ledger().thenApply(this::remember).thenApply(ledger -> notes))
+                .exceptionally(failure -> unchecked)
+                .completeOnTimeout(unchecked, 2 * LOOKUP_MS_MAX, TimeUnit.MILLISECONDS));
+    }
+
+    /** Returns the sentences about a refund that an undo has made due. */
+    List<String> refundsAfter(Undone undone) {
+        List<String> unchecked = List.of(ClerkRefund.UNCHECKED);
+        return await(ClerkRefund.after(house, undone)
                 .exceptionally(failure -> unchecked)
                 .completeOnTimeout(unchecked, 2 * LOOKUP_MS_MAX, TimeUnit.MILLISECONDS));
     }
