@@ -73,7 +73,7 @@ public record ClerkSyntax(
             case UNDO ->
                 forLot("undo", (in, word, rest) -> in.undo(rest))
                         .help("undo, undo 12", "reverses 'sold' or 'passed', or the last bid, maximum or purchase")
-                        .help("#2 5 undo", "takes back what paddle 5 last bought of lot 2 at its fixed price")
+                        .help("#2 5 undo", "takes back one that paddle 5 holds of lot 2, which has a fixed price")
                         .help("undo because ...", "the same with a reason, which all participants see");
             case CLOSE_LOTS ->
                 forLot("close", (in, word, rest) -> ClerkInput.closeLots(word, rest))

@@ -9,8 +9,8 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * A command to an auction, as it stands in the body of a log entry. Clients submit join, leave, bid and what {@link SaleWord} lists; open, close, go-on and
- * {@link EndMaximums} come from the auctioneer alone.
+ * A command to an auction, as it stands in the body of a log entry. Clients submit join, leave, bid and what {@link SaleWord} lists; open, close, go-on,
+ * {@link EndMaximums} and {@link Amendments} come from the auctioneer alone.
  *
  * @param type        {@code open, join, leave, bid, maximum, buy-now, close, go-on}, a {@link SaleWord}'s, or a word that no rule knows
  * @param name        join: the client's name; bid: the name to join with implicitly; empty if none was given
@@ -186,7 +186,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
                 int paddle = (int) Math.max(-1, Math.min(in.numberOr("paddle", 0L), SaleWord.PADDLE_MAX + 1));
                 return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, null, paddle);
             }
-            case LEAVE, CLOSE, END_MAXIMUMS -> {
+            case LEAVE, CLOSE, END_MAXIMUMS, AMEND -> {
                 return new AuctionCommand(type, "", 0, null);
             }
             default -> {

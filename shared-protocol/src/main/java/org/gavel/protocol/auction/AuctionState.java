@@ -1,10 +1,12 @@
 package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -88,6 +90,9 @@ public final class AuctionState {
             }
             case END_MAXIMUMS -> {
                 return client.isNobody() ? endMaximums(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
+            }
+            case AMEND -> {
+                return client.isNobody() ? amend(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             default -> {
                 return sale == null || client.isNobody() ? outcome("unknown", Result.REJECTED, client, 0,
@@ -226,6 +231,23 @@ public final class AuctionState {
             highBid = highBid.withoutMaximum();
         }
         return outcome(EndMaximums.TYPE, Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
+    }
+
+    private Outcome amend(byte[] bytes, int start) {
+        if (sale == null || phase != AuctionPhase.RUNNING) {
+            return notRunning(Amendments.TYPE);
+        }
+        try {
+            sale.amend(Amendments.fromJson(JsonFields.parse(Arrays.copyOfRange(bytes, start, bytes.length), "the command")));
+            return told(CommandResult.done(null), Uid.NOBODY, Amendments.TYPE);
+        } catch (MalformedException e) {
+            return outcome("unknown", Result.REJECTED, Uid.NOBODY, 0, ReasonCode.MALFORMED_COMMAND.with());
+        }
+    }
+
+    /** Returns true if this is a running sale that these amendments would change. */
+    public boolean lacks(Amendments amendments) {
+        return sale != null && phase == AuctionPhase.RUNNING && sale.lacks(amendments);
     }
 
     private Outcome notRunning(String type) {

@@ -14,6 +14,8 @@ public enum EntryKind implements Worded {
     CLOSE,
     GO_ON,
     END_MAXIMUMS,
+    /** The command of {@link Amendments}. */
+    AMEND,
     RELAY,
     /** The outcome that ends an auction. */
     CLOSED,

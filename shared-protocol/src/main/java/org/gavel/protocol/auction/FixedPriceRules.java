@@ -33,7 +33,7 @@ final class FixedPriceRules {
     /**
      * Returns the reason for rejecting a bid of any kind on an open lot with a fixed price, or an empty result.
      *
-     * @param soldInSale the number of units that all lots of the sale have sold
+     * @param soldInSale the number of units of all lots of the sale, including the voided ones
      */
     static Optional<Reason> check(LotState state, SaleWord word, int soldInSale) {
         SaleLot lot = state.lot();
@@ -61,8 +61,8 @@ final class FixedPriceRules {
     static Optional<Reason> checkChange(LotState known, SaleLot lot) {
         int sold = known.purchases().sold();
         boolean holdsAll = lot.hasFixedPrice() && (lot.quantity() == 0 || lot.quantity() >= sold);
-        return sold == 0 || holdsAll
+        return known.purchases().bought() == 0 || holdsAll
                 ? Optional.empty()
-                : Optional.of(ReasonCode.QUANTITY_BELOW_SOLD.with(lot.number(), sold));
+                : Optional.of(ReasonCode.QUANTITY_BELOW_SOLD.with(lot.number(), Math.max(1, sold)));
     }
 }

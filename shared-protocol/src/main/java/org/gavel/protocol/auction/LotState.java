@@ -192,7 +192,7 @@ public record LotState(
 
     /** Returns how many more can be bought at a fixed price, which is {@link Integer#MAX_VALUE} without a quantity. */
     int left() {
-        return lot.quantity() == 0 ? Integer.MAX_VALUE : lot.quantity() - purchases.sold();
+        return lot.quantity() == 0 ? Integer.MAX_VALUE : Math.max(0, lot.quantity() - purchases.sold());
     }
 
     /** Returns what the hammer adds to the sale's total. Purchases have counted since they were made. */

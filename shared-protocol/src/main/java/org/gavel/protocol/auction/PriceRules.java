@@ -123,6 +123,13 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
                 new RunnerUp(standing.leader(), limitCents));
     }
 
+    /** Returns the effect of a higher maximum on the high bidder's own bill, which takes the lead without a contest. */
+    BidEffect takeOver(Standing standing, Participant bidder, long maximumCents) {
+        Standing led =
+                raised(standing, bidder.uid(), bidder.name(), atLeastReserve(standing.priceCents(), maximumCents));
+        return new BidEffect(standing, led, maximumCents, new RunnerUp(standing.leader(), standing.priceCents()));
+    }
+
     /** Handles the first bid, and a further command of the high bidder. */
     private BidEffect unopposed(
             BidKind kind, Standing standing, long maximumCents, Participant bidder, long amountCents) {

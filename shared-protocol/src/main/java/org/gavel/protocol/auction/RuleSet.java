@@ -16,9 +16,11 @@ public enum RuleSet {
      * A clerk's close is final, an undo covers changes of a maximum and says what it took back, and an accept sells at
      * a maximum that is below the reserve.
      */
-    FORMAT_8(8);
+    FORMAT_8(8),
+    /** An undo takes back one unit of a purchase, and not all that one command has bought. */
+    FORMAT_11(11);
 
-    public static final RuleSet CURRENT = FORMAT_8;
+    public static final RuleSet CURRENT = FORMAT_11;
 
     /** The field that holds the {@link #number} in entries, snapshots and histories. */
     public static final String FIELD = "rules";

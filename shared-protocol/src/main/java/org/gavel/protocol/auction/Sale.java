@@ -2,6 +2,7 @@ package org.gavel.protocol.auction;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.identity.Uid;
@@ -36,6 +37,9 @@ final class Sale {
 
     /** The closing time that a clerk last set, in ms since 1970; or 0. */
     private long closesAtMs;
+
+    /** See {@link Amendments#bills}. */
+    private Map<Integer, Integer> bills = Map.of();
 
     private long bids;
     private long soldCents;
@@ -79,6 +83,27 @@ final class Sale {
 
     void endMaximums(Uid bidder) {
         lots.change(lot -> lot.maximumHolders().anyMatch(bidder::equals) ? lot.withoutMaximums(bidder::equals) : lot);
+    }
+
+    boolean lacks(Amendments amendments) {
+        return !bills.equals(amendments.bills())
+                || lots.all().stream().anyMatch(lot -> amended(lot, amendments) != lot.purchases());
+    }
+
+    void amend(Amendments amendments) {
+        bills = amendments.bills();
+        for (LotState lot : lots.all()) {
+            Purchases now = amended(lot, amendments);
+            if (now != lot.purchases()) {
+                soldCents += now.totalCents() - lot.purchases().totalCents();
+                lots.put(lot.withPurchases(now));
+            }
+        }
+    }
+
+    private static Purchases amended(LotState lot, Amendments amendments) {
+        return lot.purchases()
+                .correctedBy(amendments.holders().getOrDefault(lot.lot().number(), Map.of()));
     }
 
     /** Returns the lot with this number, or null. */
@@ -373,21 +398,22 @@ final class Sale {
                                 lot.lot().number(), lot.phase().word()));
     }
 
-    /** Undoes the last purchase of a paddle, or of anybody if the paddle is 0. */
+    /** Takes back the last unit that a paddle holds, or that anybody holds if the paddle is 0. */
     private CommandResult undoPurchase(LotState lot, int paddle) {
-        Purchases.Order order = lot.purchases()
-                .last(buyer -> paddle == 0 || bidders.of(buyer).paddle() == paddle)
-                .orElse(null);
-        if (order == null) {
+        Purchases before = lot.purchases();
+        Purchases.Order unit = before.lastUnit(paddle, bidders::of).orElse(null);
+        if (unit == null) {
             ReasonCode code = paddle == 0 ? ReasonCode.NO_BID_TO_UNDO : ReasonCode.NO_PURCHASE_TO_UNDO;
             return CommandResult.rejected(code, lot.lot().number(), paddle);
         }
-        bids--;
-        soldCents -= order.totalCents();
-        LotState now = lot.withPurchases(lot.purchases().without(order));
+        Purchases.Order taken = rules.includes(RuleSet.FORMAT_11) ? unit : before.orderOf(unit);
+        LotState now = lot.withPurchases(before.without(taken));
+        bids += now.purchases().orders().size() - before.orders().size();
+        soldCents -= taken.totalCents();
         boolean unsold = now.phase() == LotPhase.SOLD && !now.canBeSold();
         return undone(
-                Undone.of(Undone.Kind.PURCHASE, bidders.of(order.buyer()), order.totalCents()),
+                Undone.of(
+                        Undone.Kind.PURCHASE, before.holderOf(unit, bidders::of).orElseThrow(), taken.totalCents()),
                 lots.put(unsold ? now.withPhase(LotPhase.PASSED) : now));
     }
 
@@ -636,12 +662,24 @@ final class Sale {
             return rejection;
         }
         if (lot.lot().hasFixedPrice()) {
-            return FixedPriceRules.check(lot, word, lots.unitsSold());
+            return FixedPriceRules.check(lot, word, lots.unitsBought());
         }
-        return word.count() != 1
-                ? Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()))
-                : PriceRules.of(lot.lot(), terms)
-                        .check(word.bidKind(), lot.standing(), bidder.uid(), word.amountCents());
+        if (word.count() != 1) {
+            return Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()));
+        }
+        boolean isCovered = word.bidKind() != BidKind.BUY_NOW && word.amountCents() <= lot.maximumCents();
+        return PriceRules.of(lot.lot(), terms)
+                .check(word.bidKind(), lot.standing(), bidder.uid(), word.amountCents())
+                .or(() -> partnerInLead(lot, bidder).filter(any -> isCovered).map(ReasonCode.SAME_BILL_COVERS::with));
+    }
+
+    /** Returns the high bidder's paddle, if that is another paddle of this bidder's bill. */
+    private Optional<Integer> partnerInLead(LotState lot, Participant bidder) {
+        Integer bill = bills.get(bidder.paddle());
+        return Optional.ofNullable(
+                        bill == null ? null : bidders.of(lot.standing().leader()))
+                .map(Participant::paddle)
+                .filter(paddle -> paddle != bidder.paddle() && bill.equals(bills.get(paddle)));
     }
 
     private String exampleLot() {
@@ -651,8 +689,11 @@ final class Sale {
 
     private CommandResult accepted(LotState lot, Participant bidder, CommandId id, SaleWord word, long timeMs) {
         BidKind kind = word.bidKind();
-        BidEffect effect = PriceRules.of(lot.lot(), terms)
-                .place(kind, lot.standing(), lot.maximumCents(), bidder, word.amountCents());
+        PriceRules prices = PriceRules.of(lot.lot(), terms);
+        Optional<Integer> partner = kind == BidKind.MAXIMUM ? partnerInLead(lot, bidder) : Optional.empty();
+        BidEffect effect = partner.isPresent()
+                ? prices.takeOver(lot.standing(), bidder, word.amountCents())
+                : prices.place(kind, lot.standing(), lot.maximumCents(), bidder, word.amountCents());
         LotState now;
         if (effect.placesBid()) {
             bidders.put(bidder.withBid());
@@ -666,7 +707,10 @@ final class Sale {
         if (kind == BidKind.BUY_NOW) {
             now = end(now.withEnd(timeMs), true).lot();
         }
-        return CommandResult.acceptedBid(kind, effect, now, bidder, bidders);
+        CommandResult result = CommandResult.acceptedBid(kind, effect, now, bidder, bidders);
+        return partner.map(ReasonCode.SAME_BILL_LEADS::with)
+                .map(result::withRemark)
+                .orElse(result);
     }
 
     /** Returns the lot's end after a bid, which the soft close may extend. */
@@ -758,7 +802,8 @@ final class Sale {
                 lots.all(),
                 rules,
                 List.copyOf(closing),
-                closesAtMs);
+                closesAtMs,
+                bills);
     }
 
     void restore(SaleSnapshot snapshot) {
@@ -769,6 +814,7 @@ final class Sale {
         soldCents = snapshot.soldCents();
         rules = snapshot.rules();
         closesAtMs = snapshot.closesAtMs();
+        bills = snapshot.bills();
         closing.clear();
         closing.addAll(snapshot.closing());
         desk.restore(snapshot);

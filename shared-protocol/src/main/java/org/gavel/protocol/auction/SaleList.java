@@ -45,9 +45,9 @@ final class SaleList {
         others.forEach(this::put);
     }
 
-    /** Returns the number of units that all lots have sold at a fixed price. */
-    int unitsSold() {
-        return lots.values().stream().mapToInt(lot -> lot.purchases().sold()).sum();
+    /** Returns the number of units of all lots with a fixed price, including the voided ones. */
+    int unitsBought() {
+        return lots.values().stream().mapToInt(lot -> lot.purchases().bought()).sum();
     }
 
     boolean isEmpty() {

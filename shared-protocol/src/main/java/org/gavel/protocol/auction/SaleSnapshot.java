@@ -2,6 +2,7 @@ package org.gavel.protocol.auction;
 
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -22,6 +23,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param closing the keys of the lots that a clerk has closed and that the clock has yet to sell or pass
  * @param closesAtMs the closing time that a clerk last set, in ms since 1970; or 0. Once the sale has begun, only the
  *     ends of its lots tell when it closes.
+ * @param bills see {@link Amendments#bills}
  */
 public record SaleSnapshot(
         boolean begun,
@@ -34,10 +36,27 @@ public record SaleSnapshot(
         List<LotState> lots,
         RuleSet rules,
         List<String> closing,
-        long closesAtMs) {
+        long closesAtMs,
+        Map<Integer, Integer> bills) {
     static final int CLERKS_MAX = AuctionState.PARTICIPANTS_MAX;
     /** A number can grow when it is put in lower case. */
     private static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
+
+    /** Creates the state of a sale without merged bills. */
+    public SaleSnapshot(
+            boolean begun,
+            long pausedAtMs,
+            String front,
+            long bids,
+            long soldCents,
+            List<Uid> clerks,
+            boolean deskClosed,
+            List<LotState> lots,
+            RuleSet rules,
+            List<String> closing,
+            long closesAtMs) {
+        this(begun, pausedAtMs, front, bids, soldCents, clerks, deskClosed, lots, rules, closing, closesAtMs, Map.of());
+    }
 
     /** Creates the state of a sale without a closing time. */
     public SaleSnapshot(
@@ -108,6 +127,8 @@ public record SaleSnapshot(
                 closing.isEmpty() ? null : Json.array(closing, key -> Json.object("lot", key)),
                 "closesAtMs",
                 closesAtMs == 0 ? null : closesAtMs,
+                "bills",
+                Amendments.billsToJson(bills),
                 "lots",
                 Json.array(lots, LotState::toJson));
     }
@@ -124,6 +145,7 @@ public record SaleSnapshot(
                 json.list("lots", SaleWord.LOTS_MAX, LotState::fromJson),
                 RuleSet.fromJson(json),
                 json.list("closing", SaleWord.LOTS_MAX, one -> one.text("lot", KEY_CHARS_MAX)),
-                json.numberOr("closesAtMs", 0L));
+                json.numberOr("closesAtMs", 0L),
+                Amendments.billsFromJson(json));
     }
 }

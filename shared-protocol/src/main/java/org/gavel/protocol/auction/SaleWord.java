@@ -178,7 +178,7 @@ public record SaleWord(
         return of(SaleAction.UNDO, lot, reason);
     }
 
-    /** Undoes a paddle's last purchase of a lot with a fixed price, even if the lot has closed. */
+    /** Takes back the last unit that a paddle holds of a lot with a fixed price, even if the lot has closed. */
     public static SaleWord undoPurchase(String lot, int paddle) {
         return new SaleWord(SaleAction.UNDO, lot, paddle, 0, "", List.of());
     }

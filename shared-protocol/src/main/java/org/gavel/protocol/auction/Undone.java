@@ -24,7 +24,7 @@ public record Undone(Kind kind, String name, int paddle, long amountCents) {
         MAXIMUM,
         SOLD,
         PASSED,
-        /** All that one command bought at a fixed price. */
+        /** A purchase at a fixed price. */
         PURCHASE
     }
 

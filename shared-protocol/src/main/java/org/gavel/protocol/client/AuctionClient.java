@@ -91,7 +91,8 @@ public final class AuctionClient {
         ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
         erasures = new ErasureCalls(host, links, settings, calls);
-        ledgerWriter = new LedgerWriter(calls, ledgerReader, settings.name());
+        ledgerWriter = new LedgerWriter(host, calls, ledgerReader, settings.name(),
+                (saleId, wanted) -> sessions.containsKey(saleId) && sessions.get(saleId).replica().state().lacks(wanted));
         web = new WebCalls(calls, name, webDirectory, ledgerReader, ledgerWriter);
     }
 

@@ -17,7 +17,7 @@ import org.gavel.protocol.wire.Worded;
  */
 public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outcome, boolean own, String type) {
     private static final Set<EntryKind> HIDDEN = EnumSet.of(EntryKind.CONFIG, EntryKind.EMPTY, EntryKind.MAXIMUM, EntryKind.END_MAXIMUMS, EntryKind.RELAY,
-        EntryKind.UNREADABLE);
+        EntryKind.AMEND, EntryKind.UNREADABLE);
 
     /** An event whose type is its outcome's. */
     public static AuctionEvent of(String auctionId, long seq, long timeMs, Outcome outcome, boolean own) {
@@ -39,7 +39,7 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
             case OTHER -> outcome.isRejected() && SaleAction.of(outcome.type()) == SaleAction.UNKNOWN ? "" : outcome.type();
             // An attempt to close before the end, or twice, is void.
             case CLOSE, CANCEL, UNKNOWN -> "";
-            case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, RELAY, CONFIG, EMPTY, UNREADABLE -> outcome.type();
+            case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, AMEND, RELAY, CONFIG, EMPTY, UNREADABLE -> outcome.type();
         };
     }
 

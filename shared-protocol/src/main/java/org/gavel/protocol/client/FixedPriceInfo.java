@@ -1,6 +1,5 @@
 package org.gavel.protocol.client;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,9 +16,11 @@ import org.gavel.protocol.identity.Uid;
  * @param priceCents the present price of one
  * @param quantity how many there are in all, or null if there is no limit
  * @param sold the number of purchases
- * @param purchases one for each unit sold, oldest first
+ * @param purchases one for each unit that somebody holds after the desk's corrections, oldest first
+ * @param uncorrected the purchases as they were made, or null unless the desk has voided one or changed its buyer
  */
-public record FixedPriceInfo(long priceCents, Integer quantity, int sold, List<Purchase> purchases) {
+public record FixedPriceInfo(
+        long priceCents, Integer quantity, int sold, List<Purchase> purchases, List<Purchase> uncorrected) {
     /**
      * One unit that was bought.
      *
@@ -34,31 +35,47 @@ public record FixedPriceInfo(long priceCents, Integer quantity, int sold, List<P
         }
     }
 
+    /** Creates an offer whose purchases have no corrections. */
+    public FixedPriceInfo(long priceCents, Integer quantity, int sold, List<Purchase> purchases) {
+        this(priceCents, quantity, sold, purchases, null);
+    }
+
     /** Returns null unless the lot has a fixed price. */
     public static FixedPriceInfo of(LotState state, Function<Uid, Participant> bidders) {
         SaleLot lot = state.lot();
         if (!lot.hasFixedPrice()) {
             return null;
         }
-        List<Purchase> purchases = new ArrayList<>();
-        for (Purchases.Order order : state.purchases().orders()) {
-            Participant buyer = bidders.apply(order.buyer());
-            for (int i = 0; i < order.count(); i++) {
-                String number = lot.number() + "/" + (order.serial() + i);
-                purchases.add(
-                        new Purchase(number, buyer.uid().toString(), buyer.name(), buyer.paddle(), order.priceCents()));
-            }
-        }
+        Purchases all = state.purchases();
+        List<Purchase> held = all.units()
+                .flatMap(unit -> all.holderOf(unit, bidders).map(holder -> purchase(lot, unit, holder)).stream())
+                .toList();
+        List<Purchase> uncorrected = all.corrected().isEmpty()
+                ? null
+                : all.units()
+                        .map(unit -> purchase(lot, unit, bidders.apply(unit.buyer())))
+                        .toList();
         return new FixedPriceInfo(
-                lot.fixedPriceCents(),
-                lot.quantity() == 0 ? null : lot.quantity(),
-                purchases.size(),
-                List.copyOf(purchases));
+                lot.fixedPriceCents(), lot.quantity() == 0 ? null : lot.quantity(), held.size(), held, uncorrected);
+    }
+
+    private static Purchase purchase(SaleLot lot, Purchases.Order unit, Participant holder) {
+        return new Purchase(
+                lot.number() + "/" + unit.serial(),
+                holder.uid().toString(),
+                holder.name(),
+                holder.paddle(),
+                unit.priceCents());
+    }
+
+    /** Returns the purchases as they were made, to which the ledger applies its corrections. */
+    public List<Purchase> asBought() {
+        return uncorrected == null ? purchases : uncorrected;
     }
 
     /** Returns how many can still be bought, or null if there is no limit. */
     public Integer left() {
-        return quantity == null ? null : quantity - sold;
+        return quantity == null ? null : Math.max(0, quantity - sold);
     }
 
     public boolean isSoldOut() {
@@ -75,8 +92,11 @@ public record FixedPriceInfo(long priceCents, Integer quantity, int sold, List<P
         return purchases.stream().filter(one -> one.bidder.equals(bidder)).toList();
     }
 
-    /** Returns a phrase such as "3 sold, 7 left". */
+    /** Returns a phrase such as "3 sold, 7 left". A void that is reversed after the unit was sold again oversells. */
     public String describe() {
+        if (quantity != null && sold > quantity) {
+            return sold + " sold, " + (sold - quantity) + " too many";
+        }
         return sold + " sold" + (quantity == null ? "" : isSoldOut() ? ", none left" : ", " + left() + " left");
     }
 
@@ -87,6 +107,6 @@ public record FixedPriceInfo(long priceCents, Integer quantity, int sold, List<P
                                 one.lot, one.bidder, guests.getOrDefault(one.paddle, ""), one.paddle, one.priceCents)
                         : one)
                 .toList();
-        return new FixedPriceInfo(priceCents, quantity, sold, named);
+        return new FixedPriceInfo(priceCents, quantity, sold, named, uncorrected);
     }
 }

@@ -10,9 +10,6 @@ import java.util.Optional;
  * @param entries the corrections, voids and collections that are in effect, in the order of their numbers
  */
 record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries) {
-    /** The buyer and price that the entries give to a hammer; null stands for the hammer's own value. */
-    private record Corrected(Bidder buyer, Long priceCents, boolean voided) {}
-
     /** Returns the lots that a change names, each as {@link Hammer#address}. */
     static List<String> namedBy(Change change) {
         if (change instanceof Change.Correction it) {
@@ -31,21 +28,8 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
         return isKnockedDown() ? Hammer.of(sale, lot) : Hammer.unsold(sale.saleId(), lot.lot());
     }
 
-    /** Of two entries about one hammer, the later holds. */
     private Corrected corrected() {
-        Corrected now = new Corrected(null, null, false);
-        for (LedgerEntry entry : entries) {
-            if (entry.change() instanceof Change.Correction it && it.hammer().equals(hammer())) {
-                now = new Corrected(
-                        it.buyer() == null ? now.buyer : it.buyer(),
-                        it.priceCents() == null ? now.priceCents : it.priceCents(),
-                        now.voided && it.buyer() == null);
-            } else if (entry.change() instanceof Change.Voiding it
-                    && it.hammer().equals(hammer())) {
-                now = new Corrected(now.buyer, now.priceCents, true);
-            }
-        }
-        return now;
+        return Corrected.of(hammer(), entries);
     }
 
     private Optional<Corrected> soldAfterwards() {

@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,9 @@ final class Effects {
 
     /** The sales among {@link #excludedBy} that are cancelled. */
     final Set<String> cancelled = new HashSet<>();
+
+    /** The hammers that corrections and voids name. */
+    final Set<Hammer> hammers = new LinkedHashSet<>();
 
     final List<Change.Merge> merges = new ArrayList<>();
     final List<Change.NewName> names = new ArrayList<>();
@@ -43,7 +47,11 @@ final class Effects {
             posted.add(holder);
             chargesAndPayments.add(entry);
         });
-        if (change instanceof Change.Naming it) {
+        if (change instanceof Change.Correction it) {
+            hammers.add(it.hammer());
+        } else if (change instanceof Change.Voiding it) {
+            hammers.add(it.hammer());
+        } else if (change instanceof Change.Naming it) {
             names.addAll(it.names());
         } else if (change instanceof Change.Exclusion it) {
             if (it.excluded()) {

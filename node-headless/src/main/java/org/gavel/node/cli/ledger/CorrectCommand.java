@@ -180,7 +180,7 @@ public final class CorrectCommand extends EntryCommand {
         }
         if (ledger.hasFixedPrice(row)) {
             throw new CliException(
-                    ExitCode.REFUSED, row.address() + " has a fixed price; the clerk's undo offers a purchase again");
+                    ExitCode.REFUSED, row.address() + " has a fixed price; --void offers a purchase again");
         }
         SaleInfo sale = await(house.sale(row.saleId()));
         if (!sale.clerks().contains(sale.you())) {

@@ -63,19 +63,10 @@ public final class CorrectionDoubts {
 
     /** Returns the doubts about taking a lot off its buyer's bill. */
     public static List<String> aboutTakingAway(Ledger ledger, ResultRow row) {
-        List<String> doubts = new ArrayList<>();
-        if (ledger.hasFixedPrice(row)
-                && row.hammer() != null
-                && !ledger.sale(row.saleId()).finished()) {
-            doubts.add("The running sale would still count this purchase for "
-                    + row.hammerBuyer().label()
-                    + ", and not offer it again. The clerk's undo takes it back there too.");
-        }
-        if (row.collected()) {
-            doubts.add("Lot " + row.lot() + " was already collected by "
-                    + row.buyer().label() + ".");
-        }
-        return doubts;
+        return row.collected()
+                ? List.of("Lot " + row.lot() + " was already collected by "
+                        + row.buyer().label() + ".")
+                : List.of();
     }
 
     /**

@@ -275,7 +275,7 @@ public final class AuctionGroup {
 
     void onRingChanged() {
         retirement.stepDownIfSuperseded();
-        auctioneer.endMaximumsOfBlockedGuests();
+        auctioneer.followRingState();
         auctioneer.onRingChanged();
     }
 

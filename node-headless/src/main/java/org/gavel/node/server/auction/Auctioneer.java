@@ -62,6 +62,7 @@ public final class Auctioneer {
     private final BidTrace trace;
     private final AccessControl access;
     private final BlockedMaximums blockedMaximums;
+    private final LedgerCopy ledgerCopy;
 
     /** The attached clients, under the names that they gave. */
     private final Map<PeerId, NodeRef> attached = new LinkedHashMap<>();
@@ -113,6 +114,7 @@ public final class Auctioneer {
         trace = new BidTrace(context, replica, attached::get);
         access = new AccessControl(context, replica.machine(), node);
         blockedMaximums = new BlockedMaximums(replica, node::lastKnownRingState);
+        ledgerCopy = new LedgerCopy(replica, node::ringState);
     }
 
     // ---------------------------------------------------------------- starting and stopping
@@ -489,7 +491,7 @@ public final class Auctioneer {
         if (owesExtension) {
             extendLotsAfterInterruption(); // The queue was full of commands that arrived during the interruption.
         }
-        endMaximumsOfBlockedGuests();
+        followRingState();
         setEndTimer();
         heartbeats.sendToFollowers();
         attached.values().forEach(heartbeats::sendToClient);
@@ -508,9 +510,10 @@ public final class Auctioneer {
     }
 
     /** Runs after each change of the ring's state and with each heartbeat, and never for a bid. */
-    void endMaximumsOfBlockedGuests() {
+    void followRingState() {
         if (serving) {
             blockedMaximums.check();
+            ledgerCopy.check();
         }
     }
 

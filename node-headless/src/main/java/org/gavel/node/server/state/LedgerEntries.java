@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
@@ -14,6 +15,7 @@ import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.GivenNames;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.SaleAmendments;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -64,6 +66,11 @@ public final class LedgerEntries {
             title = Ledger.titleIn(entries);
         }
         return title;
+    }
+
+    /** Returns what the entries change in a running sale. */
+    public Amendments amendmentsOf(String saleId) {
+        return SaleAmendments.of(saleId, entries);
     }
 
     /** Returns the names that the entries give to clients and to the paddles on the guest list. */

@@ -5,8 +5,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -14,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gavel.node.verification.linearizability.HistoryEvent.Type;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
@@ -37,6 +40,7 @@ public final class HistoryRecorder implements Closeable {
     /** Operations under way at once, those whose end nobody knows included. */
     public static final int PROCESSES_MAX = 1_000_000;
     private static final int AUCTIONS_MAX = 100_000;
+    private static final Set<String> SAME_BILL = Set.of(ReasonCode.SAME_BILL_COVERS.code(), ReasonCode.SAME_BILL_LEADS.code());
 
     private final Writer out;
     private final LongSupplier clockMicros;
@@ -44,6 +48,7 @@ public final class HistoryRecorder implements Closeable {
     private final boolean flushesLines;
     private final PriorityQueue<Integer> freeProcesses = new PriorityQueue<>();
     private final Map<String, JsonObject> auctionsWithTerms = new HashMap<>();
+    private final Set<String> amendedLots = new HashSet<>();
     private int processes;
     private IOException failure;
     private boolean closed;
@@ -165,6 +170,9 @@ public final class HistoryRecorder implements Closeable {
     public void answered(Call call, Object result) {
         Answer told = result instanceof BidResult bid ? call.toSale && !isSingle(call.auction) ? SaleLines.answer(bid) : answer(bid) : result instanceof JoinResult join ? Answer.done(join.seq())
             : Answer.done(((LeaveResult) result).seq());
+        if (result instanceof BidResult bid) {
+            noteSameBill(call, bid.outcome());
+        }
         if (told.seq() == 0) {
             failed(call, "the auction is over", !(result instanceof BidResult bid && bid.accepted()));
         } else {
@@ -179,6 +187,20 @@ public final class HistoryRecorder implements Closeable {
         }
     }
 
+    /** Records, once, that the ledger has changed what a lot does. */
+    public synchronized void amended(String saleId, String lot) {
+        String auction = SaleLines.auction(saleId, lot);
+        if (amendedLots.add(auction)) {
+            write(name + ".ledger." + amendedLots.size(), Type.INVOKE, Op.AMEND, auction, Uid.NOBODY, new JsonObject());
+        }
+    }
+
+    private void noteSameBill(Call call, Outcome outcome) {
+        if (SAME_BILL.stream().anyMatch(code -> code.equals(outcome.reasonCode()))) {
+            amended(call.auction.split("/")[0], outcome.lot());
+        }
+    }
+
     /** Records a sale's terms. A client that joins before the sale opens gets a snapshot without them. */
     public void terms(SaleInfo sale) {
         if (sale.terms() != null && !knows(sale.saleId())) {
@@ -188,6 +210,7 @@ public final class HistoryRecorder implements Closeable {
 
     /** A client that listens is shown a sale: once it is over, that is how each lot ended. */
     public synchronized void heard(Call result, SaleInfo sale) {
+        sale.lots().stream().filter(lot -> lot.hasFixedPrice() && lot.fixedPrice().uncorrected() != null).forEach(lot -> amended(sale.saleId(), lot.lot()));
         if (sale.state().equals("finished") && !result.lotsTold.getAndSet(true)) {
             SaleLines.results(sale).forEach((lot, end) -> write(result.process + "/" + SaleArguments.key(lot), Type.OK, Op.RESULT, SaleLines.auction(result.auction, lot), result.client,
                 end.toJson(Op.RESULT)));
@@ -201,6 +224,7 @@ public final class HistoryRecorder implements Closeable {
 
     /** An event of the auction's order reached a client whose {@link Op#RESULT} is under way; true if that is answered by it. */
     public boolean heard(Call result, AuctionEvent event) {
+        noteSameBill(result, event.outcome());
         switch (event.kind()) {
             case SNAPSHOT -> learnTerms(result.auction, event.outcome());
             case CLOSED -> {

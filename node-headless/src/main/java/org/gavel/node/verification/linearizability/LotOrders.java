@@ -3,6 +3,7 @@ package org.gavel.node.verification.linearizability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 
@@ -29,15 +30,20 @@ record LotOrders(List<Order> orders, boolean known) {
                 true);
     }
 
-    /** Returns these without the last order of a paddle, or of anybody for 0. Returns null if there is none. */
-    LotOrders undone(int paddle) {
+    /**
+     * Returns these after an undo for a paddle, or for anybody if it is 0. Returns null if there is nothing to undo.
+     */
+    LotOrders undone(int paddle, RuleSet rules) {
         if (paddle >= SaleWord.FIRST_OWN_PADDLE) {
             return UNKNOWN;
         }
         for (int i = orders.size() - 1; i >= 0; i--) {
             if (paddle == 0 || orders.get(i).buyer().equals(SaleObjects.inTheRoom(paddle))) {
                 List<Order> rest = new ArrayList<>(orders);
-                rest.remove(i);
+                Order last = rest.remove(i);
+                if (last.count() > 1 && rules.includes(RuleSet.FORMAT_11)) {
+                    rest.add(i, new Order(last.buyer(), last.count() - 1));
+                }
                 return new LotOrders(List.copyOf(rest), true);
             }
         }

@@ -19,6 +19,8 @@ public enum Op {
     RESULT,
     /** The client is a guest whom a clerk blocks. From then on, each of its maxima may end at any time. */
     BLOCK,
+    /** The ledger has changed what this lot does, by a corrected purchase or a merged bill. The lot is not checked. */
+    AMEND,
     /** To a sale: these lots, or other words and prices for them. */
     LOTS,
     /** The first lot comes; of a silent sale all. */

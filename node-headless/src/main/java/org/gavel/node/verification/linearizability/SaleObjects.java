@@ -68,6 +68,7 @@ final class SaleObjects {
         }
         lots.addAll(onLots.keySet());
         lots.remove("");
+        lots.removeIf(lot -> onLots.getOrDefault(lot, List.of()).stream().anyMatch(o -> o.op() == Op.AMEND));
         List<AuctionHistory> histories = new ArrayList<>();
         histories.add(new AuctionHistory(
                 saleId,

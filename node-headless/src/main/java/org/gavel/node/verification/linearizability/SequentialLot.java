@@ -263,8 +263,8 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         return at.is(Phase.OPEN) ? after : after.withPhase(byClock(after));
     }
 
-    private static LotPosition undoPurchase(LotPosition at, int paddle) {
-        LotOrders rest = at.orders().undone(paddle);
+    private LotPosition undoPurchase(LotPosition at, int paddle) {
+        LotOrders rest = at.orders().undone(paddle, sale.rules());
         if (rest == null) {
             return null;
         }

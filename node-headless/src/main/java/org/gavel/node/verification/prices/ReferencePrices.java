@@ -51,6 +51,11 @@ public record ReferencePrices(long reserveCents, long buyNowCents, LongUnaryOper
         return belowReserve ? lead(at.maximumCents(), at.bidder(), at.bids() + 1, 0) : liftedToReserve(at);
     }
 
+    /** Returns the state after a higher maximum from another paddle of the high bidder's bill. */
+    public Lead takenOver(Lead at, Uid partner, long maximumCents) {
+        return lead(lift(at.priceCents(), maximumCents), partner, at.bids() + 1, maximumCents);
+    }
+
     private boolean accepts(Lead at, BidKind kind, Uid sender, long cents) {
         if (kind == BidKind.BUY_NOW) {
             return buyNowCents > 0 && cents == buyNowCents && !isReserveMet(at);

@@ -58,6 +58,81 @@ class FixedPriceCommandsTest {
                 .doesNotContain("11.00");
     }
 
+    private void beginSilentSale() {
+        terminal.run("sell @lots.csv --name eve --as clara --way silent --each 1h");
+    }
+
+    @Test
+    void shouldShowTheRightFormInPlaceOfRenamingAGuest() {
+        beginSilentSale();
+        clerk(0, "name 8 Anna");
+        assertThat(clerk(2, "#2 8 x3 buy")).contains("'#2 8 8 buy'");
+        assertThat(clerk(2, "#2 8 refund")).contains("'#2 8 undo'");
+        assertThat(clerk(2, "#3 8 maxx 80")).contains("'#3 8 max 200'");
+        assertThat(clerk(2, "#3 8 Bert")).contains("'name 8 NAME'");
+        assertThat(terminal.run("guests --as clara")).contains("Anna");
+    }
+
+    @Test
+    void shouldUndoOnlyATicketThatThePaddleStillHolds() {
+        beginSilentSale();
+        clerk(0, "#2 101 101 buy");
+        terminal.run("correct eve-1/2/2 --paddle 102 --as clara");
+        assertThat(clerk(0, "#2 101 undo")).startsWith("took back the purchase by paddle 101");
+        assertThat(terminal.run("checkout 102 --as clara")).contains("2/2");
+        clerk(4, "#2 101 undo");
+        assertThat(clerk(0, "#2 102 undo"))
+                .startsWith("took back the purchase by paddle 102")
+                .endsWith("5 left");
+    }
+
+    @Test
+    void shouldSellAVoidedSeatAgain() {
+        beginSilentSale();
+        clerk(0, "#2 1 2 3 4 5 buy");
+        clerk(0, "void 2/3");
+        assertThat(clerk(0, "#2 6 buy")).endsWith("5 sold, none left");
+        assertThat(terminal.run("results --as clara")).containsPattern("2/3 .*void");
+        terminal.run("ledger --reverse 1 --as clara");
+        assertThat(clerk(4, "#2 7 buy")).contains("sold out");
+        assertThat(clerk(0, "#2 6 undo")).endsWith("5 sold, none left");
+    }
+
+    @Test
+    void shouldUndoOneTicketOfSeveralAndNameTheRefund() {
+        beginSilentSale();
+        terminal.run("bid eve-1/2 --buy-now --count 4 --as ben");
+        terminal.run("checkout ben --paid cash --as clara");
+        assertThat(clerk(0, "#2 undo")).contains("for 10.00", "3 sold, 2 left", "A refund of 10.00 is due to ben");
+    }
+
+    @Test
+    void shouldNotLetThePaddlesOfOneBillOutbidEachOther() {
+        beginSilentSale();
+        clerk(0, "name 4 Anna");
+        clerk(0, "name 5 Bert");
+        terminal.run("guests --merge 5 --into 4 --as clara");
+        clerk(0, "#3 4 max 300");
+        assertThat(clerk(4, "#3 5 max 200")).contains("paddle 4 is on the same bill");
+        assertThat(clerk(4, "#3 5 250")).contains("paddle 4 is on the same bill");
+        assertThat(clerk(0, "#3 5 max 400")).contains("100.00 by Bert (5)");
+        assertThat(clerk(0, "#3 6 350")).contains("outbid at once", "by Bert (5)");
+        terminal.run("ledger --reverse 1 --as clara");
+        assertThat(clerk(0, "#3 4 max 500")).containsPattern("4[1-9]\\d.00 by Anna");
+    }
+
+    @Test
+    void shouldLeaveAChargeWithItsPaddleWhenAMergeIsReversed() {
+        terminal.run("guests 4 Anna --as clara");
+        terminal.run("guests 5 Bert --as clara");
+        terminal.run("guests --merge 5 --into 4 --as clara");
+        terminal.run("charge 5 12 Raffle --as clara");
+        assertThat(terminal.run("checkout 4 --as clara")).contains("Raffle");
+        terminal.run("ledger --reverse 3 --as clara");
+        assertThat(terminal.run("checkout 5 --as clara")).contains("Raffle");
+        assertThat(terminal.run("checkout 4 --as clara")).doesNotContain("Raffle");
+    }
+
     @Test
     void shouldRepairSlipsBeforeAndAfterTheEnd() {
         terminal.run("sell @lots.csv --name eve --as clara --way live");

@@ -172,7 +172,7 @@ public final class RelayedLots {
         int paddle =
                 participant(lot.standing().leader()).map(Participant::paddle).orElse(0);
         FixedPriceInfo fixedPrice =
-                FixedPriceInfo.of(lot, buyer -> participant(buyer).orElseThrow());
+                FixedPriceInfo.of(lot, buyer -> participant(buyer).orElse(null));
         return LotInfo.of(lot, paddle, null, fixedPrice, state.terms().item().sale(), Uid.NOBODY);
     }
 

@@ -1,18 +1,24 @@
 package org.gavel.protocol.client.requests;
 
 import com.google.gson.JsonObject;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiPredicate;
+import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.SaleAmendments;
 import org.gavel.protocol.wire.Json;
 
 /** Sends the requests that change the ledger, or that change who may write to it. */
@@ -21,11 +27,21 @@ public final class LedgerWriter {
     private static final Set<SaleAction> DESK_COMMANDS =
             Set.of(SaleAction.ADMIT, SaleAction.CLOSE_DESK, SaleAction.OPEN_DESK);
 
+    private static final long AMENDMENT_POLL_MS = 10;
+    /** A sale that is paused gets its amendments later, and the desk does not wait for that. */
+    private static final int AMENDMENT_POLLS_MAX = 100;
+
+    private final Host host;
     private final ServerCalls calls;
     private final LedgerReader reader;
     private final String name;
+    /** Tells whether this client's replica of a sale has yet to apply some amendments. */
+    private final BiPredicate<String, Amendments> lacks;
 
-    public LedgerWriter(ServerCalls calls, LedgerReader reader, String name) {
+    public LedgerWriter(
+            Host host, ServerCalls calls, LedgerReader reader, String name, BiPredicate<String, Amendments> lacks) {
+        this.host = host;
+        this.lacks = lacks;
         this.calls = calls;
         this.reader = reader;
         this.name = name;
@@ -38,11 +54,32 @@ public final class LedgerWriter {
             JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
             recorded = recorded.thenCompose(previous -> calls.call("record", argument.toString()));
         }
-        return recorded.thenCompose(
+        CompletableFuture<Ledger> read = recorded.thenCompose(
                 last -> reader.readUpTo(Outcome.of(last).number("entry")).exceptionally(failure -> {
                     throw new NoAnswerException("the entry was recorded, so do not repeat it, but the ledger could"
                             + " not be read afterwards: " + message(failure));
                 }));
+        return changes.stream().anyMatch(SaleAmendments::mayChange) ? read.thenCompose(this::afterAmendments) : read;
+    }
+
+    /** Waits for the running sales to follow the ledger, so that this client's next command finds them corrected. */
+    private CompletableFuture<Ledger> afterAmendments(Ledger ledger) {
+        CompletableFuture<Ledger> followed = new CompletableFuture<>();
+        Map<String, Amendments> wanted = new HashMap<>();
+        ledger.sales().stream()
+                .filter(sale -> !sale.finished() && !sale.single())
+                .forEach(sale -> wanted.put(sale.saleId(), SaleAmendments.of(sale.saleId(), ledger.entries())));
+        poll(wanted, AMENDMENT_POLLS_MAX, () -> followed.complete(ledger));
+        return followed;
+    }
+
+    private void poll(Map<String, Amendments> wanted, int pollsLeft, Runnable then) {
+        wanted.entrySet().removeIf(sale -> !lacks.test(sale.getKey(), sale.getValue()));
+        if (wanted.isEmpty() || pollsLeft == 0) {
+            then.run();
+        } else {
+            host.schedule(AMENDMENT_POLL_MS, () -> poll(wanted, pollsLeft - 1, then));
+        }
     }
 
     public static boolean concernsCheckout(SaleWord command) {

@@ -53,8 +53,8 @@ public final class SaleResults {
 
     /** Each purchase at a fixed price is a sold lot of its own, and the purchases stand for the listed lot. */
     private static Stream<Lot> rows(String saleId, LotInfo lot, Function<LotInfo, Lot> whole) {
-        Stream<Lot> rows = lot.hasFixedPrice() && lot.fixedPrice().sold() > 0
-                ? lot.fixedPrice().purchases().stream().map(purchase -> purchase(saleId, lot, purchase))
+        Stream<Lot> rows = lot.hasFixedPrice() && !lot.fixedPrice().asBought().isEmpty()
+                ? lot.fixedPrice().asBought().stream().map(purchase -> purchase(saleId, lot, purchase))
                 : Stream.of(whole.apply(lot));
         return rows.map(row -> row.withDetails(lot.valueCents() == null ? 0 : lot.valueCents(), lot.hasFixedPrice()));
     }

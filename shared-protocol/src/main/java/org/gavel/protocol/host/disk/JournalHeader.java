@@ -20,10 +20,10 @@ record JournalHeader(int format, long store, int checksum) {
      * sales, format 3 names that are bound to keys, format 4 operator commands, format 5 reason codes and the closing
      * of lots by a clerk, format 6 the ledger, event-wide paddles and the clerk's corrections, format 7 the web
      * directory, relayed bids, maximum bids and buy now, format 8 the version of a sale's rules, format 9 the profile
-     * of a hosted event, and format 10 fixed prices, closing times, contact details, short codes, merged bills and
-     * cancelled sales.
+     * of a hosted event, format 10 fixed prices, closing times, contact details, short codes, merged bills and
+     * cancelled sales, and format 11 the ledger's amendments in a sale's log.
      */
-    static final int FORMAT = 10;
+    static final int FORMAT = 11;
 
     private static final long MAGIC = 0x676176656C6C6F67L;
 

@@ -145,6 +145,7 @@ public final class Run {
         try {
             playOut();
             if (oneHistory) {
+                invariants.forAmendedLots(history::amended);
                 history.judge();
             }
         } catch (Violation e) {

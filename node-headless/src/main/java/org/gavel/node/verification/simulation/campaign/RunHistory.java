@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
@@ -64,6 +65,11 @@ final class RunHistory implements OperationObserver {
         recorder = new HistoryRecorder(text, () -> world.nowNs() / 1_000, "simulated", false);
         guests = new GuestHistory(recorder);
         world.observe(this);
+    }
+
+    /** Notes the lots that the ledger has changed, of which a client that crashed may have heard nothing. */
+    void amended(String saleId, List<String> lots) {
+        lots.forEach(lot -> recorder.amended(saleId, lot));
     }
 
     /** All lines so far. A seller that ended before its answer came has started its auction all the same: others may have heard of it, but not its terms. */

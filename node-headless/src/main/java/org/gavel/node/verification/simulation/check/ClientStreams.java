@@ -131,7 +131,7 @@ final class ClientStreams implements OperationObserver {
         String outcome = new String(committed.outcome(), StandardCharsets.UTF_8);
         boolean isVoid = outcome.contains("\"result\":\"void\"");
         boolean isPrivate = outcome.startsWith("{\"type\":\"maximum\"") || outcome.startsWith("{\"type\":\"relay\"")
-            || outcome.startsWith("{\"type\":\"end-maximums\"");
+            || outcome.startsWith("{\"type\":\"end-maximums\"") || outcome.startsWith("{\"type\":\"amend\"");
         return !isVoid && !isPrivate && !outcome.startsWith("{\"type\":\"unknown\"") && !outcome.startsWith("{\"type\":\"close\"") && !outcome.startsWith("{\"type\":\"cancel\"");
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.replication.ReplicatedGroup;
@@ -123,6 +124,11 @@ public final class Invariants {
     public boolean isOver(String auctionId) {
         AuctionRecord auction = auctions.get(auctionId);
         return auction != null && auction.model().isOver();
+    }
+
+    /** Tells, for each sale, which of its lots the ledger has changed. */
+    public void forAmendedLots(BiConsumer<String, List<String>> consumer) {
+        auctions.keySet().forEach(saleId -> consumer.accept(saleId, sales.amendedLots(saleId)));
     }
 
     /**

@@ -158,7 +158,7 @@ public final class LedgerCheck implements OperationObserver {
 
     private static Stream<String> sold(LotInfo lot) {
         if (lot.hasFixedPrice()) {
-            return lot.fixedPrice().purchases().stream()
+            return lot.fixedPrice().asBought().stream()
                     .map(one -> one.lot() + " " + one.bidder() + " " + one.priceCents());
         }
         return lot.isSold() ? Stream.of(lot.lot() + " " + lot.leader() + " " + lot.priceCents()) : Stream.empty();

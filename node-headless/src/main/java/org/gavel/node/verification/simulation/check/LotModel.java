@@ -1,10 +1,12 @@
 package org.gavel.node.verification.simulation.check;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
@@ -31,6 +33,7 @@ final class LotModel {
     private int calls;
     private long endsAtMs;
     private boolean closedEarly;
+    private boolean amended;
 
     /** @param saleIncrement gives the increment at a price, for a lot without its own */
     LotModel(JsonObject terms, LongUnaryOperator saleIncrement) {
@@ -113,7 +116,7 @@ final class LotModel {
 
     /** Returns false if these terms would not cover what has been bought. */
     boolean allows(JsonObject now) {
-        return stock.sold() == 0
+        return stock.bought() == 0
                 || now.has("fixedPriceCents")
                         && (!now.has("quantity") || now.get("quantity").getAsLong() >= stock.sold());
     }
@@ -135,10 +138,38 @@ final class LotModel {
         return cents("quantity") == 0 || units <= cents("quantity");
     }
 
-    /** Undoes the last purchase of a buyer, or of anybody for null. Returns false if there is none. */
-    boolean takeBack(Uid buyer) {
-        boolean found = stock.takeBack(buyer);
-        state = is(LotPhase.SOLD) && stock.sold() == 0 ? LotPhase.PASSED : state;
+    void correctPurchases(JsonArray holders) {
+        stock.correct(holders);
+        amended |= !holders.isEmpty();
+    }
+
+    /** Returns true if the ledger has ever changed what this lot does. */
+    boolean isAmended() {
+        return amended;
+    }
+
+    /** Applies a bid from another paddle of the high bidder's bill, or returns false if it is not acceptable. */
+    boolean bidOnSameBill(BidKind kind, Uid sender, long amountCents, boolean byClerk) {
+        boolean covered = kind != BidKind.BUY_NOW && amountCents <= lead().maximumCents();
+        if (!covered && kind != BidKind.MAXIMUM) {
+            return bid(kind, sender, amountCents, byClerk);
+        }
+        amended = true;
+        if (covered || prices().apply(lead(), kind, sender, amountCents) == null) {
+            return false;
+        }
+        advance(
+                prices().takenOver(lead(), sender, amountCents),
+                sender,
+                SaleDigest.runnerUp(leader().toString(), priceCents()));
+        calls = 0;
+        return true;
+    }
+
+    /** See {@link ReferenceStock#takeBack}. */
+    boolean takeBack(int paddle, ToIntFunction<Uid> paddleOf) {
+        boolean found = stock.takeBack(paddle, paddleOf);
+        state = found && is(LotPhase.SOLD) && stock.sold() == 0 ? LotPhase.PASSED : state;
         return found;
     }
 
@@ -251,6 +282,10 @@ final class LotModel {
 
     int unitsSold() {
         return stock.sold();
+    }
+
+    int unitsBought() {
+        return stock.bought();
     }
 
     long soldCents() {

@@ -47,6 +47,7 @@ final class ReferenceSale {
     private final SaleParticipants participants = new SaleParticipants();
     private final Map<Long, String> digests = new HashMap<>();
     private final List<LotModel> lots = new ArrayList<>();
+    private final Map<Long, Long> bills = new HashMap<>();
     private LotModel front;
     private LotModel endedByClock;
     private boolean begun;
@@ -57,7 +58,7 @@ final class ReferenceSale {
     private String title;
     private String currency;
 
-    /** The accepted bids and purchases, less those that were undone. */
+    /** The accepted bids and purchased units, less those that were undone. */
     private long offers;
 
     /** @param open the command that opened the sale at auction time {@code timeMs} */
@@ -146,10 +147,32 @@ final class ReferenceSale {
             lots.forEach(lot -> lot.endMaximums(Uid.parseHex(text(command, "bidder"))));
             return DONE;
         }
+        if (kind == EntryKind.AMEND) {
+            return amend(command);
+        }
         if (kind == EntryKind.GO_ON) {
             return resumeAfterOutage(nowMs);
         }
         return kind == EntryKind.CLOSE ? clock(nowMs) : REFUSED;
+    }
+
+    private Ruling amend(JsonObject command) {
+        lots.forEach(lot -> lot.correctPurchases(new JsonArray()));
+        for (JsonElement one : command.getAsJsonArray("lots")) {
+            LotModel lot = lot(text(one.getAsJsonObject(), "lot"));
+            if (lot != null) {
+                lot.correctPurchases(one.getAsJsonObject().getAsJsonArray("holders"));
+            }
+        }
+        bills.clear();
+        for (JsonElement one : command.has("bills") ? command.getAsJsonArray("bills") : new JsonArray()) {
+            bills.put(number(one.getAsJsonObject(), "paddle"), number(one.getAsJsonObject(), "bill"));
+        }
+        return DONE;
+    }
+
+    private boolean shareABill(long paddle, long other) {
+        return paddle != other && bills.containsKey(paddle) && bills.get(paddle).equals(bills.get(other));
     }
 
     private Ruling volunteer(Uid who) {
@@ -209,7 +232,11 @@ final class ReferenceSale {
                         ? kind == BidKind.BUY_NOW && hasRoomFor(count) && lot.sell(bidder, count, cents)
                         : count == 1
                                 && (isClocked() || kind == BidKind.BID)
-                                && lot.bid(kind, bidder, cents, paddle != 0));
+                                && (shareABill(
+                                                participants.paddleOf(bidder, ownPaddle),
+                                                participants.paddleOf(lot.leader()))
+                                        ? lot.bidOnSameBill(kind, bidder, cents, paddle != 0)
+                                        : lot.bid(kind, bidder, cents, paddle != 0)));
         if (!taken) {
             return new Ruling(false, lot);
         }
@@ -217,7 +244,7 @@ final class ReferenceSale {
             participants.admit(bidder, text(command, "guestName"), ownPaddle);
         }
         if (lot.isFixed()) {
-            offers++;
+            offers += count;
             participants.bids(bidder, paddle);
             return new Ruling(true, lot);
         }
@@ -230,7 +257,7 @@ final class ReferenceSale {
     }
 
     private boolean hasRoomFor(long count) {
-        return lots.stream().mapToLong(LotModel::unitsSold).sum() + count <= Purchases.PER_SALE_MAX;
+        return lots.stream().mapToLong(LotModel::unitsBought).sum() + count <= Purchases.PER_SALE_MAX;
     }
 
     private long stepAbove(long priceCents) {
@@ -440,7 +467,7 @@ final class ReferenceSale {
 
     private Ruling undo(LotModel lot, int paddle) {
         if (lot != null && lot.isFixed() && (paddle != 0 || lot.is(LotPhase.OPEN))) {
-            boolean found = lot.takeBack(paddle == 0 ? null : participants.paddleHolder(paddle));
+            boolean found = lot.takeBack(paddle, participants::paddleOf);
             offers -= found ? 1 : 0;
             return found ? new Ruling(true, lot) : REFUSED;
         }

@@ -76,6 +76,16 @@ final class SaleParticipants {
                 .orElse(new Uid(ROOM_BIDDER_PREFIX | paddle));
     }
 
+    /** Returns a participant's paddle, or 0 for anybody else. */
+    int paddleOf(Uid who) {
+        return people.containsKey(who) ? people.get(who).paddle : 0;
+    }
+
+    /** Returns the paddle under which somebody bids, who need not have joined yet. */
+    int paddleOf(Uid who, int given) {
+        return people.containsKey(who) ? paddleOf(who) : given > 0 ? given : nextOwnPaddle();
+    }
+
     void name(int paddle, String name) {
         people.computeIfAbsent(paddleHolder(paddle), uid -> new Person(paddle, "")).name = name;
     }
@@ -91,8 +101,8 @@ final class SaleParticipants {
     /** Returns whether a name or paddle number refers to this bidder, who need not have joined yet. */
     boolean isCalled(String wanted, Uid who, int paddle) {
         Person known = people.get(who);
-        int number = known != null ? known.paddle : paddle > 0 ? paddle : nextOwnPaddle();
-        return known != null && wanted.equalsIgnoreCase(known.name) || wanted.equals(String.valueOf(number));
+        return known != null && wanted.equalsIgnoreCase(known.name)
+                || wanted.equals(String.valueOf(paddleOf(who, paddle)));
     }
 
     /** Returns the participant's name, or an empty string if it is unknown. */

@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -83,6 +85,10 @@ class ReferenceSaleTest {
         if (who == 0 && onceIn(4)) {
             List<Uid> holders = production.maximumHolders();
             return new EndMaximums(holders.isEmpty() ? new Uid(2) : holders.get(random.nextInt(holders.size())))
+                    .toBytes();
+        }
+        if (who == 0 && onceIn(6)) {
+            return new Amendments(Map.of(), onceIn(4) ? Map.of() : Map.of(2, 2, 7, 2, 501, 2, 502, 2, 503, 3, 3, 3))
                     .toBytes();
         }
         if (who == 0) {
