@@ -1,23 +1,35 @@
 package org.gavel.protocol.auction;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonDeserializationContext;
+import com.google.gson.JsonDeserializer;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonSerializationContext;
+import com.google.gson.JsonSerializer;
 import com.google.gson.TypeAdapter;
 import com.google.gson.TypeAdapterFactory;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Makes Gson write and read the texts of a {@link DescribedLot} as members of the lot itself. The title and the
- * description stand where the record has its {@code texts}, and the other texts follow the reserve or the end.
+ * Makes Gson write and read the texts and prices of a {@link DescribedLot} as members of the lot itself. The title and
+ * the description stand where the record has its {@code texts}, and the other texts follow the reserve or the end.
  */
 public final class FlatLotJson implements TypeAdapterFactory {
     private static final String TEXTS = "texts";
+    private static final String PRICING = "pricing";
     private static final List<LotField> LEADING = List.of(LotField.TITLE, LotField.DESCRIPTION);
     private static final Set<String> BEFORE_THE_OTHERS = Set.of("reserveCents", "endsAtMs");
 
@@ -34,6 +46,7 @@ public final class FlatLotJson implements TypeAdapterFactory {
             @Override
             public T read(JsonReader in) throws IOException {
                 JsonObject json = objects.read(in);
+                json.add(PRICING, json.deepCopy());
                 json.add(
                         TEXTS,
                         gson.toJsonTree(LotTexts.from(field -> gson.fromJson(json.get(field.word()), String.class))));
@@ -42,10 +55,36 @@ public final class FlatLotJson implements TypeAdapterFactory {
         }.nullSafe();
     }
 
+    /** Writes and reads a {@link Pricing} as six numbers, of which those that its kind lacks are 0. */
+    static final class Prices implements JsonSerializer<Pricing>, JsonDeserializer<Pricing> {
+        @Override
+        public JsonElement serialize(Pricing pricing, Type type, JsonSerializationContext context) {
+            SaleLot lot = new SaleLot("", LotTexts.of("", null), pricing, 0);
+            return Json.add(
+                    context.serialize(lot.bidding()).getAsJsonObject(),
+                    "fixedPriceCents",
+                    lot.fixedPriceCents(),
+                    "quantity",
+                    lot.quantity());
+        }
+
+        @Override
+        public Pricing deserialize(JsonElement json, Type type, JsonDeserializationContext context) {
+            try {
+                return SaleLot.pricingIn(JsonFields.of(json, "the lot"));
+            } catch (MalformedException e) {
+                throw new JsonParseException(e.getMessage(), e);
+            }
+        }
+    }
+
     private static JsonObject flat(JsonObject nested, DescribedLot lot) {
         JsonObject flat = new JsonObject();
         Consumer<LotField> add = field -> flat.addProperty(field.word(), lot.text(field));
-        nested.asMap().forEach((name, value) -> {
+        JsonObject members = new JsonObject();
+        nested.asMap().forEach((name, value) -> members.asMap()
+                .putAll(name.equals(PRICING) ? value.getAsJsonObject().asMap() : Map.of(name, value)));
+        members.asMap().forEach((name, value) -> {
             if (name.equals(TEXTS)) {
                 LEADING.forEach(add);
             } else {

@@ -182,17 +182,13 @@ public record LotState(
 
     /** Returns the buy-now or fixed price while the lot is waiting or open and the offer stands, and otherwise 0. */
     public long buyNowOffer(SaleTerms terms) {
-        if (phase.isOver() || left() == 0) {
+        if (phase.isOver()) {
             return 0;
         }
-        return lot.hasFixedPrice()
-                ? lot.fixedPriceCents()
-                : PriceRules.of(lot, terms).buyNowOffer(standing.bids(), standing.priceCents());
-    }
-
-    /** Returns how many more can be bought at a fixed price, which is {@link Integer#MAX_VALUE} without a quantity. */
-    int left() {
-        return lot.quantity() == 0 ? Integer.MAX_VALUE : Math.max(0, lot.quantity() - purchases.sold());
+        if (lot.pricing() instanceof Pricing.Fixed offer) {
+            return offer.left(purchases) == 0 ? 0 : offer.priceCents();
+        }
+        return PriceRules.of(lot, terms).buyNowOffer(standing.bids(), standing.priceCents());
     }
 
     /** Returns what the hammer adds to the sale's total. Purchases have counted since they were made. */

@@ -67,6 +67,12 @@ public record Purchases(List<Order> orders, long lastSerial, Map<Long, Holder> c
         return orders.stream().mapToInt(Order::count).sum();
     }
 
+    /** Returns true if a new list may give the lot these prices. Voided units need a fixed price, but no stock. */
+    boolean fit(Pricing pricing) {
+        return orders.isEmpty()
+                || pricing instanceof Pricing.Fixed offer && (offer.quantity() == 0 || offer.quantity() >= sold());
+    }
+
     /** Returns each unit as an order of its own, as it was made. */
     public Stream<Order> units() {
         return orders.stream().flatMap(order -> LongStream.range(order.serial, order.serial + order.count)

@@ -661,8 +661,11 @@ final class Sale {
         if (rejection.isPresent()) {
             return rejection;
         }
-        if (lot.lot().hasFixedPrice()) {
-            return FixedPriceRules.check(lot, word, lots.unitsBought());
+        if (lot.lot().pricing() instanceof Pricing.Fixed offer) {
+            boolean isFull = lots.unitsBought() + (long) word.count() > Purchases.PER_SALE_MAX;
+            return Optional.ofNullable(offer.fault(lot.lot().number(), lot.purchases(), word))
+                    .or(() -> Optional.ofNullable(
+                            isFull ? ReasonCode.TOO_MANY_PURCHASES.with(Purchases.PER_SALE_MAX) : null));
         }
         if (word.count() != 1) {
             return Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()));

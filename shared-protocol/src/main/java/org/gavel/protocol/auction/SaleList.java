@@ -68,9 +68,9 @@ final class SaleList {
         int place = order.size();
         for (SaleLot lot : given) {
             LotState known = all.get(lot.key());
-            Optional<Reason> rejection = known == null ? Optional.empty() : FixedPriceRules.checkChange(known, lot);
-            if (rejection.isPresent()) {
-                return rejection;
+            if (known != null && !known.purchases().fit(lot.pricing())) {
+                return Optional.of(ReasonCode.QUANTITY_BELOW_SOLD.with(
+                        lot.number(), Math.max(1, known.purchases().sold())));
             }
             place = known == null ? place : order.indexOf(lot.key());
             if (known == null) {

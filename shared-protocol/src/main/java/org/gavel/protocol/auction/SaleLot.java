@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.Pricing.Bidding;
+import org.gavel.protocol.auction.Pricing.Fixed;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -16,25 +18,11 @@ import org.gavel.protocol.wire.MalformedException;
  * One lot of a sale, as the organiser describes it.
  *
  * @param number the lot number, such as 12 or 12a
- * @param startPriceCents the minimum first bid
- * @param incrementCents the amount by which a bid must exceed the previous one; 0 uses the sale's increments
- * @param reserveCents the lowest price at which the lot is sold; 0 if it has no reserve
- * @param buyNowCents the price at which a bidder can buy the lot at once, except in a live sale; 0 if it has none
- * @param fixedPriceCents the price at which many can buy the lot, which then has no other prices; 0 if it takes bids
- * @param quantity how many can be bought at the fixed price; 0 if there is no limit or no fixed price
  * @param valueCents the lot's stated value, which bills print; 0 if it has none
  */
 @JsonAdapter(FlatLotJson.class)
 public record SaleLot(
-        String number,
-        LotTexts texts,
-        long startPriceCents,
-        long incrementCents,
-        long reserveCents,
-        long buyNowCents,
-        long fixedPriceCents,
-        int quantity,
-        long valueCents)
+        String number, LotTexts texts, @JsonAdapter(FlatLotJson.Prices.class) Pricing pricing, long valueCents)
         implements DescribedLot {
     public static final int NUMBER_CHARS_MAX = 12;
     public static final int TITLE_CHARS_MAX = LotField.TITLE.charsMax();
@@ -42,6 +30,31 @@ public record SaleLot(
 
     public SaleLot {
         texts = texts.withoutEmpty();
+    }
+
+    /**
+     * Creates a lot from single numbers, in which 0 stands for an absent one.
+     *
+     * @throws IllegalArgumentException if it has both a fixed price and the prices of a lot that takes bids
+     */
+    public SaleLot(
+            String number,
+            LotTexts texts,
+            long startPriceCents,
+            long incrementCents,
+            long reserveCents,
+            long buyNowCents,
+            long fixedPriceCents,
+            int quantity,
+            long valueCents) {
+        this(
+                number,
+                texts,
+                Pricing.of(
+                        new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents),
+                        fixedPriceCents,
+                        quantity),
+                valueCents);
     }
 
     /** Creates a lot that takes bids and has no stated value. */
@@ -52,7 +65,7 @@ public record SaleLot(
             long incrementCents,
             long reserveCents,
             long buyNowCents) {
-        this(number, texts, startPriceCents, incrementCents, reserveCents, buyNowCents, 0, 0, 0);
+        this(number, texts, new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents), 0);
     }
 
     /**
@@ -104,12 +117,41 @@ public record SaleLot(
     }
 
     public boolean hasFixedPrice() {
-        return fixedPriceCents != 0;
+        return pricing instanceof Fixed;
     }
 
     /** Returns the fixed price, or the start price of a lot that takes bids. */
     public long openingCents() {
-        return hasFixedPrice() ? fixedPriceCents : startPriceCents;
+        return pricing.openingCents();
+    }
+
+    /** Returns the prices for bids. Like the accessors below, it gives 0 for what this kind of lot lacks. */
+    Bidding bidding() {
+        return pricing instanceof Bidding bidding ? bidding : Bidding.NONE;
+    }
+
+    public long startPriceCents() {
+        return bidding().startPriceCents();
+    }
+
+    public long incrementCents() {
+        return bidding().incrementCents();
+    }
+
+    public long reserveCents() {
+        return bidding().reserveCents();
+    }
+
+    public long buyNowCents() {
+        return bidding().buyNowCents();
+    }
+
+    public long fixedPriceCents() {
+        return pricing instanceof Fixed fixed ? fixed.priceCents() : 0;
+    }
+
+    public int quantity() {
+        return pricing instanceof Fixed fixed ? fixed.quantity() : 0;
     }
 
     /** Returns the lookup key of a lot number, which is the same for 12A and 12a. */
@@ -142,65 +184,44 @@ public record SaleLot(
                 .anyMatch(text -> text.chars().anyMatch(Character::isISOControl))) {
             return Optional.of("lot " + number + " contains a control character; use plain text");
         }
-        boolean priced = Stream.of(
-                        startPriceCents, incrementCents, reserveCents, buyNowCents, fixedPriceCents, valueCents)
-                .allMatch(cents -> cents >= 0 && cents <= Money.AMOUNT_CENTS_MAX);
-        if (!priced) {
-            return Optional.of("lot " + number + " has a price that is negative or too large");
+        if (valueCents < 0 || valueCents > Money.AMOUNT_CENTS_MAX) {
+            return Optional.of("lot " + number + " has a value that is negative or too large");
         }
-        return FixedPriceRules.complaint(this)
-                .or(() -> buyNowCents == 0
-                        ? Optional.empty()
-                        : PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents))
-                .map(complaint -> "lot " + number + ": " + complaint);
+        return pricing.complaint().map(complaint -> "lot " + number + ": " + complaint);
     }
 
     /** Returns this lot with the prices of another one. */
     SaleLot pricedAs(SaleLot other) {
-        return other.describedAs(number, texts, valueCents);
+        return new SaleLot(number, texts, other.pricing, valueCents);
     }
 
     /** Returns this lot with a stated value, or without one if it is 0. */
     public SaleLot withValue(long cents) {
-        return describedAs(number, texts, cents);
-    }
-
-    private SaleLot describedAs(String otherNumber, LotTexts otherTexts, long otherValueCents) {
-        return new SaleLot(
-                otherNumber,
-                otherTexts,
-                startPriceCents,
-                incrementCents,
-                reserveCents,
-                buyNowCents,
-                fixedPriceCents,
-                quantity,
-                otherValueCents);
+        return new SaleLot(number, texts, pricing, cents);
     }
 
     /** Returns this lot under another number. */
     public SaleLot withNumber(String other) {
-        return describedAs(other, texts, valueCents);
+        return new SaleLot(other, texts, pricing, valueCents);
     }
 
     /** Returns this lot with no texts but its title and seller, which are all that results need. */
     SaleLot withoutDetails() {
-        LotTexts kept = LotTexts.of(title(), null).with(LotField.SELLER, seller());
-        return describedAs(number, kept, valueCents);
+        return new SaleLot(number, LotTexts.of(title(), null).with(LotField.SELLER, seller()), pricing, valueCents);
     }
 
     /** Returns the lot as JSON without its empty fields. The order of the members is part of the stored format. */
     JsonObject toJson() {
         JsonObject json = Json.object(
                 "lot", number, "title", title(), "description", texts.byField().get(LotField.DESCRIPTION));
-        Json.add(json, "startPriceCents", given(startPriceCents));
-        Json.add(json, "incrementCents", given(incrementCents));
-        Json.add(json, "reserveCents", given(reserveCents));
+        Json.add(json, "startPriceCents", given(startPriceCents()));
+        Json.add(json, "incrementCents", given(incrementCents()));
+        Json.add(json, "reserveCents", given(reserveCents()));
         for (LotField field : LotField.values()) { // The title and the description keep their places.
             Json.add(json, field.word(), texts.byField().get(field));
         }
-        Json.add(json, "buyNowCents", given(buyNowCents));
-        Json.add(json, "fixedPriceCents", given(fixedPriceCents), "quantity", given(quantity));
+        Json.add(json, "buyNowCents", given(buyNowCents()));
+        Json.add(json, "fixedPriceCents", given(fixedPriceCents()), "quantity", given(quantity()));
         return Json.add(json, "valueCents", given(valueCents));
     }
 
@@ -219,20 +240,24 @@ public record SaleLot(
                             ? json.text(field.word(), Integer.MAX_VALUE)
                             : json.textOr(field.word(), Integer.MAX_VALUE, ""));
         }
-        SaleLot lot = new SaleLot(
-                number,
-                new LotTexts(texts),
-                json.numberOr("startPriceCents", 0L),
-                json.numberOr("incrementCents", 0L),
-                json.numberOr("reserveCents", 0L),
-                json.numberOr("buyNowCents", 0L),
-                json.numberOr("fixedPriceCents", 0L),
-                (int) Math.max(-1, Math.min(json.numberOr("quantity", 0L), Integer.MAX_VALUE)),
-                json.numberOr("valueCents", 0L));
+        SaleLot lot = new SaleLot(number, new LotTexts(texts), pricingIn(json), json.numberOr("valueCents", 0L));
         Optional<String> complaint = lot.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());
         }
         return lot;
+    }
+
+    static Pricing pricingIn(JsonFields json) throws MalformedException {
+        Bidding bidding = new Bidding(
+                json.numberOr("startPriceCents", 0L),
+                json.numberOr("incrementCents", 0L),
+                json.numberOr("reserveCents", 0L),
+                json.numberOr("buyNowCents", 0L));
+        try {
+            return Pricing.of(bidding, json.numberOr("fixedPriceCents", 0L), json.numberOr("quantity", 0L));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException(e.getMessage());
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.Pricing;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.identity.Uid;
@@ -43,7 +44,7 @@ public record FixedPriceInfo(
     /** Returns null unless the lot has a fixed price. */
     public static FixedPriceInfo of(LotState state, Function<Uid, Participant> bidders) {
         SaleLot lot = state.lot();
-        if (!lot.hasFixedPrice()) {
+        if (!(lot.pricing() instanceof Pricing.Fixed offer)) {
             return null;
         }
         Purchases all = state.purchases();
@@ -56,7 +57,7 @@ public record FixedPriceInfo(
                         .map(unit -> purchase(lot, unit, bidders.apply(unit.buyer())))
                         .toList();
         return new FixedPriceInfo(
-                lot.fixedPriceCents(), lot.quantity() == 0 ? null : lot.quantity(), held.size(), held, uncorrected);
+                offer.priceCents(), offer.quantity() == 0 ? null : offer.quantity(), held.size(), held, uncorrected);
     }
 
     private static Purchase purchase(SaleLot lot, Purchases.Order unit, Participant holder) {
