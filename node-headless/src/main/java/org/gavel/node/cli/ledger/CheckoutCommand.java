@@ -118,10 +118,10 @@ public final class CheckoutCommand extends EntryCommand {
         return ExitCode.DONE;
     }
 
-    /** A person is asked about a doubtful payment. A script is told afterwards how to reverse it. */
+    /** A person is asked about a doubtful payment. Whoever is not asked is told afterwards how to reverse it. */
     private Ledger recordPayment(AuctionHouse house, Ledger ledger, Change payment) {
-        String doubts = files.yes ? "" : String.join(" ", PaymentDoubts.before(ledger, payment));
-        boolean asks = !doubts.isEmpty() && Question.isWelcome(context);
+        String doubts = String.join(" ", PaymentDoubts.before(ledger, payment));
+        boolean asks = !doubts.isEmpty() && !files.yes && Question.isWelcome(context);
         if (asks) {
             Question.ask(context, PlainText.line(doubts), PaymentDoubts.question(payment));
         }

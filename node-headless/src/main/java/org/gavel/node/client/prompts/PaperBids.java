@@ -170,13 +170,17 @@ public record PaperBids(List<Line> lines) {
      */
     private static Optional<String> aboutTheWinner(Offer offer, Ledger ledger, SaleInfo sale) {
         ResultRow row = offer.row;
-        if (!row.isSold() || row.isChangedSinceClose()) {
+        if (!row.isSold() || row.hammer() == null) {
             return Optional.empty();
         }
         String winner = row.buyer().label();
-        if (sale.boughtAtOnce().contains(offer.lot.lot())) {
+        if (sale.boughtAtOnce().contains(offer.lot.lot())
+                && row.priceCents() == row.hammer().priceCents()) {
             return Optional.of(
                     "Lot " + row.lot() + " went to " + winner + " at its buy-now price, which ends the bidding.");
+        }
+        if (row.isChangedSinceClose()) {
+            return Optional.empty();
         }
         if (ledger.guests(offer.paddle).equals(List.of(row.buyer()))) {
             return Optional.of(

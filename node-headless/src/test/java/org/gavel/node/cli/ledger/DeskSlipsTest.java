@@ -68,6 +68,22 @@ class DeskSlipsTest {
     }
 
     @Test
+    void shouldStillWarnWhenToldNotToAsk() {
+        answer("no");
+
+        assertThat(desk.run("checkout 4 --paid cash --amount 500 --yes"))
+                .contains("450.00 too much", "'ledger --reverse 1'");
+    }
+
+    @Test
+    void shouldDoubtAPaperBidOnALotBoughtAtOnceAfterItsBuyerWasCorrected() throws IOException {
+        desk.run("correct fair-1/1 --paddle 5");
+        answer("no");
+
+        assertThat(enterOnPaper(REFUSED, "1 6 50.01")).contains("buy-now price");
+    }
+
+    @Test
     void shouldNotAskAboutAPartOrTheRestOfWhatIsDue() {
         answer("no");
         desk.run("checkout 4 --paid cash --amount 20");
