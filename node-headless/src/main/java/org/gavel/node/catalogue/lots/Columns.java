@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,9 +47,23 @@ final class Columns {
     /** These words make a limit one for each guest. */
     private static final Set<String> PER_GUEST = Set.of("per", "pro", "je", "each", "person", "guest", "bidder");
 
+    /** These words tell a guest's own contact details apart. Any other, such as 'host', may mean another person. */
+    private static final Pattern OWN_CONTACT = Pattern.compile("home|work|office|day|evening|other|alternative|\\d");
+
+    /** Matches the joined words of a header that may state what a prize is worth, such as 'Ticket price'. */
+    private static final Pattern FACE_VALUE = Pattern.compile("(?!.*(?:fix|festpreis)).*(?:ticket|seat|setprice).*");
+
+    private static final Pattern GERMAN_FIXED_PRICE = Pattern.compile(".*(?:fest|fix)preis.*");
+
     private record Column(int index, String header, Vocabulary.Match match, Content content) {
         int score(Meaning meaning) {
             return match.score(meaning) == 0 ? 0 : match.score(meaning) - content.penalty(meaning);
+        }
+
+        boolean says(Pattern joinedWords) {
+            return joinedWords
+                    .matcher(String.join("", Vocabulary.words(header)))
+                    .matches();
         }
 
         String letter() {
@@ -80,6 +96,7 @@ final class Columns {
     private final Set<Column> chosenByUser = new HashSet<>();
     private final List<ListQuestion> questions = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private boolean limitBesideFixedPrice;
 
     Columns(Table table, ListKind kind, Map<String, Meaning> choices) {
         this.table = table;
@@ -105,7 +122,7 @@ final class Columns {
             assignByScore();
             if (kind == ListKind.LOTS) {
                 completeLots();
-                askAboutUnusedPrices();
+                settleUnusedPrices();
                 settleValue();
             } else {
                 completeGuests();
@@ -194,6 +211,10 @@ final class Columns {
                     .ifPresent(column -> assigned.put(Meaning.LOT, column));
         }
         settleBuyNow();
+        if (has(Meaning.FIXED_PRICE)
+                && auctionedRow(assigned.get(Meaning.FIXED_PRICE)).isPresent()) {
+            assigned.remove(Meaning.FIXED_PRICE);
+        }
         settleLimit();
         Column description = assigned.get(Meaning.DESCRIPTION);
         List<Column> texts =
@@ -293,7 +314,9 @@ final class Columns {
         Column column = assigned.get(Meaning.BUY_NOW);
         if (column != null && !isDefinite(Meaning.BUY_NOW)) {
             boolean capitals = column.header().equals(column.header().toUpperCase(Locale.ROOT));
-            if (!column.content().isMoney() && !(capitals && !column.content().isNumbering())) {
+            Content content = column.content();
+            boolean couldBePrices = !content.isNumbering() && (content.hasNumber() || content.isBlank());
+            if (!content.isMoney() && !(capitals && couldBePrices)) {
                 assigned.remove(Meaning.BUY_NOW);
             }
         }
@@ -306,7 +329,48 @@ final class Columns {
         }
     }
 
-    /** A 'Limit' is the reserve in German. Beside a fixed price, which has no reserve, it is the quantity. */
+    /**
+     * A 'Ticket price' is only what a prize is worth if all its lots have start prices, and one is clearly auctioned.
+     * Returns the row of that lot.
+     */
+    private Optional<Row> auctionedRow(Column column) {
+        if (chosenByUser.contains(column) || !column.says(FACE_VALUE)) {
+            return Optional.empty();
+        }
+        List<Row> priced = rows.stream()
+                .filter(row -> Content.isAboveZero(row.cell(column.index()))
+                        && !Layout.isTotalLabel(in(row, Meaning.TITLE).text()))
+                .toList();
+        if (!priced.stream().allMatch(row -> Content.isAboveZero(in(row, Meaning.START_PRICE)))) {
+            return Optional.empty();
+        }
+        return priced.stream()
+                .filter(row -> differs(row, Meaning.START_PRICE, column)
+                        || differs(row, Meaning.BUY_NOW, column)
+                        || Content.isAboveZero(in(row, Meaning.STEP))
+                        || Content.isAboveZero(in(row, Meaning.RESERVE)))
+                .findFirst();
+    }
+
+    /** Returns whether a row has an amount with this meaning, and a different one in the column. */
+    private boolean differs(Row row, Meaning meaning, Column column) {
+        Row.Cell first = in(row, meaning);
+        Row.Cell second = Prices.withoutUnit(row.cell(column.index()));
+        if (!Content.isAboveZero(first) || !Content.isAboveZero(second)) {
+            return false;
+        }
+        Prices prices = new Prices(List.of(first.text(), second.text()), (char) 0, table.separator());
+        try {
+            return !prices.cents(first).equals(prices.cents(second));
+        } catch (IllegalArgumentException e) {
+            return !first.text().replaceAll("\\D", "").equals(second.text().replaceAll("\\D", ""));
+        }
+    }
+
+    /**
+     * A 'Limit' is the reserve in German. Beside a fixed price, which has no reserve, it is the quantity, unless that
+     * price has a German header too.
+     */
     private void settleLimit() {
         Column limit = assigned.get(Meaning.RESERVE);
         if (limit == null || chosenByUser.contains(limit) || limit.content().isMoney()) {
@@ -320,8 +384,10 @@ final class Columns {
             return;
         }
         assigned.remove(Meaning.RESERVE);
-        if (byFixedPrice.get(false).stream()
-                .anyMatch(row -> !row.cell(limit.index()).text().equals("1"))) {
+        limitBesideFixedPrice = true;
+        if (assigned.get(Meaning.FIXED_PRICE).says(GERMAN_FIXED_PRICE)
+                || byFixedPrice.get(false).stream()
+                        .anyMatch(row -> !row.cell(limit.index()).text().equals("1"))) {
             ask(
                     "has numbers in '" + limit.label() + "' that could be quantities or reserves",
                     "give each its own column, or choose with " + option(limit, Meaning.QUANTITY) + " or "
@@ -332,46 +398,73 @@ final class Columns {
                     + " number for sale, add " + option(limit, Meaning.QUANTITY));
         } else {
             assigned.put(Meaning.QUANTITY, limit);
+            notes.add("'" + limit.label() + "' was read as the number for sale; if it holds reserves, add "
+                    + option(limit, Meaning.RESERVE) + " " + option(Meaning.FIXED_PRICE, Meaning.IGNORE));
         }
     }
 
-    /** Only the user may leave out a column that is named as a price, because its lots would sell for too little. */
-    private void askAboutUnusedPrices() {
+    /** Asks about each column that is named as a price, if its lots could sell for too little without it. */
+    private void settleUnusedPrices() {
         if (!questions.isEmpty()) {
             return;
         }
         for (Column column : free()) {
-            if (isUnusedPrice(column)) {
-                boolean fixed = !has(Meaning.FIXED_PRICE) && column.match().score(Meaning.BUY_NOW) == 0;
-                ask(
-                        "has a column '" + column.label() + "' that is named as a price, but "
-                                + (column.content().hasDigits() ? "is not used" : "holds no amounts"),
-                        (column.content().hasDigits()
-                                        ? "choose what it holds"
-                                                + (fixed ? ", such as " + option(column, Meaning.FIXED_PRICE) : "")
-                                        : "write the prices into it")
-                                + ", or leave it out with " + option(column, Meaning.IGNORE),
-                        List.of(column));
+            if (column.match().score(Meaning.FIXED_PRICE) >= DEFINITE) {
+                settleUnusedFixedPrice(column);
+            } else if (column.match().score(Meaning.START_PRICE) >= SCORE_MIN) {
+                settleUnusedStartPrice(column);
             }
         }
     }
 
-    /** A vague 'Price' beside a start price is usually what the lot is worth, unless it is the lot's only price. */
-    private boolean isUnusedPrice(Column column) {
-        Vocabulary.Match match = column.match();
-        if (Stream.of(Meaning.START_PRICE, Meaning.BUY_NOW, Meaning.FIXED_PRICE)
-                .anyMatch(meaning -> match.score(meaning) >= DEFINITE)) {
-            return match.score(Meaning.FIXED_PRICE) > 0
-                    ? !column.content().isBlank()
-                    : column.content().hasPrice();
+    private void settleUnusedFixedPrice(Column column) {
+        Optional<Row> auctioned = auctionedRow(column);
+        boolean passedOver = isChosen(Meaning.FIXED_PRICE) && column.says(FACE_VALUE) && !isOnlyPriceOfALot(column);
+        if (auctioned.isPresent()) {
+            notes.add("'" + column.label() + "' was left out, because row "
+                    + auctioned.get().number()
+                    + " also has prices for bidding; remove those if many can buy such a lot, or add "
+                    + option(column, Meaning.BUY_NOW));
+        } else if (!passedOver && !column.content().saysNo()) {
+            askAboutUnusedPrice(column);
         }
-        return match.score(Meaning.START_PRICE) >= SCORE_MIN
-                && rows.stream()
-                        .filter(row -> !in(row, Meaning.TITLE).isEmpty()
-                                && !Layout.isTotalLabel(in(row, Meaning.TITLE).text()))
-                        .anyMatch(row -> Content.isPrice(row.cell(column.index()))
-                                && Prices.isEmptyOrZero(in(row, Meaning.START_PRICE))
-                                && Prices.isEmptyOrZero(in(row, Meaning.FIXED_PRICE)));
+    }
+
+    /** A 'Price' that differs from a lot's start price is something else, usually what the lot is worth. */
+    private void settleUnusedStartPrice(Column column) {
+        if (!isOnlyPriceOfALot(column)) {
+            return;
+        }
+        if (isChosen(Meaning.START_PRICE) || titledRows().anyMatch(row -> differs(row, Meaning.START_PRICE, column))) {
+            notes.add("'" + column.label() + "' was left out, although some rows have no other price; if they are"
+                    + " lots, give them a start price or a fixed price");
+        } else {
+            askAboutUnusedPrice(column);
+        }
+    }
+
+    private boolean isOnlyPriceOfALot(Column column) {
+        return titledRows()
+                .anyMatch(row -> Content.isPrice(row.cell(column.index()))
+                        && Prices.isEmptyOrZero(in(row, Meaning.START_PRICE))
+                        && Prices.isEmptyOrZero(in(row, Meaning.FIXED_PRICE)));
+    }
+
+    private Stream<Row> titledRows() {
+        return rows.stream()
+                .filter(row -> !in(row, Meaning.TITLE).isEmpty()
+                        && !Layout.isTotalLabel(in(row, Meaning.TITLE).text()));
+    }
+
+    private void askAboutUnusedPrice(Column column) {
+        boolean digits = column.content().hasDigits();
+        String example = has(Meaning.FIXED_PRICE) ? "" : ", such as " + option(column, Meaning.FIXED_PRICE);
+        ask(
+                "has a column '" + column.label() + "' that is named as a price, but "
+                        + (digits ? "is not used" : "holds no amounts"),
+                (digits ? "choose what it holds" + example : "write the prices into it") + ", or leave it out with "
+                        + option(column, Meaning.IGNORE),
+                List.of(column));
     }
 
     private void settleValue() {
@@ -445,13 +538,34 @@ final class Columns {
                     free().stream().filter(column -> column.content().isText()).toList());
         }
         for (Meaning meaning : List.of(Meaning.PHONE, Meaning.EMAIL)) {
-            if (has(meaning) && !chosenByUser.contains(assigned.get(meaning))) {
-                free().stream()
-                        .filter(column -> column.score(meaning) >= DEFINITE
-                                && column.content().hasContact())
-                        .forEach(column -> further.put(column, meaning));
+            if (has(meaning) && !isChosen(meaning)) {
+                addFurtherContacts(meaning);
             }
         }
+    }
+
+    /** Keeps the other columns with a guest's own contact details, and notes those that may be another person's. */
+    private void addFurtherContacts(Meaning meaning) {
+        Map<Boolean, List<Column>> byOwn = free().stream()
+                .filter(column ->
+                        column.score(meaning) >= SCORE_MIN && column.content().hasContact())
+                .collect(Collectors.partitioningBy(this::isOwnContact));
+        byOwn.get(true).forEach(column -> further.put(column, meaning));
+        String kept = Stream.concat(Stream.of(assigned.get(meaning)), byOwn.get(true).stream())
+                .map(column -> option(column, meaning))
+                .collect(Collectors.joining(" "));
+        for (Column column : byOwn.get(false)) {
+            runnersUp.remove(meaning, column);
+            notes.add("'" + column.label() + "' was left out, because it may be another person's; to keep it too, add "
+                    + kept + " " + option(column, meaning));
+        }
+    }
+
+    private boolean isOwnContact(Column column) {
+        String rest = Vocabulary.words(column.header()).stream()
+                .filter(OWN_CONTACT.asMatchPredicate().negate())
+                .collect(Collectors.joining(" "));
+        return kind.vocabulary().match(rest).whole();
     }
 
     private void askFor(Meaning meaning, List<Column> candidates) {
@@ -502,6 +616,15 @@ final class Columns {
         return assigned.containsKey(meaning);
     }
 
+    private boolean isChosen(Meaning meaning) {
+        return chosenByUser.contains(assigned.get(meaning));
+    }
+
+    /** Returns whether a 'Limit' stands beside fixed prices, so that it was not taken as the reserve. */
+    boolean hasLimitBesideFixedPrice() {
+        return limitBesideFixedPrice;
+    }
+
     /** Returns whether a column has this meaning beyond doubt. */
     boolean isDefinite(Meaning meaning) {
         return has(meaning)
@@ -545,10 +668,13 @@ final class Columns {
         return notes;
     }
 
-    /** Returns the cell with this meaning. A fixed price comes without a remark such as 'each'. */
+    /** Returns the cell with this meaning. A fixed price comes without a remark such as 'each', and 'false' is none. */
     Row.Cell in(Row row, Meaning meaning) {
         Row.Cell cell = has(meaning) ? row.cell(assigned.get(meaning).index()) : Row.EMPTY;
-        return meaning == Meaning.FIXED_PRICE ? Prices.withoutUnit(cell) : cell;
+        if (meaning != Meaning.FIXED_PRICE) {
+            return cell;
+        }
+        return Content.isFalse(cell) ? Row.EMPTY : Prices.withoutUnit(cell);
     }
 
     /** Returns the cells of all columns with this meaning, each with its header, and the best column first. */

@@ -23,6 +23,7 @@ final class Content {
 
     private static final Pattern FLAG = Pattern.compile(
             "(?iu)true|false|yes|no|[ynjx01✓✔]|ja|nein|nee|nej|wahr|falsch|oui|non|vrai|faux|s[iíì]|verdadero|vero|falso");
+    private static final Pattern FALSE = Pattern.compile("(?i)false|n|falsch|faux|falso|non|nee|nej");
     private static final Pattern IDENTIFIER = Pattern.compile("[\\p{L}\\d_.-]{1," + LotRows.LOT_CHARS_MAX + "}");
 
     private static final int CONTRADICTED = 45;
@@ -49,6 +50,16 @@ final class Content {
     /** Returns whether a cell holds an amount above zero, which may be followed by a remark such as 'each'. */
     static boolean isPrice(Row.Cell cell) {
         return isNumber(Prices.withoutUnit(cell)) && !Prices.isEmptyOrZero(cell);
+    }
+
+    /** Returns whether a cell has a digit other than zero, however the amount is written. */
+    static boolean isAboveZero(Row.Cell cell) {
+        return cell.text().chars().anyMatch(c -> c >= '1' && c <= '9');
+    }
+
+    /** Returns whether a cell is an unticked box, as a spreadsheet or a person writes it. */
+    static boolean isFalse(Row.Cell cell) {
+        return FALSE.matcher(cell.text()).matches();
     }
 
     /** Returns whether a cell looks like a lot number, such as 12, 12a or S-101. */
@@ -81,6 +92,11 @@ final class Content {
     /** Returns whether every cell is empty or says that there is no amount. */
     boolean isBlank() {
         return cells.stream().allMatch(Prices::isEmpty);
+    }
+
+    /** Returns whether every cell is blank, zero or false. */
+    boolean saysNo() {
+        return cells.stream().allMatch(cell -> Prices.isEmptyOrZero(cell) || isFalse(cell));
     }
 
     boolean isText() {
@@ -134,10 +150,6 @@ final class Content {
 
     boolean hasDigits() {
         return cells.stream().anyMatch(cell -> cell.text().chars().anyMatch(Character::isDigit));
-    }
-
-    boolean hasPrice() {
-        return cells.stream().anyMatch(Content::isPrice);
     }
 
     /** Returns whether any cell could be a phone number or an e-mail address. */

@@ -58,7 +58,7 @@ final class GuestRows {
         String paddle = findings.line(row, Meaning.PADDLE);
         String name = name(row);
         // Above the last row, a word such as Suma beside a paddle is a guest's name.
-        boolean isTotal = Layout.isTotalLabel(paddle) || isLast && Layout.isTotalLabel(name);
+        boolean isTotal = Layout.isTotalLabel(paddle) || (isLast || paddle.isEmpty()) && Layout.isTotalLabel(name);
         if (name.isEmpty() || isTotal) {
             findings.skip(row);
             return;

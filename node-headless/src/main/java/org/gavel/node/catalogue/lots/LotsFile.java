@@ -169,13 +169,12 @@ public final class LotsFile {
         }
         boolean clear = sheet.isDefinite(Meaning.START_PRICE)
                 || sheet.has(Meaning.RESERVE)
+                || sheet.hasLimitBesideFixedPrice()
                 || sheet.isDefinite(Meaning.TITLE) && (sheet.isDefinite(Meaning.LOT) || sheet.has(Meaning.START_PRICE))
                 || sheet.has(Meaning.PADDLE) && sheet.questions().isEmpty();
         if (clear) {
             return Likeness.CLEAR;
         }
-        boolean priced =
-                sheet.has(Meaning.START_PRICE) || sheet.isDefinite(Meaning.TITLE) && sheet.has(Meaning.FIXED_PRICE);
-        return priced ? Likeness.PRICED : Likeness.POSSIBLE;
+        return sheet.has(Meaning.START_PRICE) ? Likeness.PRICED : Likeness.POSSIBLE;
     }
 }

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
@@ -119,7 +122,12 @@ class FixedPriceColumnTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            Item,Start,Ticket price,Qty~Opera for two,40,85,2        | --column "Ticket price=ignore"
+            Item,Start,Ticket price~Ballet,30,70~Supper,,25          | --column "Ticket price=ignore"
+            Item,Start,Fixed ticket price~Ballet,30,70               | row 2, Start: must be empty
+            Item,Start,Fixed price?~Kite,8,FALSE~Supper,25,TRUE      | --column "Fixed price?=ignore"
+            Item,Start,Price~Kite,$8.00,8~Supper,,25                 | --column "Price=fixed price"
+            Titel;Limit;Festpreis~Vase;120;300                       | quantities or reserves
+            Titel;Limit;Fixpreis (EUR)~Vase;120;300                  | quantities or reserves
             Item,Start,Fixed price~Kite,8,30~Drum,,20                | row 2, Start: must be empty
             Item,Start,Reserve,Fixed price,Seats~Dinner,,9,25,4      | row 2, Reserve: must be empty
             Item,Fixed price~Raffle,$10 for 3                        | row 2, Fixed price: '$10 for 3'
@@ -133,6 +141,99 @@ class FixedPriceColumnTest {
             """)
     void shouldRefuseAPriceThatItCannotUseInsteadOfDroppingIt(String rows, String message) {
         assertThatThrownBy(() -> read(rows)).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            Item,Starting bid,Original starting bid~Harp,30,45       |
+            Item,Start,Buy now,Old buy now price~Harp,30,90,80       |
+            Item,Price,Opening bid~Harp,90,30~Sledge,60,             | 'Price' was left out
+            Item,Price,Opening bid~Harp,90,30~Sledge,60,0            | 'Price' was left out
+            Item,Price,Opening bid~Harp,90,30~Total donated,90,      | 'Price' was left out
+            Item,Start,Ticket price,Qty~Ballet,30,70,2               | 'Ticket price' was left out, because row 2
+            Item,Start,Increment,Seat price~Ballet,30,5,30           | 'Seat price' was left out, because row 2
+            Item,Start,Reserve,Set price~Ballet,30,50,30             | 'Set price' was left out, because row 2
+            Item,Start,Buy now,Ticket price~Ballet,30,90,30          | 'Ticket price' was left out, because row 2
+            ITEM,START,BIN~Harp,30,C4~Sledge,5,D17                   | 'BIN' was left out
+            Item,Start,Fixed price?~Harp,30,FALSE~Sledge,5,n         |
+            Item,Start,Fixed price?~Harp,30,falsch~Sledge,5,0        |
+            """)
+    void shouldReadAnAuctionBesideAColumnThatOnlyLooksLikeItsPrice(String rows, String note) throws Exception {
+        LotList list = read(rows);
+
+        assertThat(list.lots().get(0).startPriceCents()).isEqualTo(30_00L);
+        assertThat(list.lots()).extracting(Lot::fixedPriceCents).containsOnlyNulls();
+        if (note != null) {
+            assertThat(list.notes()).anyMatch(each -> each.startsWith(note));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            Item,Opening bid,Minimum bid~Harp,30,45~Sledge,,5 | Opening bid  | START_PRICE
+            Item,Start,Buy now,Guaranteed bid~Harp,30,90,80   | Buy now      | BUY_NOW
+            Item,Ticket price,Seat price~Supper,25,30         | Ticket price | FIXED_PRICE
+            """)
+    void shouldAcceptItsOwnAdviceOnTwoColumnsForOnePrice(String rows, String header, Meaning meaning) throws Exception {
+        assertThatThrownBy(() -> read(rows)).hasMessageContaining(header + "=" + meaning.words());
+
+        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of(header, meaning));
+        assertThat(LotsFile.read(file(rows), chosen).reading().has(meaning)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Item,Ticket price,Fixed price~Supper,25,30", "Item,Ticket price,Seat price~Supper,25,~Show,,30"
+            })
+    void shouldNotDropAFixedPriceBecauseAnotherWasChosen(String rows) {
+        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Ticket price", Meaning.FIXED_PRICE));
+
+        assertThatThrownBy(() -> LotsFile.read(file(rows), chosen)).hasMessageContaining("is named as a price");
+    }
+
+    @Test
+    void shouldNoteThatALimitBecameTheQuantity() throws Exception {
+        assertThat(read("Item,Fixed price,Limit~Supper,25,10").notes())
+                .anyMatch(note -> note.startsWith("'Limit' was read as the number for sale"));
+    }
+
+    @Test
+    void shouldNotPreferASheetForItsFixedPricesAlone() throws Exception {
+        String tickets = "Item,Fixed price~Supper,25";
+
+        assertThat(sheetRead("Name,Price~Harp,30", tickets)).isEqualTo("Lots");
+        assertThatThrownBy(() -> sheetRead("Item,Donor,Value~Harp,Music shop,90", tickets))
+                .hasMessageContaining("several sheets");
+        assertThat(sheetRead("Name,Price~Harp,30", "Item,Fixed price,Limit~Supper,25,10"))
+                .isEqualTo("Tickets");
+    }
+
+    private String sheetRead(String lots, String tickets) throws IOException, LotsFileException {
+        Path file = folder.resolve("list.xlsx");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            Workbook workbook = new Workbook(out, "Test", "1.0");
+            fill(workbook.newWorksheet("Lots"), lots);
+            fill(workbook.newWorksheet("Tickets"), tickets);
+            workbook.finish();
+        }
+        return LotsFile.read(file, LotsFile.Hints.NONE).reading().sheet();
+    }
+
+    private static void fill(Worksheet sheet, String text) {
+        String[] rows = text.split("~");
+        for (int row = 0; row < rows.length; row++) {
+            String[] cells = rows[row].split(",");
+            for (int column = 0; column < cells.length; column++) {
+                sheet.value(row, column, cells[column]);
+            }
+        }
     }
 
     @Test

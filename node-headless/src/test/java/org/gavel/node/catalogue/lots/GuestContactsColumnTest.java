@@ -40,6 +40,30 @@ class GuestContactsColumnTest {
                 .hasSize(2);
     }
 
+    @Test
+    void shouldNotJoinTheContactsOfOtherPeople() throws Exception {
+        String rows = "Paddle,Name,Email,Host email,Mobile,Phone (emergency),Evening phone 2"
+                + "~1,Ada,ada@example.org,host@example.org,555 0101,555 0199,555 0102";
+        GuestList list = read(rows, Map.of());
+
+        assertThat(list.guests().get(0).contact())
+                .isEqualTo(new GuestContact("555 0101 / 555 0102", "ada@example.org"));
+        assertThat(list.notes()).hasSize(2);
+        assertThat(list.notes().get(0)).startsWith("'Phone (emergency)' was left out");
+        assertThat(list.notes().get(1)).endsWith("--column \"Email=email\" --column \"Host email=email\"");
+
+        GuestList both = read(rows, Map.of("Email", Meaning.EMAIL, "Host email", Meaning.EMAIL));
+        assertThat(both.guests().get(0).contact().email()).contains("ada@example.org", "host@example.org");
+    }
+
+    @Test
+    void shouldNotTakeTotalsForGuestsWithoutPaddles() throws Exception {
+        GuestList list = read("Name,Table~Ada,1~Subtotal,1~Bo,2~Total,2~Cy,3", Map.of());
+
+        assertThat(list.unnumbered()).map(GuestList.Guest::name).containsExactly("Ada", "Bo", "Cy");
+        assertThat(list.notes()).singleElement().asString().contains("3 (Subtotal 1)", "5 (Total 2)");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
