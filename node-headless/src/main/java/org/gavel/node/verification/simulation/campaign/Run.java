@@ -146,6 +146,7 @@ public final class Run {
             playOut();
             if (oneHistory) {
                 invariants.forAmendedLots(history::amended);
+                invariants.forAmendedLots((sale, lots) -> coverage.count("lots that the ledger amended", lots.size()));
                 history.judge();
             }
         } catch (Violation e) {
