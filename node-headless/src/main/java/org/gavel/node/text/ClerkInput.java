@@ -490,7 +490,7 @@ public final class ClerkInput {
     }
 
     private static int paddle(String digits) {
-        if (digits.length() > 4 || Integer.parseInt(digits) < 1) {
+        if (!digits.matches("\\d{1,4}") || Integer.parseInt(digits) < 1) {
             throw new IllegalArgumentException(
                     "a paddle number must be 1 to " + SaleWord.PADDLE_MAX + ", not " + digits);
         }

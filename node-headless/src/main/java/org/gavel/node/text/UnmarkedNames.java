@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 final class UnmarkedNames {
     /** The words that follow a paddle in a valid line. */
     private static final List<String> OFFERS = List.of("max", "maximum", "buy", "buynow", "undo");
-    /** Clerks try these after a paddle, although they are no commands of a sale. */
-    private static final List<String> GUESSES = List.of("refund", "void", "cancel", "paid");
+    /** Clerks try these after a paddle, and they are nobody's name even with a capital letter. */
+    private static final List<String> NO_NAMES = List.of("undo", "withdraw", "refund", "void", "cancel", "paid");
 
     private UnmarkedNames() {}
 
@@ -20,7 +20,7 @@ final class UnmarkedNames {
         }
         List<String> words = List.of(text.split("\\s+"));
         if (ClerkSyntax.wordsAfterLot().contains(words.get(0))
-                || GUESSES.contains(words.get(0))
+                || NO_NAMES.contains(words.get(0).toLowerCase(Locale.ROOT))
                 || words.contains("buy")
                 || isMistypedOffer(text)) {
             throw new IllegalArgumentException(

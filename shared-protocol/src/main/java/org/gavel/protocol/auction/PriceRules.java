@@ -127,7 +127,7 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
     BidEffect takeOver(Standing standing, Participant bidder, long maximumCents) {
         Standing led =
                 raised(standing, bidder.uid(), bidder.name(), atLeastReserve(standing.priceCents(), maximumCents));
-        return new BidEffect(standing, led, maximumCents, new RunnerUp(standing.leader(), standing.priceCents()));
+        return new BidEffect(standing, led, maximumCents, RunnerUp.NONE);
     }
 
     /** Handles the first bid, and a further command of the high bidder. */

@@ -67,10 +67,14 @@ public record Purchases(List<Order> orders, long lastSerial, Map<Long, Holder> c
         return orders.stream().mapToInt(Order::count).sum();
     }
 
-    /** Returns true if a new list may give the lot these prices. Voided units need a fixed price, but no stock. */
-    boolean fit(Pricing pricing) {
+    /**
+     * Returns true if a new list may give the lot these prices. Voided units need a fixed price but no stock, and a lot
+     * that the desk has oversold may keep its present quantity.
+     */
+    boolean fit(Pricing pricing, int presentQuantity) {
         return orders.isEmpty()
-                || pricing instanceof Pricing.Fixed offer && (offer.quantity() == 0 || offer.quantity() >= sold());
+                || pricing instanceof Pricing.Fixed offer
+                        && (offer.quantity() == 0 || offer.quantity() >= sold() || offer.quantity() == presentQuantity);
     }
 
     /** Returns each unit as an order of its own, as it was made. */

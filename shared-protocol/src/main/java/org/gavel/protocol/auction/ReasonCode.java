@@ -81,8 +81,7 @@ public enum ReasonCode {
     NO_PURCHASE_TO_UNDO("no-purchase-to-undo", "paddle {1} has no purchase of lot {0} that can be undone"),
 
     // Bids in a sale of many lots
-    SAME_BILL_COVERS(
-            "same-bill-covers", "paddle {0} is on the same bill and is winning with a maximum that covers this amount"),
+    SAME_BILL_WINNING("same-bill-winning", "paddle {0} is on the same bill and is already winning"),
     SAME_BILL_LEADS("same-bill-leads", "paddle {0} is on the same bill, so it was not outbid"),
     LOT_REQUIRED("lot-required", "this sale has many lots; name one, such as {0}/{1}"),
     UNKNOWN_LOT("unknown-lot", "there is no lot '{0}' in this sale"),

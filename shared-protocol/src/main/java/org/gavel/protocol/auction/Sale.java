@@ -670,10 +670,12 @@ final class Sale {
         if (word.count() != 1) {
             return Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()));
         }
-        boolean isCovered = word.bidKind() != BidKind.BUY_NOW && word.amountCents() <= lot.maximumCents();
+        // All participants see a rejected plain bid, so its fate must not depend on the secret maximum.
+        boolean isNeedless = word.bidKind() == BidKind.BID
+                || word.bidKind() == BidKind.MAXIMUM && word.amountCents() <= lot.maximumCents();
         return PriceRules.of(lot.lot(), terms)
                 .check(word.bidKind(), lot.standing(), bidder.uid(), word.amountCents())
-                .or(() -> partnerInLead(lot, bidder).filter(any -> isCovered).map(ReasonCode.SAME_BILL_COVERS::with));
+                .or(() -> partnerInLead(lot, bidder).filter(any -> isNeedless).map(ReasonCode.SAME_BILL_WINNING::with));
     }
 
     /** Returns the high bidder's paddle, if that is another paddle of this bidder's bill. */

@@ -68,7 +68,8 @@ final class SaleList {
         int place = order.size();
         for (SaleLot lot : given) {
             LotState known = all.get(lot.key());
-            if (known != null && !known.purchases().fit(lot.pricing())) {
+            if (known != null
+                    && !known.purchases().fit(lot.pricing(), known.lot().quantity())) {
                 return Optional.of(ReasonCode.QUANTITY_BELOW_SOLD.with(
                         lot.number(), Math.max(1, known.purchases().sold())));
             }

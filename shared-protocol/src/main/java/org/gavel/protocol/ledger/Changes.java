@@ -33,7 +33,7 @@ public final class Changes {
         if (paddle == null) {
             return correct(
                     row,
-                    name == null || name.isBlank() ? null : ledger.guest(name).reference(),
+                    name == null || name.isBlank() ? null : ledger.person(name).reference(),
                     priceCents);
         }
         return correct(

@@ -83,7 +83,7 @@ final class LotCorrections {
         }
         String[] words = buyer.strip().split("\\s+", 2);
         if (sameBuyer || !words[0].matches("\\d{1,9}")) {
-            return ledger.changes().correct(row.saleId(), row.lot(), sameBuyer ? null : ledger.guest(buyer), cents);
+            return ledger.changes().correct(row.saleId(), row.lot(), sameBuyer ? null : ledger.person(buyer), cents);
         }
         String name = words.length > 1 ? words[1] : null;
         return ledger.changes().correct(row.saleId(), row.lot(), Integer.valueOf(words[0]), name, cents);

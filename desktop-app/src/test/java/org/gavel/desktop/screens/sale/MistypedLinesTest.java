@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Random;
@@ -60,6 +61,13 @@ class MistypedLinesTest {
             }
         }
         assertThat(understood).isGreaterThan(500);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5 Undo", "5 UNDO", "5 Refund", "5 Maxx 80"})
+    void shouldRefuseACommandWithCapitalLetters(String typed) {
+        SaleInfo sale = SampleSale.waiting("silent", 20, SampleSale.ME).open(3).info();
+        assertThatThrownBy(() -> ClerkInput.read(typed, sale)).hasMessageContaining("name " + typed);
     }
 
     /** Drops, adds or replaces one key, or swaps two. */

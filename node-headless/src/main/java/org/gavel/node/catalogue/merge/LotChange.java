@@ -112,7 +112,10 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     /** @param before the present offer, or null if the lot takes bids */
     private static List<String> offerChanges(FixedPriceInfo before, SaleLot lot, LongFunction<String> money) {
         if (!lot.hasFixedPrice()) {
-            return List.of("the fixed price is removed" + (before.sold() == 0 ? "" : tooFew(before)));
+            return List.of("the fixed price is removed"
+                    + (before.asBought().isEmpty()
+                            ? ""
+                            : ", which the sale will refuse because the lot has purchases"));
         }
         List<String> changes = new ArrayList<>();
         if (before == null || before.priceCents() != lot.fixedPriceCents()) {

@@ -40,7 +40,7 @@ public final class HistoryRecorder implements Closeable {
     /** Operations under way at once, those whose end nobody knows included. */
     public static final int PROCESSES_MAX = 1_000_000;
     private static final int AUCTIONS_MAX = 100_000;
-    private static final Set<String> SAME_BILL = Set.of(ReasonCode.SAME_BILL_COVERS.code(), ReasonCode.SAME_BILL_LEADS.code());
+    private static final Set<String> SAME_BILL = Set.of(ReasonCode.SAME_BILL_WINNING.code(), ReasonCode.SAME_BILL_LEADS.code());
 
     private final Writer out;
     private final LongSupplier clockMicros;

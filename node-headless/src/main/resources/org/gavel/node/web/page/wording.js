@@ -32,7 +32,7 @@ const REJECTIONS = [
   [/^sold-out$/, "It is sold out, so nothing was bought."],
   [/^too-few-left$/, "There are not so many left, so nothing was bought."],
   [/^fixed-price-differs$/, "The price has changed, so nothing was bought."],
-  [/^same-bill-covers$/, "Another paddle on your bill is winning, with a maximum that covers this amount."],
+  [/^same-bill-winning$/, "Another paddle on your bill is already winning this lot."],
   [/^bought$/, "Another bidder has just bought this lot."],
   [/^(no-buy-now|buy-now-over)$/, "Buy now is not offered any more, but you can still bid."],
   [/^buy-now-differs$/, "The buy-now price has changed, so nothing was bought."],

@@ -112,10 +112,12 @@ class FixedPriceCommandsTest {
         clerk(0, "name 4 Anna");
         clerk(0, "name 5 Bert");
         terminal.run("guests --merge 5 --into 4 --as clara");
+        clerk(0, "#3 7 100");
         clerk(0, "#3 4 max 300");
         assertThat(clerk(4, "#3 5 max 200")).contains("paddle 4 is on the same bill");
-        assertThat(clerk(4, "#3 5 250")).contains("paddle 4 is on the same bill");
-        assertThat(clerk(0, "#3 5 max 400")).contains("100.00 by Bert (5)");
+        assertThat(clerk(4, "#3 5 250")).isEqualTo(clerk(4, "#3 5 350"));
+        assertThat(clerk(0, "#3 5 max 400")).contains("110.00 by Bert (5)");
+        assertThat(terminal.run("sale eve-1 --json --as clara")).containsPattern("runnerUp[^}]*\"paddle\":7");
         assertThat(clerk(0, "#3 6 350")).contains("outbid at once", "by Bert (5)");
         terminal.run("ledger --reverse 1 --as clara");
         assertThat(clerk(0, "#3 4 max 500")).containsPattern("4[1-9]\\d.00 by Anna");
@@ -131,6 +133,17 @@ class FixedPriceCommandsTest {
         terminal.run("ledger --reverse 3 --as clara");
         assertThat(terminal.run("checkout 5 --as clara")).contains("Raffle");
         assertThat(terminal.run("checkout 4 --as clara")).doesNotContain("Raffle");
+    }
+
+    @Test
+    void shouldCorrectATicketToThePersonWhoIsNamedOnAJointBill() {
+        beginSilentSale();
+        clerk(0, "name 4 Anna");
+        clerk(0, "name 5 Bert");
+        terminal.run("guests --merge 5 --into 4 --as clara");
+        clerk(0, "#2 9 buy");
+        terminal.run("correct eve-1/2/1 --guest Bert --as clara");
+        assertThat(clerk(0, "#2 5 undo")).startsWith("took back the purchase by Bert (5)");
     }
 
     @Test

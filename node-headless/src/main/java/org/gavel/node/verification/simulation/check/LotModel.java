@@ -118,7 +118,9 @@ final class LotModel {
     boolean allows(JsonObject now) {
         return stock.bought() == 0
                 || now.has("fixedPriceCents")
-                        && (!now.has("quantity") || now.get("quantity").getAsLong() >= stock.sold());
+                        && (!now.has("quantity")
+                                || now.get("quantity").getAsLong() >= stock.sold()
+                                || now.get("quantity").getAsLong() == cents("quantity"));
     }
 
     /** Sells at the fixed price, or returns false if the price is another or too few are left. */
@@ -150,18 +152,14 @@ final class LotModel {
 
     /** Applies a bid from another paddle of the high bidder's bill, or returns false if it is not acceptable. */
     boolean bidOnSameBill(BidKind kind, Uid sender, long amountCents, boolean byClerk) {
-        boolean covered = kind != BidKind.BUY_NOW && amountCents <= lead().maximumCents();
-        if (!covered && kind != BidKind.MAXIMUM) {
+        if (kind == BidKind.BUY_NOW) {
             return bid(kind, sender, amountCents, byClerk);
         }
         amended = true;
-        if (covered || prices().apply(lead(), kind, sender, amountCents) == null) {
+        if (kind == BidKind.BID || amountCents <= lead().maximumCents() || amountCents < minimumCents()) {
             return false;
         }
-        advance(
-                prices().takenOver(lead(), sender, amountCents),
-                sender,
-                SaleDigest.runnerUp(leader().toString(), priceCents()));
+        advance(prices().takenOver(lead(), sender, amountCents), sender, "");
         calls = 0;
         return true;
     }
