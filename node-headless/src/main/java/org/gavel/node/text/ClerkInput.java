@@ -146,7 +146,9 @@ public final class ClerkInput {
             return named(text);
         }
         if (isSilent(sale)) {
-            throw new IllegalArgumentException("all lots are open at once, so start with the lot, as in: #12 " + text);
+            boolean lacksOnlyTheSign = sale.lot(firstWord(text)) != null && text.matches("\\d+\\s+\\d+\\s+\\S.*");
+            throw new IllegalArgumentException("all lots are open at once, so start with the lot, as in: #"
+                    + (lacksOnlyTheSign ? "" : "12 ") + text);
         }
         if (askingCents < 0 || sale.front() == null) {
             throw new IllegalArgumentException("no lot is open; N opens the next one");

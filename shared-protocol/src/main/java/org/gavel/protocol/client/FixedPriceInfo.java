@@ -93,9 +93,14 @@ public record FixedPriceInfo(
         return purchases.stream().filter(one -> one.bidder.equals(bidder)).toList();
     }
 
-    /** Returns a phrase such as "3 sold, 7 left". A void that is reversed after the unit was sold again oversells. */
+    /** Returns true after a void was reversed although its unit had been sold again. */
+    public boolean isOversold() {
+        return quantity != null && sold > quantity;
+    }
+
+    /** Returns a phrase such as "3 sold, 7 left". */
     public String describe() {
-        if (quantity != null && sold > quantity) {
+        if (isOversold()) {
             return sold + " sold, " + (sold - quantity) + " too many";
         }
         return sold + " sold" + (quantity == null ? "" : isSoldOut() ? ", none left" : ", " + left() + " left");

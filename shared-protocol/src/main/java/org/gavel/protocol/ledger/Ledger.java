@@ -303,9 +303,17 @@ public final class Ledger {
         return rows(saleId).stream()
                 .filter(one -> only || one.lot().equalsIgnoreCase(lot.strip()))
                 .findFirst()
-                .orElseThrow(() -> new LedgerException(
-                        LedgerException.Kind.UNKNOWN_LOT,
-                        saleId + " has no lot " + lot + "; look up its number in the results"));
+                .orElseThrow(
+                        () -> new LedgerException(LedgerException.Kind.UNKNOWN_LOT, whyNoRow(saleId, lot.strip())));
+    }
+
+    private String whyNoRow(String saleId, String lot) {
+        return rows(saleId).stream()
+                        .filter(one -> one.lot().regionMatches(true, 0, lot + "/", 0, lot.length() + 1))
+                        .findFirst()
+                        .map(one -> "each purchase of lot " + lot + " has its own number, such as " + one.address())
+                        .orElse(saleId + " has no lot " + lot)
+                + "; look up its number in the results";
     }
 
     /** Returns the value that the list of lots states for a row, or 0 if it states none. */

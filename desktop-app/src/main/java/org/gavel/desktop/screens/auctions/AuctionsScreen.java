@@ -51,6 +51,7 @@ public final class AuctionsScreen implements Screen {
     private VBox root;
     private AuctionHouse house;
     private Uid me;
+    private boolean named;
     private String selected = "";
     private boolean inFront;
     private BidNotifier notifier;
@@ -133,13 +134,17 @@ public final class AuctionsScreen implements Screen {
     public void onTick(Tick tick) {
         if (tick.reset() || house != desk.house() || !me.equals(desk.settings().bidder())) {
             selected = tick.reset() ? "" : selected;
+            // A first bid that waits for the user's name must survive the change of ID that the name brings.
+            if (tick.reset() || named && !me.equals(desk.settings().bidder())) {
+                bidding.forget();
+            }
             learnAnew();
             if (tick.reset()) {
-                bidding.forget();
                 openSale.forget();
                 starting.forget();
             }
         }
+        named = !desk.settings().name().isEmpty();
         if (model.sales().values().stream().anyMatch(SaleModel::isOver)) {
             ledger.poll(tick.view().nowMs()); // A sale that is cancelled ends, and only the ledger says why.
         }

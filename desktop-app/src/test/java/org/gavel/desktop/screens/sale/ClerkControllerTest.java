@@ -79,6 +79,15 @@ class ClerkControllerTest {
         assertThat(clerk.question().orElseThrow().text()).contains("Paddle 44");
     }
 
+    @Test
+    void shouldAskBeforeAStrayWordReplacesAName() {
+        sale.guests(Map.of(4, "Mika"));
+        clerk.type("5 Noa");
+        clerk.type("4 raffle");
+        assertThat(sent).containsExactly(SaleWord.paddle(5, "Noa"));
+        assertThat(clerk.question().orElseThrow().text()).contains("belongs to Mika", "'raffle'");
+    }
+
     private void sellTicketsUpToAnUnknownPaddle() {
         sale.update(List.of(), lots.offer(1, 5_00).info(), 0);
         sale.guests(Map.of(5, "Mika", 13, "Noa"));

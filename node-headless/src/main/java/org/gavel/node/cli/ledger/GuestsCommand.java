@@ -100,7 +100,8 @@ public final class GuestsCommand extends EntryCommand {
     @Option(
             names = "--merge",
             paramLabel = "GUEST",
-            description = "put this guest's purchases and payments on another bill; the paddles still bid separately")
+            description =
+                    "put this guest's purchases and payments on another bill; they then do not bid against each other")
     String merge;
 
     @Option(names = "--into", paramLabel = "GUEST", description = "with --merge: the guest who gets the bill")

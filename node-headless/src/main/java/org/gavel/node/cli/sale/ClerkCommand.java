@@ -252,7 +252,7 @@ public final class ClerkCommand extends BidderCommand {
             }
             return say(house, command);
         }
-        if (command.bidKind() != null) {
+        if (command.paddle() != 0) {
             ledger.lookUp(command.paddle(), info);
         }
         Map<Integer, String> guests = ledger.names();

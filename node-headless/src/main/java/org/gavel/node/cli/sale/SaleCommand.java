@@ -113,7 +113,7 @@ public final class SaleCommand extends PersonalCommand {
         return List.of(
                 lot.lot(),
                 lot.title(),
-                lot.isOpen() && offer.isSoldOut() ? "sold out" : lot.state(),
+                offer.isOversold() ? offer.describe() : lot.isOpen() && offer.isSoldOut() ? "sold out" : lot.state(),
                 Money.format(offer.priceCents()) + " each",
                 "",
                 "",

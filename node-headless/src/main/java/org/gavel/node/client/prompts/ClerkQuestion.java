@@ -46,6 +46,9 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
                             : command.bidKind() == BidKind.BID || sale.takesMaximums());
             return possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests, money) : Optional.empty();
         }
+        if (command.action() == SaleAction.PADDLE) {
+            return beforeRenaming(command, sale, guests);
+        }
         if (command.action() == SaleAction.SOLD && open && sale.saleWay() == SaleWay.LIVE) {
             return beforeHammer(lot, money);
         }
@@ -80,6 +83,21 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         }
         ClerkQuestion rest = question.orElseGet(() -> new ClerkQuestion("Send it?", "Send it", command));
         return Optional.of(new ClerkQuestion(doubt + " " + rest.text, rest.action, rest.confirmed));
+    }
+
+    /** A stray word after a paddle reads as a name, so a name is not replaced without a question. */
+    private static Optional<ClerkQuestion> beforeRenaming(SaleWord naming, SaleInfo sale, Map<Integer, String> guests) {
+        return sale.bidders().stream()
+                .filter(one -> one.paddle() == naming.paddle() && !one.name().isEmpty())
+                .map(BidderInfo::name)
+                .findFirst()
+                .or(() -> Optional.ofNullable(guests.get(naming.paddle())))
+                .filter(name -> !name.isEmpty() && !Names.isSame(name, naming.text()))
+                .map(name -> new ClerkQuestion(
+                        "Paddle " + naming.paddle() + " belongs to " + name + ". Give it the name '" + naming.text()
+                                + "'?",
+                        "Change the name",
+                        naming));
     }
 
     /** The answer names the price, so that the lot does not sell at another if the maximum changes meanwhile. */

@@ -227,13 +227,15 @@ class DeskCommandsTest {
     }
 
     @Test
-    void shouldLeaveAPurchaseInARunningSaleToTheClerk() throws IOException {
+    void shouldVoidAPurchaseInARunningSale() throws IOException {
         sellATicket();
 
-        assertThat(desk.run(ExitCode.REFUSED, "correct fair-1/4/1 --again")).contains("undo");
+        assertThat(desk.run(ExitCode.REFUSED, "correct fair-1/4/1 --again")).contains("--void");
         desk.run("results --save @results.csv");
         assertThat(folder.resolve("results.csv")).content().contains("4 (1)");
-        assertThat(desk.run("correct fair-1/4/1 --void")).contains("would still count this purchase for paddle 7");
+        assertThat(desk.run(ExitCode.REFUSED, "correct fair-1/4 --void")).contains("own number, such as fair-1/4/1");
+        desk.run("correct fair-1/4/1 --void");
+        assertThat(desk.run("sale fair-1")).containsPattern("Ticket .* 0 +10");
     }
 
     @Test

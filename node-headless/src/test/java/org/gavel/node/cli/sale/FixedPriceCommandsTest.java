@@ -69,6 +69,7 @@ class FixedPriceCommandsTest {
         assertThat(clerk(2, "#2 8 x3 buy")).contains("'#2 8 8 buy'");
         assertThat(clerk(2, "#2 8 refund")).contains("'#2 8 undo'");
         assertThat(clerk(2, "#3 8 maxx 80")).contains("'#3 8 max 200'");
+        assertThat(clerk(2, "2 8 buy")).endsWith("#2 8 buy");
         assertThat(clerk(2, "#3 8 Bert")).contains("'name 8 NAME'");
         assertThat(terminal.run("guests --as clara")).contains("Anna");
     }
@@ -95,6 +96,7 @@ class FixedPriceCommandsTest {
         assertThat(terminal.run("results --as clara")).containsPattern("2/3 .*void");
         terminal.run("ledger --reverse 1 --as clara");
         assertThat(clerk(4, "#2 7 buy")).contains("sold out");
+        assertThat(terminal.run("sale eve-1")).contains("6 sold, 1 too many");
         assertThat(clerk(0, "#2 6 undo")).endsWith("5 sold, none left");
     }
 
