@@ -14,6 +14,7 @@ import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
@@ -47,17 +48,17 @@ class BlockedMaximumsTest {
         anna = evening.checkIn(node, "Anna");
     }
 
-    private BidAnswer offer(GuestView guest, String auctionId, String lot, GuestOffer.Kind kind, long cents) {
-        return evening.await(node.bid(guest, auctionId, lot, new GuestOffer(kind, cents), "key-" + ++keys));
+    private BidAnswer offer(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
+        return evening.await(node.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys));
     }
 
     private void maximum(GuestView guest, String auctionId, String lot, long cents) {
-        assertThat(offer(guest, auctionId, lot, GuestOffer.Kind.MAXIMUM, cents).winning())
+        assertThat(offer(guest, auctionId, lot, BidKind.MAXIMUM, cents).winning())
                 .isTrue();
     }
 
     private boolean annaWins(String auctionId, String lot, long cents) {
-        return offer(anna, auctionId, lot, GuestOffer.Kind.AMOUNT, cents).winning();
+        return offer(anna, auctionId, lot, BidKind.BID, cents).winning();
     }
 
     private void block(int paddle, boolean blocked) {

@@ -12,6 +12,7 @@ import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LiveModel;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -19,6 +20,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.web.GuestContact;
 
 /** A simulated cluster with a clerk, a silent sale and the models of web nodes. */
 final class WebEvening {
@@ -75,11 +77,11 @@ final class WebEvening {
     }
 
     GuestView checkIn(WebModel node, String name) {
-        return await(node.checkIn(name, token(name)));
+        return await(node.checkIn(name, token(name), GuestContact.NONE));
     }
 
     BidAnswer bid(WebModel node, GuestView guest, String lot, long cents, String key) {
-        return await(node.bid(guest, SALE, lot, new GuestOffer(GuestOffer.Kind.AMOUNT, cents), key));
+        return await(node.bid(guest, SALE, lot, new GuestOffer(BidKind.BID, cents, 1), key));
     }
 
     <T> T await(CompletableFuture<T> answer) {

@@ -19,6 +19,7 @@ import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
@@ -29,6 +30,7 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.GuestContact;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,8 +71,7 @@ class WebModelInClusterTest {
     }
 
     private BidAnswer maximum(GuestView guest, String saleId, String lot, long cents) {
-        return evening.await(
-                web.bid(guest, saleId, lot, new GuestOffer(GuestOffer.Kind.MAXIMUM, cents), "max-" + cents));
+        return evening.await(web.bid(guest, saleId, lot, new GuestOffer(BidKind.MAXIMUM, cents, 1), "max-" + cents));
     }
 
     private void assertRefused(GuestRefusal.Kind kind, CompletableFuture<?> answer) {
@@ -106,10 +107,11 @@ class WebModelInClusterTest {
             }
         });
         List<LotView> changedAtAnswer = new ArrayList<>();
-        BidAnswer answer = evening.await(web.bid(ben, SALE, "400", new GuestOffer(GuestOffer.Kind.AMOUNT, 15_00), "b")
+        BidAnswer answer = evening.await(web.bid(ben, SALE, "400", new GuestOffer(BidKind.BID, 15_00, 1), "b")
                 .whenComplete((done, failure) -> changedAtAnswer.addAll(changed)));
 
-        assertThat(answer).isEqualTo(new BidAnswer("accepted", sale().seq(), 15_00, 16_00, null, null, true, 0, false));
+        assertThat(answer)
+                .isEqualTo(new BidAnswer("accepted", sale().seq(), 15_00, 16_00, null, null, true, null, false));
         assertThat(changedAtAnswer)
                 .containsExactly(lot("400"))
                 .isEqualTo(sale().lots().changedAfter(earlier.seq()));
@@ -201,16 +203,16 @@ class WebModelInClusterTest {
         assertThat(lot("2").status().reserveMet()).isFalse();
         assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
         for (WebModel node : List.of(web, late)) {
-            assertThat(node.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47, 0));
-            assertThat(node.account(ben).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0, 0));
+            assertThat(node.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47L, null));
+            assertThat(node.account(ben).lots()).containsExactly(new Account.OwnLot(SALE, "2", null, null));
             assertThat("" + node.sales() + node.account(ben).lots() + outbid).doesNotContain("=6147", "=7731");
         }
 
         evening.bid(web, ben, "2", 70_00, "c");
-        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 0, 0));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", null, null));
         evening.say(SaleWord.undo("2", "a slip"));
         cluster.run(100);
-        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47, 0));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47L, null));
         assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
     }
 
@@ -223,13 +225,15 @@ class WebModelInClusterTest {
         cluster.run(WebEvening.LOT_MS + 20_000);
         BidAnswer repeat = evening.bid(other, there, "1", 10_00, "a");
 
-        assertThat(repeat).isEqualTo(new BidAnswer("accepted", first.seq(), 10_00, 11_00, null, null, true, 0, true));
-        GuestOffer more = new GuestOffer(GuestOffer.Kind.AMOUNT, 12_00);
+        assertThat(repeat)
+                .isEqualTo(new BidAnswer("accepted", first.seq(), 10_00, 11_00, null, null, true, null, true));
+        GuestOffer more = new GuestOffer(BidKind.BID, 12_00, 1);
         assertRefused(GuestRefusal.Kind.KEY_REUSED, other.bid(anna, SALE, "1", more, "a"));
         assertRefused(GuestRefusal.Kind.SALE_OVER, other.bid(anna, SALE, "1", more, "b"));
         assertRefused(GuestRefusal.Kind.UNKNOWN_LOT, other.bid(anna, SALE, "9", more, "b"));
         assertRefused(GuestRefusal.Kind.UNKNOWN_SALE, other.bid(anna, "none-1", "1", more, "b"));
-        assertRefused(GuestRefusal.Kind.CHECK_IN_REFUSED, other.checkIn("\n", WebEvening.token("x")));
+        assertRefused(
+                GuestRefusal.Kind.CHECK_IN_REFUSED, other.checkIn("\n", WebEvening.token("x"), GuestContact.NONE));
         assertThat(evening.await(other.guest(WebEvening.token("x")))).isEmpty();
     }
 
@@ -283,7 +287,7 @@ class WebModelInClusterTest {
         assertThat(running.lots().get(0).recentBids())
                 .extracting(LotView.Bid::name, LotView.Bid::paddle)
                 .containsExactly(tuple("Anna", anna.paddle()), tuple("mika", 0), tuple("Anna", anna.paddle()));
-        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(lamp, "1", 61_47, 0));
+        assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(lamp, "1", 61_47L, null));
 
         cluster.run(90_000);
         for (WebModel node : List.of(web, evening.webNode())) {
@@ -303,18 +307,18 @@ class WebModelInClusterTest {
         evening.say(SaleWord.bid("1", 20_00, 13));
         evening.await(evening.clerk.client.web().addTokens(List.of(13), () -> WebEvening.token("card")));
         GuestView card = evening.await(web.guest(WebEvening.token("card"))).orElseThrow();
-        assertThat(web.account(card).lots()).containsExactly(new Account.OwnLot(SALE, "1", 0, 0));
+        assertThat(web.account(card).lots()).containsExactly(new Account.OwnLot(SALE, "1", null, null));
         SaleLot vase = new SaleLot("2", "Vase", "", 10_00, 0, 0, "", "", 40_00);
         evening.say(SaleWord.lots(List.of(vase)));
         cluster.run(100);
         assertThat(lot("2").status().buyNowCents()).isEqualTo(40_00);
 
-        assertThat(evening.await(web.bid(card, SALE, "2", new GuestOffer(GuestOffer.Kind.BUY_NOW, 40_00), "a"))
+        assertThat(evening.await(web.bid(card, SALE, "2", new GuestOffer(BidKind.BUY_NOW, 40_00, 1), "a"))
                         .winning())
                 .isTrue();
         assertThat(lot("2").status())
                 .extracting(LotView.Status::state, LotView.Status::paddle, LotView.Status::buyNowCents)
-                .containsExactly("sold", 13, 0L);
+                .containsExactly("sold", 13, null);
         cluster.run(WebEvening.LOT_MS + 5_000);
         assertThat(web.account(card).bills())
                 .extracting(Account.OwnBill::priceCents)
@@ -407,8 +411,7 @@ class WebModelInClusterTest {
                 .extracting(BidAnswer::result, BidAnswer::seq, BidAnswer::repeated)
                 .containsExactly("accepted", first.seq(), true);
         assertRefused(
-                GuestRefusal.Kind.BLOCKED,
-                web.bid(blocked, SALE, "1", new GuestOffer(GuestOffer.Kind.AMOUNT, 20_00), "b"));
+                GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1), "b"));
     }
 
     /** Phones repeat their requests for as long as the sale's nodes are missing, and none may pile up. */

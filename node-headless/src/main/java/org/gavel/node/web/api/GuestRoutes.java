@@ -12,17 +12,13 @@ import org.gavel.node.web.http.Reply;
 import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
 
 /** Answers what a guest does for themselves: bidding, buying and reading their account. */
 final class GuestRoutes {
-    private static final Map<String, GuestOffer.Kind> OFFERS = Map.of(
-            "amountCents",
-            GuestOffer.Kind.AMOUNT,
-            "maximumCents",
-            GuestOffer.Kind.MAXIMUM,
-            "buyNowCents",
-            GuestOffer.Kind.BUY_NOW);
+    private static final Map<String, BidKind> OFFERS =
+            Map.of("amountCents", BidKind.BID, "maximumCents", BidKind.MAXIMUM, "buyNowCents", BidKind.BUY_NOW);
     private static final List<String> OFFER_FIELDS =
             OFFERS.keySet().stream().sorted().toList();
     private static final List<String> BID_FIELDS =
@@ -51,7 +47,7 @@ final class GuestRoutes {
         String key = key(call.header("Idempotency-Key"));
         bids.take(guest.uid());
         return cluster.await(call, model.bid(guest, call.param("saleId"), call.param("lot"), offer, key))
-                .thenApply(answer -> Reply.json(200, Responses.answer(answer)));
+                .thenApply(answer -> Reply.json(200, Responses.fields(answer)));
     }
 
     private static GuestOffer offer(RequestFields fields) {
@@ -59,8 +55,8 @@ final class GuestRoutes {
         if (given.size() != 1) {
             throw Problem.badRequest("A bid has exactly one of " + String.join(", ", OFFER_FIELDS) + ". Send one.");
         }
-        GuestOffer.Kind kind = OFFERS.get(given.get(0));
-        if (fields.has("count") && kind != GuestOffer.Kind.BUY_NOW) {
+        BidKind kind = OFFERS.get(given.get(0));
+        if (fields.has("count") && kind != BidKind.BUY_NOW) {
             throw Problem.badRequest("The field count goes only with buyNowCents. Leave it out.");
         }
         return new GuestOffer(

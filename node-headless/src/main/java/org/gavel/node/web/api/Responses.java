@@ -1,11 +1,11 @@
 package org.gavel.node.web.api;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.function.Predicate;
 import org.gavel.node.web.view.Account;
-import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
@@ -13,8 +13,10 @@ import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.web.PaymentNote;
 import org.gavel.protocol.wire.Json;
 
-/** Builds the JSON that guests receive. */
+/** Builds the JSON that guests receive. A record of the view is written as it is, without its null components. */
 final class Responses {
+    private static final Gson GSON = new Gson();
+
     private Responses() {}
 
     /** Adds what an arriving guest sees and has to give. */
@@ -67,19 +69,8 @@ final class Responses {
         if (withText) {
             addText(json, lot.text(), withDescription);
         }
-        return Json.add(addStatus(json, lot.status()), "correction", correction(lot.correction()));
-    }
-
-    private static JsonObject correction(LotView.Correction result) {
-        return result == null
-                ? null
-                : Json.object(
-                        "sold",
-                        result.sold(),
-                        "priceCents",
-                        result.priceCents(),
-                        "toHighBidder",
-                        result.toHighBidder());
+        json.asMap().putAll(fields(lot.status()).asMap());
+        return Json.add(json, "correction", lot.correction());
     }
 
     /**
@@ -98,93 +89,17 @@ final class Responses {
         json.addProperty("picture", text.picture());
     }
 
-    private static JsonObject addStatus(JsonObject json, LotView.Status status) {
-        json.addProperty("state", status.state());
-        json.addProperty("priceCents", status.priceCents());
-        json.addProperty("minimumCents", status.minimumCents());
-        json.addProperty("bids", status.bids());
-        json.addProperty("paddle", status.paddle());
-        json.addProperty("calls", status.calls());
-        json.addProperty("endsAtMs", status.endsAtMs());
-        json.addProperty("soldAtMs", status.soldAtMs());
-        json.addProperty("confirmAboveCents", status.confirmAboveCents());
-        return Json.add(
-                json,
-                "reserveMet",
-                status.reserveMet(),
-                "leaderName",
-                status.leaderName(),
-                "buyNowCents",
-                unlessZero(status.buyNowCents()),
-                "fixedPrice",
-                fixedPrice(status.fixedPrice()));
-    }
-
-    private static JsonObject fixedPrice(LotView.FixedPrice offer) {
-        return offer == null
-                ? null
-                : Json.object("priceCents", offer.priceCents(), "sold", offer.sold(), "left", offer.left());
-    }
-
     static JsonObject bids(LotView lot) {
-        JsonArray bids = Json.array(
-                lot.recentBids(),
-                bid -> Json.object(
-                        "name",
-                        bid.name(),
-                        "paddle",
-                        bid.paddle(),
-                        "amountCents",
-                        bid.amountCents(),
-                        "timeMs",
-                        bid.timeMs()));
-        return Json.object("total", lot.status().bids(), "bids", bids);
+        return Json.object("total", lot.status().bids(), "bids", lot.recentBids());
     }
 
-    static JsonObject answer(BidAnswer answer) {
-        return Json.object(
-                "result", answer.result(),
-                "seq", answer.seq(),
-                "priceCents", answer.priceCents(),
-                "minimumCents", answer.minimumCents(),
-                "reason", answer.reason(),
-                "reasonCode", answer.reasonCode(),
-                "winning", answer.winning(),
-                "maximumCents", unlessZero(answer.maximumCents()),
-                "repeated", answer.repeated());
+    static JsonObject fields(Record view) {
+        return GSON.toJsonTree(view).getAsJsonObject();
     }
 
     static JsonObject account(Account account) {
-        JsonArray lots = Json.array(
-                account.lots(),
-                own -> Json.object(
-                        "saleId",
-                        own.saleId(),
-                        "lot",
-                        own.lot(),
-                        "maximumCents",
-                        unlessZero(own.maximumCents()),
-                        "bought",
-                        unlessZero(own.bought())));
-        JsonArray cancelled =
-                Json.array(account.cancelled(), lot -> Json.object("saleId", lot.saleId(), "lot", lot.lot()));
-        return Json.object(
-                "paddle",
-                account.paddle(),
-                "name",
-                account.name(),
-                "blocked",
-                account.blocked(),
-                "lots",
-                lots,
-                "bills",
-                Json.array(account.bills(), Responses::bill),
-                "cancelledLots",
-                cancelled,
-                "billsKnown",
-                account.billsKnown(),
-                "paymentNote",
-                account.paymentNote() == null ? null : note(account.paymentNote()));
+        PaymentNote note = account.paymentNote();
+        return Json.add(fields(account), "paymentNote", note == null ? null : note(note));
     }
 
     private static JsonObject note(PaymentNote note) {
@@ -193,43 +108,5 @@ final class Responses {
                 Json.array(note.parts(), part -> Json.object("text", part.text(), "link", part.isLink())),
                 "reference",
                 note.reference());
-    }
-
-    private static JsonObject bill(Account.OwnBill bill) {
-        JsonArray extras = Json.array(
-                bill.extras(), extra -> Json.object("title", extra.title(), "amountCents", extra.amountCents()));
-        return Json.object(
-                "currency", bill.currency() == null ? "" : bill.currency(),
-                "decimals", bill.decimals(),
-                "purchases", Json.array(bill.purchases(), Responses::purchase),
-                "extras", extras,
-                "priceCents", bill.priceCents(),
-                "premiumCents", bill.premiumCents(),
-                "extraCents", bill.extraCents(),
-                "totalCents", bill.totalCents(),
-                "paidCents", bill.paidCents(),
-                "balanceCents", bill.balanceCents());
-    }
-
-    private static JsonObject purchase(Account.Purchase purchase) {
-        return Json.object(
-                "saleId",
-                purchase.saleId(),
-                "lot",
-                purchase.lot(),
-                "title",
-                purchase.title(),
-                "priceCents",
-                purchase.priceCents(),
-                "premiumCents",
-                purchase.premiumCents(),
-                "picture",
-                purchase.picture(),
-                "listedLot",
-                purchase.listedLot());
-    }
-
-    private static Long unlessZero(long number) {
-        return number == 0 ? null : number;
     }
 }

@@ -4,10 +4,11 @@ import java.util.List;
 import org.gavel.protocol.web.PaymentNote;
 
 /**
- * What only one guest may see: the lots that they have bid on, their maximums and their bills.
+ * What only one guest may see: the lots that they have bid on, their maximums and their bills. The components are the
+ * API's JSON fields.
  *
  * @param bills one for each currency
- * @param cancelled the lots that were knocked down to the guest, and that a clerk has taken off their bill
+ * @param cancelledLots the lots that were knocked down to the guest, and that a clerk has taken off their bill
  * @param billsKnown false if the ledger has not been read
  * @param paymentNote how to pay, or null
  */
@@ -17,14 +18,14 @@ public record Account(
         boolean blocked,
         List<OwnLot> lots,
         List<OwnBill> bills,
-        List<LotId> cancelled,
+        List<LotId> cancelledLots,
         boolean billsKnown,
         PaymentNote paymentNote) {
     /** Names a lot. */
     public record LotId(String saleId, String lot) {}
 
-    /** A lot that the guest has bid on, with their standing maximum and their purchases at a fixed price, or 0. */
-    public record OwnLot(String saleId, String lot, long maximumCents, int bought) {}
+    /** A lot that the guest has bid on, with their standing maximum and their purchases at a fixed price, or null. */
+    public record OwnLot(String saleId, String lot, Long maximumCents, Integer bought) {}
 
     /**
      * A lot that the guest has bought.

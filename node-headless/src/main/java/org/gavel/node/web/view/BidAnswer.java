@@ -1,8 +1,8 @@
 package org.gavel.node.web.view;
 
 /**
- * The answer to a guest's bid. A repeat gets the first answer; only {@code winning} and {@code maximumCents} describe
- * the present.
+ * The answer to a guest's bid, as the guest receives it. A repeat gets the first answer; only {@code winning} and
+ * {@code maximumCents} describe the present.
  *
  * @param result accepted or rejected
  * @param seq the bid's place in the auction's order
@@ -10,7 +10,7 @@ package org.gavel.node.web.view;
  * @param reason why the bid was rejected, or null
  * @param reasonCode the stable code of the reason, or null
  * @param winning whether the guest is the high bidder
- * @param maximumCents the guest's own standing maximum for the lot, or 0
+ * @param maximumCents the guest's own standing maximum for the lot, or null
  * @param repeated whether the auction had answered this key before
  */
 public record BidAnswer(
@@ -21,5 +21,5 @@ public record BidAnswer(
         String reason,
         String reasonCode,
         boolean winning,
-        long maximumCents,
+        Long maximumCents,
         boolean repeated) {}

@@ -1,7 +1,6 @@
 package org.gavel.node.web.view;
 
 import java.util.concurrent.CompletableFuture;
-import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
@@ -24,7 +23,7 @@ final class GuestBids {
                 Participant.shortened(guest.name()),
                 guest.paddle(),
                 RelayedBid.hashOf(key),
-                kind(offer),
+                offer.kind(),
                 known.lot(),
                 offer.cents(),
                 offer.count());
@@ -33,14 +32,6 @@ final class GuestBids {
                     GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
         }
         return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
-    }
-
-    private static BidKind kind(GuestOffer offer) {
-        return switch (offer.kind()) {
-            case AMOUNT -> BidKind.BID;
-            case MAXIMUM -> BidKind.MAXIMUM;
-            case BUY_NOW -> BidKind.BUY_NOW;
-        };
     }
 
     private static BidAnswer answer(OwnLots own, RelayedBid bid, RelayAnswer answer) {
@@ -56,6 +47,7 @@ final class GuestBids {
         if (answer.hasReason(ReasonCode.UNKNOWN_GUEST)) {
             throw new NoAnswerException(answer.reason());
         }
+        long maximumCents = own.maximumCents(bid.guest(), bid.lot());
         return new BidAnswer(
                 answer.accepted() ? "accepted" : "rejected",
                 answer.seq(),
@@ -64,7 +56,7 @@ final class GuestBids {
                 answer.reason(),
                 answer.reasonCode(),
                 own.isWinning(bid.guest(), bid.lot()),
-                own.maximumCents(bid.guest(), bid.lot()),
+                maximumCents == 0 ? null : maximumCents,
                 answer.repeated());
     }
 }

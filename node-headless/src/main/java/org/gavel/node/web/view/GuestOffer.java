@@ -1,19 +1,10 @@
 package org.gavel.node.web.view;
 
+import org.gavel.protocol.auction.BidKind;
+
 /**
  * What a guest offers for a lot.
  *
  * @param count how many to buy of a lot with a fixed price, each for this amount; otherwise 1
  */
-public record GuestOffer(Kind kind, long cents, int count) {
-    public GuestOffer(Kind kind, long cents) {
-        this(kind, cents, 1);
-    }
-
-    /** The ways to bid. */
-    public enum Kind {
-        AMOUNT,
-        MAXIMUM,
-        BUY_NOW
-    }
-}
+public record GuestOffer(BidKind kind, long cents, int count) {}

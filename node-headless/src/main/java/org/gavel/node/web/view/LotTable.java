@@ -125,17 +125,17 @@ final class LotTable {
     private static LotView.Status status(LotInfo lot) {
         return new LotView.Status(
                 lot.state(),
-                lot.reserveMet(),
                 lot.priceCents(),
                 lot.minimumCents(),
                 lot.bids(),
-                lot.leaderName(),
                 lot.paddle(),
                 lot.calls(),
                 lot.endsAtMs(),
                 lot.soldAtMs(),
-                lot.buyNowCents() == null ? 0 : lot.buyNowCents(),
                 lot.isOpen() ? BidConfirmation.confirmAboveCents(lot.minimumCents()) : 0,
+                lot.reserveMet(),
+                lot.leaderName(),
+                lot.buyNowCents(),
                 lot.hasFixedPrice()
                         ? new LotView.FixedPrice(
                                 lot.fixedPrice().priceCents(),

@@ -6,7 +6,7 @@ import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 
 /**
- * One lot as every guest may see it.
+ * One lot as every guest may see it. The components of its status, correction and bids are the API's JSON fields.
  *
  * @param lot the lot number
  * @param correction null unless the ledger has changed the lot's result
@@ -43,23 +43,23 @@ public record LotView(
      * @param leaderName null without a bid
      * @param paddle the high bidder's paddle, or 0
      * @param endsAtMs by the sale's clock; 0 if no clock ends the lot
-     * @param buyNowCents 0 unless buy now is on offer
+     * @param buyNowCents null unless buy now is on offer
      * @param confirmAboveCents a bid above this amount is probably a slip; 0 while the lot is not open
      * @param fixedPrice null unless many can buy the lot
      */
     public record Status(
             String state,
-            Boolean reserveMet,
             long priceCents,
             long minimumCents,
             long bids,
-            String leaderName,
             int paddle,
             int calls,
             long endsAtMs,
             long soldAtMs,
-            long buyNowCents,
             long confirmAboveCents,
+            Boolean reserveMet,
+            String leaderName,
+            Long buyNowCents,
             FixedPrice fixedPrice) {}
 
     /**

@@ -90,8 +90,8 @@ final class OwnLots {
                             .map(lot -> new Account.OwnLot(
                                     saleId,
                                     lot.getKey(),
-                                    lot.getValue(),
-                                    bought.getOrDefault(lot.getKey(), Map.of()).getOrDefault(bidder, 0)))
+                                    lot.getValue() == 0 ? null : lot.getValue(),
+                                    bought.getOrDefault(lot.getKey(), Map.of()).get(bidder)))
                             .toList());
         }
         return bidders;

@@ -54,11 +54,6 @@ public interface WebModel {
     /** Checks a guest in. A repeat with the same token returns the same guest. */
     CompletableFuture<GuestView> checkIn(String name, String token, GuestContact contact);
 
-    /** Checks a guest in without contact details. */
-    default CompletableFuture<GuestView> checkIn(String name, String token) {
-        return checkIn(name, token, GuestContact.NONE);
-    }
-
     /** Makes a token sign a paddle in, and returns its guest, or nothing if the short code is not that paddle's. */
     CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token);
 

@@ -70,17 +70,17 @@ final class FakeModel implements WebModel {
                         LotTexts.of("Lamp <b>\n" + number, "Brass").with(LotField.SELLER, "Ben"), "f".repeat(32)),
                 new LotView.Status(
                         "open",
-                        true,
                         priceCents,
                         priceCents + 1_00,
                         1,
-                        "Anna",
                         501,
                         0,
                         9,
                         0,
-                        90_00,
                         99_00,
+                        true,
+                        "Anna",
+                        90_00L,
                         new LotView.FixedPrice(10_00, 1, 9)),
                 new LotView.Correction(true, 70_00, false),
                 seq,
@@ -168,7 +168,7 @@ final class FakeModel implements WebModel {
     @Override
     public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, GuestOffer offer, String key) {
         offers.add(offer);
-        return answer(new BidAnswer("rejected", 11, 10_00, 11_00, "too low", "bid-too-low", true, 50_00, false));
+        return answer(new BidAnswer("rejected", 11, 10_00, 11_00, "too low", "bid-too-low", true, 50_00L, false));
     }
 
     @Override

@@ -15,6 +15,7 @@ import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.LotVersions;
+import org.gavel.protocol.auction.BidKind;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -71,8 +72,7 @@ class GuestRoutesTest {
                 .bid(SALE, "1", "{\"amountCents\":null,\"maximumCents\":9000000000000000}")
                 .ok();
 
-        assertThat(server.model.offers)
-                .containsExactly(new GuestOffer(GuestOffer.Kind.MAXIMUM, 9_000_000_000_000_000L));
+        assertThat(server.model.offers).containsExactly(new GuestOffer(BidKind.MAXIMUM, 9_000_000_000_000_000L, 1));
     }
 
     @Test
