@@ -1,7 +1,6 @@
 package org.gavel.protocol.ledger;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -42,34 +41,18 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
     }
 
     ResultRow row(Guests guests) {
-        return isKnockedDown() ? rowWithHammer(guests) : rowWithoutHammer(guests);
-    }
-
-    private ResultRow rowWithoutHammer(Guests guests) {
-        Corrected late = soldAfterwards().orElse(null);
-        if (late != null) {
-            Guest buyer = guests.of(late.buyer());
-            return new ResultRow(
-                    sale.saleId(),
-                    sale.title(),
-                    lot.lot(),
-                    lot.title(),
-                    lot.seller(),
-                    sale.currency(),
-                    ResultRow.Status.SOLD,
-                    "",
-                    buyer,
-                    late.priceCents(),
-                    premiumCents(late.priceCents()),
-                    hasCollected(buyer, guests),
-                    null,
-                    null,
-                    null,
-                    0);
+        Corrected corrected = corrected();
+        Hammer hammer = isKnockedDown() ? hammer() : null;
+        Guest winner = isKnockedDown() ? guests.of(lot.winner().bidder()) : null;
+        ResultRow.Status status = status(corrected);
+        Guest buyer = null;
+        long priceCents = 0;
+        if (status == ResultRow.Status.SOLD) {
+            buyer = corrected.buyer() == null ? winner : guests.of(corrected.buyer());
+            priceCents = corrected.priceCents() == null ? hammer.priceCents() : corrected.priceCents();
         }
-        ResultRow.Status status = lot.state() == SaleResult.State.UNSOLD
-                ? ResultRow.Status.UNSOLD
-                : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
+        // A lot that was sold only after it had closed has no runner-up.
+        SaleResult.Bid second = buyer != null && hammer == null ? null : lot.runnerUp();
         return new ResultRow(
                 sale.saleId(),
                 sale.title(),
@@ -78,23 +61,40 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
                 lot.seller(),
                 sale.currency(),
                 status,
-                status == ResultRow.Status.NEVER_OFFERED ? "never offered" : lot.reason(),
-                null,
-                0,
-                0,
-                false,
-                null,
-                null,
-                lot.runnerUp() == null ? null : guests.of(lot.runnerUp().bidder()),
-                lot.runnerUp() == null ? 0 : lot.runnerUp().priceCents());
+                reason(status),
+                buyer,
+                priceCents,
+                premiumCents(priceCents),
+                buyer != null && lastCollector(guests).filter(buyer::equals).isPresent(),
+                hammer,
+                winner,
+                second == null ? null : guests.of(second.bidder()),
+                second == null ? 0 : second.priceCents());
+    }
+
+    private ResultRow.Status status(Corrected corrected) {
+        if (isKnockedDown()) {
+            return corrected.voided() ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD;
+        }
+        if (soldAfterwards().isPresent()) {
+            return ResultRow.Status.SOLD;
+        }
+        return lot.state() == SaleResult.State.UNSOLD
+                ? ResultRow.Status.UNSOLD
+                : sale.finished() ? ResultRow.Status.NEVER_OFFERED : ResultRow.Status.PENDING;
+    }
+
+    private String reason(ResultRow.Status status) {
+        return switch (status) {
+            case SOLD -> "";
+            case VOIDED -> "the sale was voided";
+            case NEVER_OFFERED -> "never offered";
+            case UNSOLD, PENDING -> lot.reason();
+        };
     }
 
     private long premiumCents(long priceCents) {
         return lot.fixedPrice() ? 0 : Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency());
-    }
-
-    private boolean hasCollected(Guest buyer, Guests guests) {
-        return lastCollector(guests).filter(buyer::equals).isPresent();
     }
 
     /** Returns the guest who collected the lot last, whether or not it is still theirs. */
@@ -106,33 +106,5 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
             }
         }
         return Optional.ofNullable(last);
-    }
-
-    private ResultRow rowWithHammer(Guests guests) {
-        Hammer hammer = hammer();
-        Corrected corrected = corrected();
-        boolean voided = corrected.voided();
-        Guest winner = guests.of(lot.winner().bidder());
-        Guest buyer = corrected.buyer() == null ? winner : guests.of(corrected.buyer());
-        long priceCents = voided ? 0 : Objects.requireNonNullElse(corrected.priceCents(), hammer.priceCents());
-        boolean collected = !voided && hasCollected(buyer, guests);
-        SaleResult.Bid second = lot.runnerUp();
-        return new ResultRow(
-                sale.saleId(),
-                sale.title(),
-                lot.lot(),
-                lot.title(),
-                lot.seller(),
-                sale.currency(),
-                voided ? ResultRow.Status.VOIDED : ResultRow.Status.SOLD,
-                voided ? "the sale was voided" : "",
-                voided ? null : buyer,
-                priceCents,
-                premiumCents(priceCents),
-                collected,
-                hammer,
-                winner,
-                second == null ? null : guests.of(second.bidder()),
-                second == null ? 0 : second.priceCents());
     }
 }

@@ -206,10 +206,10 @@ public final class LedgerReader {
             return done(
                     new SaleResult(auction.auctionId(), auction.title(), "", 0, false, true, List.of(), List.of()),
                     "The cluster does not have the lots of " + auction.auctionId() + ", because the sale "
-                            + (SaleResults.isCalledOff(auction) ? "was cancelled" : "is too old")
+                            + (auction.status().isCalledOff() ? "was cancelled" : "is too old")
                             + ". Its purchases are missing from the bills. Leave the sale out to accept that.");
         }
-        if (SaleResults.isCalledOff(auction)) {
+        if (auction.status().isCalledOff()) {
             return done(null, null);
         }
         if (!auction.isSale()) {
@@ -234,7 +234,7 @@ public final class LedgerReader {
         Host.Cancellable timeout = host.schedule(SALE_TIMEOUT_MS, () -> current.complete(false));
         sales.apply(auction.auctionId()).whenComplete((sale, failure) -> {
             timeout.cancel();
-            boolean mayLag = SaleResults.isOver(auction) || isReconnecting.test(auction.auctionId());
+            boolean mayLag = auction.status().isOver() || isReconnecting.test(auction.auctionId());
             current.complete(failure == null && (remember(auction, sale).finished() || !mayLag));
         });
         return current;

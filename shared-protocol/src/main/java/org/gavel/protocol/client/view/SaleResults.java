@@ -68,7 +68,7 @@ public final class SaleResults {
     /** Converts an auction of one item. */
     public static SaleResult of(AuctionInfo auction) {
         String id = auction.auctionId();
-        boolean over = isOver(auction);
+        boolean over = auction.status().isOver();
         Lot lot;
         if (auction.winner() != null) {
             Bid winner = new Bid(winner(auction), auction.priceCents());
@@ -87,15 +87,6 @@ public final class SaleResults {
         String name = orEmpty(auction.leader());
         boolean isPlaceholder = paddle != 0 && (name.equals("paddle " + paddle) || name.equals(uid.shortForm()));
         return new Bidder(auction.auctionId(), uid, paddle, isPlaceholder ? "" : name);
-    }
-
-    public static boolean isOver(AuctionInfo auction) {
-        return auction.status().isOver();
-    }
-
-    /** Returns true if the auction was cancelled or never began, so that it has no result. */
-    public static boolean isCalledOff(AuctionInfo auction) {
-        return auction.status().isCalledOff();
     }
 
     private static Lot lot(String saleId, LotInfo lot) {
