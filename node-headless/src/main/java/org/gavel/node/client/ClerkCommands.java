@@ -20,7 +20,8 @@ public final class ClerkCommands {
                 : require(house, sale.saleId(), SaleWord.clerk());
     }
 
-    static CompletableFuture<Void> require(AuctionHouse house, String saleId, SaleWord command) {
+    /** Sends a command, and fails with the reason if the sale rejects it. */
+    public static CompletableFuture<Void> require(AuctionHouse house, String saleId, SaleWord command) {
         return house.say(saleId, command).thenAccept(result -> {
             if (!result.accepted()) {
                 throw new RefusedException(result.reason());

@@ -1,10 +1,7 @@
 package org.gavel.node.cli.ledger;
 
-import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Guest;
@@ -52,7 +49,7 @@ final class LedgerJson {
                 "email", orNull(contacts.of(bill.guest()).email()));
         json.add(
                 "lots",
-                array(
+                Json.array(
                         bill.purchases(),
                         row -> Json.object(
                                 "auctionId", row.saleId(),
@@ -63,13 +60,13 @@ final class LedgerJson {
                                 "collected", row.collected())));
         json.add(
                 "charges",
-                array(
+                Json.array(
                         bill.extras(),
                         extra -> Json.object(
                                 "entry", extra.entry(), "title", extra.title(), "amountCents", extra.cents())));
         json.add(
                 "payments",
-                array(
+                Json.array(
                         bill.payments(),
                         paid -> Json.object(
                                 "entry",
@@ -85,10 +82,7 @@ final class LedgerJson {
 
     static JsonObject guest(Guest guest) {
         JsonObject json = Json.object("paddle", paddle(guest), "name", orNull(guest.name()), "guest", guest.label());
-        JsonArray paddles = new JsonArray();
-        guest.paddles().forEach(paddles::add);
-        json.add("paddles", paddles);
-        return json;
+        return Json.add(json, "paddles", guest.paddles());
     }
 
     static JsonObject total(GrandTotal total) {
@@ -106,7 +100,7 @@ final class LedgerJson {
                 "paidCentsByMethod", paid,
                 "dueCents", total.dueCents(),
                 "refundDueCents", total.refundDueCents(),
-                "donors", array(total.donors(), LedgerJson::donor));
+                "donors", Json.array(total.donors(), LedgerJson::donor));
     }
 
     private static JsonObject donor(Proceeds one) {
@@ -124,12 +118,6 @@ final class LedgerJson {
                 "atMs", entry.atMs(),
                 "reason", orNull(entry.reason()),
                 "reversed", ledger.isReversed(entry.number()));
-    }
-
-    private static <T> JsonArray array(List<T> all, Function<T, JsonObject> json) {
-        JsonArray array = new JsonArray();
-        all.forEach(one -> array.add(json.apply(one)));
-        return array;
     }
 
     private static Integer paddle(Guest guest) {

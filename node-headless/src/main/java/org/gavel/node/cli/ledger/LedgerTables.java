@@ -26,15 +26,12 @@ final class LedgerTables {
     record Column<T>(String header, Function<T, String> cell) {}
 
     static <T> List<String> table(List<T> items, List<Column<T>> columns) {
-        List<Column<T>> shown = columns.stream()
-                .filter(column -> items.stream()
-                        .anyMatch(item -> !column.cell().apply(item).isEmpty()))
-                .toList();
+
         List<List<String>> rows = new ArrayList<>();
-        rows.add(shown.stream().map(Column::header).toList());
-        items.forEach(item ->
-                rows.add(shown.stream().map(column -> column.cell().apply(item)).toList()));
-        return TerminalColumns.aligned(rows);
+        rows.add(columns.stream().map(Column::header).toList());
+        items.forEach(item -> rows.add(
+                columns.stream().map(column -> column.cell().apply(item)).toList()));
+        return TerminalColumns.aligned(rows, 0);
     }
 
     static List<String> results(Ledger ledger, List<ResultRow> rows) {
@@ -92,14 +89,11 @@ final class LedgerTables {
         bill.extras()
                 .forEach(extra -> items.add(
                         List.of("entry " + extra.entry(), extra.title(), "", "", bill.format(extra.cents()), "")));
-        List<String> headers = List.of("ITEM", "TITLE", "PRICE", "PREMIUM", "AMOUNT", "COLLECTED");
+
         List<String> lines = new ArrayList<>(List.of("Bill for " + bill.guest().label()));
         if (!items.isEmpty()) {
-            lines.addAll(table(
-                    items,
-                    headers.stream()
-                            .map(header -> new Column<List<String>>(header, item -> item.get(headers.indexOf(header))))
-                            .toList()));
+            items.add(0, List.of("ITEM", "TITLE", "PRICE", "PREMIUM", "AMOUNT", "COLLECTED"));
+            lines.addAll(TerminalColumns.aligned(items, 0));
         }
         for (Bill.Paid paid : bill.payments()) {
             lines.add((paid.cents() < 0 ? "Refunded " : "Paid ") + bill.format(Math.abs(paid.cents())) + " ("

@@ -9,8 +9,8 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.SalePhase;
-import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.Money;
@@ -47,10 +47,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
                         + "run the command again to see what it would change");
             }
         }
-        BidResult answer = ClientCommand.await(house.say(saleId, plan.command()));
-        if (!answer.accepted()) {
-            throw new RefusedException(answer.reason());
-        }
+        ClientCommand.await(ClerkCommands.require(house, saleId, plan.command()));
         print(plan, true, saleId + " was updated: " + plan.added() + " added, " + plan.changed() + " changed");
     }
 

@@ -24,6 +24,7 @@ import org.gavel.node.cli.options.PremiumConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkCommands;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.SystemText;
@@ -34,7 +35,6 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -256,7 +256,7 @@ public final class SellCommand extends BidderCommand {
                     + "); a second one needs another name");
         }
         if (closesAtMs.isPresent()) { // It precedes the lots, so a sale that has its lots is complete.
-            requireAccepted(await(house.say(sale.saleId(), SaleWord.closes(closesAtMs.getAsLong()))));
+            await(ClerkCommands.require(house, sale.saleId(), SaleWord.closes(closesAtMs.getAsLong())));
         }
         if (sale.stage() == SaleOpening.Stage.CREATED) {
             sendLotsOrEnd(house, sale.saleId(), lots);
@@ -268,7 +268,7 @@ public final class SellCommand extends BidderCommand {
         // The pictures come first, so that no lot's time runs while they are scaled.
         Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(sale.saleId(), files));
         if (!prepare) {
-            requireAccepted(await(house.say(sale.saleId(), SaleWord.begin())));
+            await(ClerkCommands.require(house, sale.saleId(), SaleWord.begin()));
         }
         print(sale, list, request.terms().eachMs(), closesAtMs);
         pictureResult.ifPresent(Runnable::run);
@@ -310,16 +310,10 @@ public final class SellCommand extends BidderCommand {
     /** Ends the new sale if it refuses its lots, because an empty sale would keep its name and its nodes. */
     private static void sendLotsOrEnd(AuctionHouse house, String sale, List<SaleLot> lots) {
         try {
-            requireAccepted(await(house.say(sale, SaleWord.lots(lots))));
+            await(ClerkCommands.require(house, sale, SaleWord.lots(lots)));
         } catch (RefusedException refusal) {
             await(house.say(sale, SaleWord.end()).exceptionally(failure -> null));
             throw refusal;
-        }
-    }
-
-    private static void requireAccepted(BidResult answer) {
-        if (!answer.accepted()) {
-            throw new RefusedException(answer.reason());
         }
     }
 
