@@ -8,12 +8,11 @@ public interface BidPanel {
     /**
      * What the user has done since the app connected to this cluster.
      *
-     * @param started whether an auction was started from this app
      * @param starting whether a start is waiting for its answer
      * @param bid whether a bid from this app was accepted
      */
-    record Progress(boolean started, boolean starting, boolean bid) {
-        public static final Progress NONE = new Progress(false, false, false);
+    record Progress(boolean starting, boolean bid) {
+        public static final Progress NONE = new Progress(false, false);
     }
 
     /**

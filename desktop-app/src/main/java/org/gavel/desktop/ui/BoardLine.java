@@ -8,7 +8,7 @@ import org.gavel.desktop.model.MoneyFormat;
  * @param auctionId an ID such as lamp-3
  * @param title the item's title
  * @param price the formatted high bid, or the start price while there is no bid; a dash if it is unknown
- * @param bids the accepted bids, such as "12 bids"; empty if unknown
+ * @param bidCount the number of accepted bids, or -1 if it is unknown
  * @param leader the high bidder: "you", a name, or empty
  * @param next the formatted minimum bid; empty if no bid would be accepted
  * @param ends the time left, such as "2:08"; "ended"; or a dash
@@ -22,7 +22,7 @@ public record BoardLine(
         String auctionId,
         String title,
         String price,
-        String bids,
+        long bidCount,
         String leader,
         String next,
         String ends,
@@ -41,14 +41,7 @@ public record BoardLine(
 
     /** Creates the line of an auction of which only the price and the number of bids are known. */
     public static BoardLine of(String auctionId, String title, long priceCents, long bids, MoneyFormat money) {
-        String count = bids + (bids == 1 ? " bid" : " bids");
         return new BoardLine(
-                auctionId, title, money.format(priceCents), count, "", "", "", "", Tone.PLAIN, "", false, money);
-    }
-
-    /** Returns the number in {@link #bids}, or -1 if it is unknown. */
-    public long bidCount() {
-        String digits = bids.replaceAll("\\D", "");
-        return digits.isEmpty() ? -1 : Long.parseLong(digits);
+                auctionId, title, money.format(priceCents), bids, "", "", "", "", Tone.PLAIN, "", false, money);
     }
 }

@@ -135,7 +135,7 @@ final class AuctionViews {
                 row.auctionId(),
                 row.title(),
                 row.price(),
-                row.priceCents() < 0 ? "" : row.bids() + (row.bids() == 1 ? " bid" : " bids"),
+                row.priceCents() < 0 ? -1 : row.bids(),
                 row.leader(),
                 row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
                 row.remaining(),
@@ -170,7 +170,8 @@ final class AuctionViews {
         return new BidStanding.Options(
                 true,
                 lot != null && row.mine().isHighBidder() ? lot.maximumCents() : null,
-                lot != null ? lot.buyNowCents() : null);
+                lot != null ? lot.buyNowCents() : null,
+                false);
     }
 
     private static String closedWhy(BoardEntry entry, boolean readOnly, ClusterView view) {

@@ -115,9 +115,7 @@ final class RingBidPanel implements BidPanel {
         return auctions == null
                 ? Progress.NONE
                 : new Progress(
-                        starting.hasStarted(),
-                        starting.isSampleStarting(),
-                        auctions.rows().stream().anyMatch(row -> hasBid(row.auctionId())));
+                        starting.isSampleStarting(), auctions.rows().stream().anyMatch(row -> hasBid(row.auctionId())));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
@@ -14,6 +15,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -31,7 +33,7 @@ final class StartController {
     private BoardModel auctions;
     private boolean open;
     private boolean sampleStarting;
-    private boolean hasStarted;
+
     /** The request whose answer the form is waiting for, or null. */
     private StartRequest awaited;
 
@@ -123,29 +125,37 @@ final class StartController {
         awaited = request;
         form.underWay();
         items.selected().ifPresent(auctions::remember);
+        send(request, (started, failure) -> {
+            boolean atTheForm = open && awaited == request;
+            if (failure == null) {
+                desk.notify(Notice.of("Auction started", started.auctionId() + " is open"));
+            } else if (atTheForm) {
+                awaited = null;
+                form.failed(outcome(failure));
+            } else {
+                report(failure);
+            }
+            if (atTheForm && failure == null) {
+                onStarted.accept(started.auctionId());
+                cancel();
+            }
+        });
+    }
+
+    /** Asks for the auction, and tells the board of the request and its answer. */
+    private void send(StartRequest request, BiConsumer<StartResult, Throwable> onAnswer) {
         auctions.startAsked(request.itemId());
         desk.house()
                 .start(request)
                 .whenCompleteAsync(
                         (started, failure) -> {
-                            boolean atTheForm = open && awaited == request;
                             if (!(Failures.cause(failure) instanceof NoAnswerException)) {
                                 auctions.startAnswered(request.itemId());
                             }
                             if (failure == null) {
-                                hasStarted = true;
                                 auctions.started(started, request.itemId());
-                                desk.notify(Notice.of("Auction started", started.auctionId() + " is open"));
-                            } else if (atTheForm) {
-                                awaited = null;
-                                form.failed(outcome(failure));
-                            } else {
-                                report(failure);
                             }
-                            if (atTheForm && failure == null) {
-                                onStarted.accept(started.auctionId());
-                                cancel();
-                            }
+                            onAnswer.accept(started, failure);
                         },
                         desk.ui());
     }
@@ -164,14 +174,8 @@ final class StartController {
                 : Failures.message(failure);
     }
 
-    /** Returns whether an auction was started from this app on the current feed. */
-    boolean hasStarted() {
-        return hasStarted;
-    }
-
-    /** Forgets the starts and the items of the previous feed. */
+    /** Forgets the items of the previous feed. */
     void forget() {
-        hasStarted = false;
         items.clear();
     }
 
@@ -202,25 +206,14 @@ final class StartController {
                             : "No items are available."));
             return;
         }
-        String itemId = item.get().id();
         sampleStarting = true;
-        auctions.startAsked(itemId);
-        desk.house()
-                .start(new StartRequest(itemId, SAMPLE_MS, null, null, null, true))
-                .whenCompleteAsync(
-                        (started, failure) -> {
-                            sampleStarting = false;
-                            if (!(Failures.cause(failure) instanceof NoAnswerException)) {
-                                auctions.startAnswered(itemId);
-                            }
-                            if (failure == null) {
-                                hasStarted = true;
-                                auctions.started(started, itemId);
-                                onOpen.accept(started.auctionId());
-                            } else {
-                                report(failure);
-                            }
-                        },
-                        desk.ui());
+        send(new StartRequest(item.get().id(), SAMPLE_MS, null, null, null, true), (started, failure) -> {
+            sampleStarting = false;
+            if (failure == null) {
+                onOpen.accept(started.auctionId());
+            } else {
+                report(failure);
+            }
+        });
     }
 }

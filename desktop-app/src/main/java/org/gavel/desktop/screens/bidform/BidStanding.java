@@ -36,12 +36,7 @@ public record BidStanding(
      * @param acceptable whether a clerk may sell at a maximum that stays below the reserve
      */
     public record Options(boolean takesMaximums, Long maximumCents, Long buyNowCents, boolean acceptable) {
-        public static final Options NONE = new Options(false, null, null);
-
-        /** Creates the options of an auction that has no clerk. */
-        public Options(boolean takesMaximums, Long maximumCents, Long buyNowCents) {
-            this(takesMaximums, maximumCents, buyNowCents, false);
-        }
+        public static final Options NONE = new Options(false, null, null, false);
     }
 
     /** Returns a state in which nobody can bid, for this reason. */

@@ -203,11 +203,6 @@ public final class LedgerFiles {
         desk.chooseFileToSave(title, name, filters).ifPresent(file -> confirmReplacing(file, () -> then.accept(file)));
     }
 
-    /** Writes the file, after a question if that would replace one that Gavel did not write. */
-    public void save(Path file, SaveDialog.Writing writing) {
-        confirmReplacing(file, () -> write(file, writing));
-    }
-
     private void confirmReplacing(Path file, Runnable write) {
         if (ExportFile.isForeign(file)) {
             Dialogs.confirm(

@@ -180,21 +180,26 @@ final class LotViews {
      * @param highCents the high bid, or -1 if there is none
      */
     static List<HistoryRow> history(SaleModel sale, String lot, long highCents, MoneyFormat money) {
-        return HistoryRow.withOneHighBid(
-                sale.log().ladder(bid -> bid.lot().equals(lot) && (bid.accepted() || lot.isEmpty())).stream()
-                        .map(bid -> new HistoryRow(
-                                bid.seq(),
-                                bid.timeMs(),
-                                bid.own()
-                                        ? HistoryRow.YOU
-                                        : lot.isEmpty()
-                                                ? bid.bidder()
-                                                : LotText.bidderLabel(bid.bidderId(), bid.bidder(), sale),
-                                money.format(bid.amountCents()),
-                                bid.accepted() && bid.amountCents() == highCents,
-                                bid.accepted() ? "" : rejection(bid.reason(), money),
-                                bid.origin()))
-                        .toList());
+        List<BidLine> bids = sale.log().ladder(bid -> bid.lot().equals(lot) && (bid.accepted() || lot.isEmpty()));
+        // Several bids can have the current price, after a tie with a maximum or an undo. Only the newest is winning.
+        BidLine high = bids.stream()
+                .filter(bid -> bid.accepted() && bid.amountCents() == highCents)
+                .findFirst()
+                .orElse(null);
+        return bids.stream()
+                .map(bid -> new HistoryRow(
+                        bid.seq(),
+                        bid.timeMs(),
+                        bid.own()
+                                ? HistoryRow.YOU
+                                : lot.isEmpty()
+                                        ? bid.bidder()
+                                        : LotText.bidderLabel(bid.bidderId(), bid.bidder(), sale),
+                        money.format(bid.amountCents()),
+                        bid.equals(high),
+                        bid.accepted() ? "" : rejection(bid.reason(), money),
+                        bid.origin()))
+                .toList();
     }
 
     private static String rejection(Reason reason, MoneyFormat money) {

@@ -15,7 +15,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 
 /** A bidder's view of a sale: all lots as cards or a table, and the selected lot with its bid controls. */
-final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
+final class LotsPane extends HBox implements SaleTab {
     private static final double CARD_SHARE = 0.29;
 
     private final Desk desk;
@@ -36,7 +36,7 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         this.desk = desk;
         bids = new BidSender(desk, sales, this::refresh);
         this.pictures = pictures;
-        table = new LotsTable(this);
+        table = new LotsTable(() -> sale, () -> desk.view().get().nowMs(), this::choose, this::star);
         card = new LotDetail(desk, "lot", bids);
         card.setOnStar(() -> star(chosen));
         browser = new ItemBrowser<>("lot", List.of(LotsTable.Choice.values()), table, this::choose, this::refresh);
@@ -179,27 +179,15 @@ final class LotsPane extends HBox implements SaleTab, LotsTable.Actions {
         }
     }
 
-    @Override
-    public void choose(String number) {
+    private void choose(String number) {
         LotRow front = sale.currentLot();
         follows = front != null && front.number().equals(number);
         chosen = number;
         refresh();
     }
 
-    @Override
-    public void star(String number) {
+    private void star(String number) {
         sale.star(number);
         refresh();
-    }
-
-    @Override
-    public String price(LotRow row) {
-        return sale.money().format(row.lot().priceCents());
-    }
-
-    @Override
-    public long leftMs(LotRow row) {
-        return sale.leftMs(row.lot(), desk.view().get().nowMs());
     }
 }

@@ -1,6 +1,9 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.ListingTable;
@@ -50,38 +53,32 @@ final class LotsTable extends ListingTable<LotRow> {
         }
     }
 
-    /** The actions and live values that a row needs. */
-    interface Actions {
-        void choose(String number);
+    private final Supplier<SaleModel> sale;
+    private final Consumer<String> onStar;
 
-        void star(String number);
-
-        /** Returns the lot's formatted price. */
-        String price(LotRow row);
-
-        /** Returns the lot's remaining time, or -1 if it has no closing time. */
-        long leftMs(LotRow row);
-    }
-
-    private final Actions actions;
-
-    LotsTable(Actions actions) {
-        super(LotRow::number, actions::choose, STAR, STATE);
-        this.actions = actions;
+    /** @param onSelected receives a lot's number, as does {@code onStar} */
+    LotsTable(Supplier<SaleModel> sale, LongSupplier nowMs, Consumer<String> onSelected, Consumer<String> onStar) {
+        super(LotRow::number, onSelected, STAR, STATE);
+        this.sale = sale;
+        this.onStar = onStar;
         setId(Ids.Sale.LOTS);
         add("", 2, StarCell::new);
         add("Lot", 3.1, "number", LotRow::number);
         add("Title", 8, "words", row -> LotText.titleWithStock(row.lot()));
-        add("Price", PRICE_EM, "number", actions::price);
-        add("State", 4.4, "state", row -> LotText.state(row, actions.leftMs(row)));
+        add("Price", PRICE_EM, "number", this::price);
+        add("State", 4.4, "state", row -> LotText.state(row, sale.get().leftMs(row.lot(), nowMs.getAsLong())));
         add("You", 5.6, "mine", row -> row.mine().label());
         columns.grow(TITLE);
         getColumns().get(PRICE).getStyleClass().add("number");
     }
 
+    private String price(LotRow row) {
+        return sale.get().money().format(row.lot().priceCents());
+    }
+
     @Override
     public void show(List<LotRow> matching, String selected) {
-        columns.hold(PRICE, PRICE_EM, matching.stream().map(actions::price));
+        columns.hold(PRICE, PRICE_EM, matching.stream().map(this::price));
         super.show(matching, selected);
     }
 
@@ -97,7 +94,7 @@ final class LotsTable extends ListingTable<LotRow> {
 
     @Override
     protected String spoken(LotRow row) {
-        return row.name() + ", " + row.lot().state() + ", " + actions.price(row);
+        return row.name() + ", " + row.lot().state() + ", " + price(row);
     }
 
     /** The star never takes the focus: keyboard users press S on the selected lot. */
@@ -108,7 +105,7 @@ final class LotsTable extends ListingTable<LotRow> {
             star.getStyleClass().addAll("lot-button", "star");
             star.setFocusTraversable(false);
             star.setMinWidth(USE_PREF_SIZE);
-            star.setOnAction(event -> actions.star(getItem().number()));
+            star.setOnAction(event -> onStar.accept(getItem().number()));
         }
 
         @Override

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.sale;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Objects;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
@@ -83,7 +82,7 @@ record ProjectorView(
                 lot,
                 "Lot " + lot.lot(),
                 lot.title(),
-                money(info, lot.priceCents()),
+                sale.money().format(lot.priceCents()),
                 lot.hasFixedPrice()
                         ? ProjectorPage.stock(lot.fixedPrice())
                         : lot.leader() == null ? "" : "Paddle " + lot.paddle(),
@@ -97,10 +96,6 @@ record ProjectorView(
 
     private static ProjectorView message(String head, String title, String next) {
         return new ProjectorView(null, head, title, "", "", "", "", "", next, "", ProjectorPage.NONE);
-    }
-
-    private static String money(SaleInfo info, long cents) {
-        return new MoneyFormat(info.currency()).format(cents);
     }
 
     private static String call(SaleInfo info, LotInfo lot) {

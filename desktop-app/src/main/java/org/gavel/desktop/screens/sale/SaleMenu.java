@@ -87,12 +87,8 @@ final class SaleMenu extends MenuButton {
         chooser.setTitle("Choose the picture folder (12.jpg is shown for lot 12)");
         File folder = chooser.showDialog(desk.window());
         if (folder != null) {
-            loadPictures(folder.toPath());
+            new PictureLoader(desk, pictures, sale.get()).load(List.of(folder.toPath()));
         }
-    }
-
-    void loadPictures(Path folder) {
-        new PictureLoader(desk, pictures, sale.get()).load(List.of(folder));
     }
 
     /** Updates the running sale from a lot list that was chosen or dropped. */

@@ -91,11 +91,6 @@ public final class SaleModel {
         }
     }
 
-    /** Creates the model of a sale that is on no board. */
-    public SaleModel(String me) {
-        this(me, "", 0, false);
-    }
-
     /**
      * @param me the user's bidder ID, as 16 hex digits
      * @param listed the manager's report of the sale or single auction

@@ -147,11 +147,6 @@ public final class SalePage extends VBox {
         menu.updateLots(list);
     }
 
-    /** Shows the pictures in a folder, and publishes them to phones if that is possible. */
-    public void loadPictures(Path folder) {
-        menu.loadPictures(folder);
-    }
-
     /** Publishes the pictures of any sale, from one folder or from picture files that lie in the same folder. */
     public void loadPictures(SaleModel of, List<Path> paths) {
         new PictureLoader(desk, pictures, of).load(paths);

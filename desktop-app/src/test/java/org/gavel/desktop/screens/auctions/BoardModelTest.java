@@ -64,13 +64,13 @@ class BoardModelTest {
         assertThat(row().priceCents()).as("nobody has said it").isEqualTo(-1);
         assertThat(row().leftMs()).isEqualTo(-1);
         assertThat(row().remaining()).isEqualTo("–");
-        assertThat(model.lines(false).get(0).price() + model.lines(false).get(0).bids()).isEqualTo("–");
+        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bidCount()).isEqualTo("–, -1");
 
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 10_000, Auctions.NOA, "noa", 5_000));
         model.tick(Auctions.view(2_000, Auctions.market(1_000, unreported)));
         model.tick(Auctions.view(4_000, Auctions.market(3_500, unreported)));
         assertThat(row().leftMs()).as("what the auction said last goes on").isEqualTo(48_000);
-        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bids()).isEqualTo("€50, 3 bids");
+        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bidCount()).isEqualTo("€50, 3");
     }
 
     @Test

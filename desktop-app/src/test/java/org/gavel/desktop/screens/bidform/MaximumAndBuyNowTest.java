@@ -21,7 +21,7 @@ class MaximumAndBuyNowTest {
     }
 
     private void market(long priceCents, boolean leads, Long maximumCents, Long buyNowCents) {
-        Options options = new Options(true, maximumCents, buyNowCents);
+        Options options = new Options(true, maximumCents, buyNowCents, false);
         form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options), 0);
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class ClerkControllerTest {
     private final SampleSale lots = SampleSale.waiting("live", 3, SampleSale.ME).open(1);
-    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
     private final List<SaleWord> sent = new ArrayList<>();
     private final CompletableFuture<BidResult> answer = new CompletableFuture<>();
     private final ClerkController clerk = new ClerkController(

@@ -26,7 +26,7 @@ class ClerkDialogsTest {
             return new CompletableFuture<>();
         });
         FakeDesk app = new FakeDesk(house, Optional.empty());
-        SaleModel sale = new SaleModel(SampleSale.ME);
+        SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
         sale.update(
                 List.of(),
                 SampleSale.waiting("silent", 2, SampleSale.ME).open(1).open(2).info(),

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClerkLineTest {
     private static SaleModel sale(String way) {
-        SaleModel sale = new SaleModel(SampleSale.ME);
+        SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
         sale.update(
                 List.of(), SampleSale.waiting(way, 20, SampleSale.ME).open(3).info(), 0);
         return sale;

@@ -15,7 +15,7 @@ class ListUpdateTest {
             new LotList(List.of(new Lot("1", LotTexts.of("Jar of jam", null), 200L, null, null, 2, null)), List.of()));
 
     private final SampleSale lots = SampleSale.waiting("live", 2, SampleSale.ME).open(1);
-    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
     private final ListUpdate update = new ListUpdate(sale);
 
     @Test

@@ -40,7 +40,7 @@ class ProjectorCodeTest {
     private static final int BLACK = 0xFF000000;
     private static final int WHITE = 0xFFFFFFFF;
 
-    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
     private ProjectorPane pane;
 
     @BeforeAll

@@ -21,7 +21,7 @@ import org.testfx.api.FxToolkit;
 class ProjectorTotalTest {
     private static final EventTotals THREE_QUARTERS = new EventTotals("€750", "€1,000", 0.75, "", "", "");
 
-    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
 
     @BeforeAll
     static void startToolkit() throws TimeoutException {

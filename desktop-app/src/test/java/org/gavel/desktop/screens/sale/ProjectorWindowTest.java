@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
 class ProjectorWindowTest {
-    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
 
     private ProjectorView see(SampleSale lots) {
         sale.update(List.of(), lots.info(), 0);

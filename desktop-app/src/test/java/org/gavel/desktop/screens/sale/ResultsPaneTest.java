@@ -55,7 +55,7 @@ class ResultsPaneTest {
 
     @Test
     void shouldNotCallALotUnsoldThatWasSoldAfterTheSale() {
-        SaleModel sale = new SaleModel(SampleSale.ME);
+        SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
         sale.update(List.of(), lots.state("finished").info(), 0);
         FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
 

@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Test;
 
 class SaleModelTest {
-    private final SaleModel sale = new SaleModel(SampleSale.ME);
+    private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
 
     private void update(SampleSale lots) {
         sale.update(List.of(), lots.info(), 0);
@@ -202,7 +202,7 @@ class SaleModelTest {
         update(lots);
         sale.star("3");
         String stored = LotMarks.with("other-1/4\t*9", "evening-1/7", sale.marks());
-        SaleModel later = new SaleModel(SampleSale.ME);
+        SaleModel later = new SaleModel(SampleSale.ME, "", 0, false);
         later.update(List.of(), lots.bid(1, SampleSale.NOA, 2_500).info(), 0);
         later.restoreMarks(LotMarks.of(stored, "evening-1/7"));
         assertThat(later.rows()).extracting(LotRow::mine).containsExactly(Mine.OUTBID, Mine.NOTHING, Mine.NOTHING);
