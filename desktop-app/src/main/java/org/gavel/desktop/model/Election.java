@@ -24,11 +24,6 @@ public record Election(ElectionAccount account, String sentence, List<Step> step
     /** A script that ended by a status alone is dated by the status, which follows the events within this time. */
     private static final long STATUS_LAG_MS = 2_000;
 
-    /** Creates an election whose steps are unknown. */
-    public Election(ElectionAccount account, String sentence) {
-        this(account, sentence, List.of());
-    }
-
     /** Returns whether the script describes this election. */
     public boolean isOf(ElectionScript script) {
         return account.group() == script.group()

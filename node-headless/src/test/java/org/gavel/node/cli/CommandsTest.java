@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.cli.bidding.EventLines;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
@@ -114,7 +115,7 @@ class CommandsTest {
     @Test
     void shouldNotCallAnUnheardPriceNone() {
         AuctionInfo unheard = new AuctionInfo("lamp-3", 4, "lamp", "Banker's lamp", "running", null, List.of(), 0, null, 0, 0, null);
-        assertThat(Tables.auctions(List.of(unheard), List.of()).get(1)).doesNotContain("0.00").doesNotContain("0:00").endsWith("-");
+        assertThat(Tables.auctions(List.of(unheard), List.of(), Map.of()).get(1)).doesNotContain("0.00").doesNotContain("0:00").endsWith("-");
     }
 
     /** A Chinese letter takes two places, an accent of its own none. */
@@ -389,7 +390,7 @@ class CommandsTest {
     void shouldNotLetAForeignNameMoveTheCursor() {
         assertThat(EventLines.text(event(4, "{\"type\":\"join\",\"name\":\"a\\u001b[2J\"}"))).doesNotContain("\u001b");
         NodeInfo evil = new NodeInfo("b200000000000000", "a\u001b[2J\u202e", "127.0.0.1:4712", "inm", null, 8, 0);
-        assertThat(String.join("", Tables.status(new ClusterStatus("gavel", "1.3", evil.uid(), List.of(evil), List.of(), "\u009b2J")))).contains("a?[2J").doesNotContain("\u001b")
+        assertThat(String.join("", Tables.status(new ClusterStatus("gavel", "1.3", evil.uid(), List.of(evil), List.of(), "\u009b2J"), List.of()))).contains("a?[2J").doesNotContain("\u001b")
             .doesNotContain("\u202e").doesNotContain("\u009b");
     }
 

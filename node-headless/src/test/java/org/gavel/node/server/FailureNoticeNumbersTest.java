@@ -47,7 +47,7 @@ class FailureNoticeNumbersTest {
         cluster.await("it is a member", () -> isMember(first), 20_000);
         first.host.execute(() -> first.node
                 .participant()
-                .announceFailure(new Message.Verdict(members.get(0).node.self(), "so it seems")));
+                .announceFailure(new Message.Verdict(members.get(0).node.self(), "so it seems", false)));
         cluster.run(1);
         first.host.powerOff();
 
@@ -56,7 +56,7 @@ class FailureNoticeNumbersTest {
         cluster.await("it is a member again", () -> isMember(second), 20_000);
         second.host.execute(() -> second.node
                 .participant()
-                .announceFailure(new Message.Verdict(members.get(1).node.self(), "so it seems")));
+                .announceFailure(new Message.Verdict(members.get(1).node.self(), "so it seems", false)));
         cluster.start(1).settle();
         cluster.run(1_000);
 
@@ -86,7 +86,7 @@ class FailureNoticeNumbersTest {
                 .next(manager.node.ring().group().epoch(), manager.uid());
         manager.host.execute(() -> manager.node
                 .participant()
-                .announceFailure(new Message.Verdict(idle.get(0).node.self(), "so it seems")));
+                .announceFailure(new Message.Verdict(idle.get(0).node.self(), "so it seems", false)));
         cluster.run(1_000);
         manager.host.execute(
                 () -> manager.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
@@ -100,7 +100,7 @@ class FailureNoticeNumbersTest {
         long back = manager.node.ring().view().id().number();
         manager.host.execute(() -> manager.node
                 .participant()
-                .announceFailure(new Message.Verdict(idle.get(1).node.self(), "so it seems")));
+                .announceFailure(new Message.Verdict(idle.get(1).node.self(), "so it seems", false)));
         cluster.run(1_000);
 
         assertThat(delivered.values())

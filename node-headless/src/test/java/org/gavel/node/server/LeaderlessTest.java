@@ -109,7 +109,7 @@ class LeaderlessTest {
         cluster.start(5).settle();
         Running mistaken = cluster.idle().get(0);
         Running given = cluster.idle().get(1);
-        mistaken.host.execute(() -> mistaken.node.participant().announceFailure(new Message.Verdict(given.node.self(), "so it seems")));
+        mistaken.host.execute(() -> mistaken.node.participant().announceFailure(new Message.Verdict(given.node.self(), "so it seems", false)));
         cluster.run(3_000); // all have heard that, and it is not told again: no word of the verdict below reaches the one that it is about
         given.host.isolate(1_000);
         mistaken.host.execute(() -> mistaken.node.detector().verifyNow(given.node.self(), "a test says so"));

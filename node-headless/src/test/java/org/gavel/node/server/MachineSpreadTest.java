@@ -118,7 +118,7 @@ class MachineSpreadTest {
     @Test
     void shouldAskForAThirdMachine() {
         startAuction("aaabb");
-        assertThat(Tables.status(status()))
+        assertThat(Tables.status(status(), List.of()))
                 .containsSequence(
                         "Losing the machine at 10.0.0.1 (amber, birch, cedar) would pause " + auctionId
                                 + " and stop new auctions, new sales and the recording of results.",

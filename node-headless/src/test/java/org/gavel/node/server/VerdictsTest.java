@@ -41,7 +41,7 @@ class VerdictsTest {
             host = network.newHost(name);
             ref = new NodeRef(new Uid(uid), 100, host.address(), name, ProcessIdentity.UNKNOWN);
             LinkLayer links = new LinkLayer(host, ref, "gavel", this);
-            verdicts = new Verdicts(new NodeContext(null, ref, host, links, null), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
+            verdicts = new Verdicts(new NodeContext(null, ref, host, links, null, null), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
             host.start(links);
         }
 
@@ -50,7 +50,7 @@ class VerdictsTest {
         }
 
         void tellOf(Party dead) {
-            host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, "silent")));
+            host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, "silent", false)));
         }
 
         @Override

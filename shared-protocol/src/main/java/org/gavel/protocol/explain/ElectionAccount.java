@@ -78,46 +78,6 @@ public record ElectionAccount(
         String auction(long group);
     }
 
-    /** Creates an account in which no leader shut down gracefully. */
-    public ElectionAccount(
-            long group,
-            long log,
-            long epoch,
-            Uid leader,
-            Uid former,
-            long formerEpoch,
-            Cause cause,
-            long sinceMs,
-            long atMs,
-            List<Uid> candidates,
-            int messages,
-            boolean isWhole,
-            int rounds,
-            long lost,
-            boolean forgotten,
-            boolean another) {
-        this(
-                group,
-                log,
-                epoch,
-                leader,
-                former,
-                formerEpoch,
-                cause,
-                sinceMs,
-                atMs,
-                candidates,
-                messages,
-                isWhole,
-                rounds,
-                lost,
-                forgotten,
-                another,
-                false,
-                null,
-                null);
-    }
-
     /** Returns this account with another cause. */
     public ElectionAccount withCause(Cause newCause) {
         return new ElectionAccount(

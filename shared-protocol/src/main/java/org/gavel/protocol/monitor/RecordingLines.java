@@ -55,9 +55,4 @@ public final class RecordingLines {
     public static String markDoomed(String kind) {
         return kind.replaceFirst("-(sent|received)$", DOOMED_MARK + "$1");
     }
-
-    /** Returns the name of the message, such as 'append', for both its sending and its receipt. */
-    public static String message(TraceEvent event) {
-        return event.kind().replaceFirst("(" + DOOMED_MARK + "|-)(sent|received)$", "");
-    }
 }

@@ -30,11 +30,7 @@ public sealed interface Message {
     // ---------------------------------------------------------------- discovery (unreliable, broadcast or direct)
 
     /** Broadcast by a starting node until it is admitted. {@code view} is the foundation it was last in, or NONE. {@code boundTo} is the ring whose users' data it stores, or 0. */
-    record Hello(NodeRef node, ViewId view, long boundTo) implements Message {
-        public Hello(NodeRef node, ViewId view) {
-            this(node, view, 0);
-        }
-    }
+    record Hello(NodeRef node, ViewId view, long boundTo) implements Message { }
 
     /** Every member answers a Hello; {@code inm} null where the member knows none. */
     record HelloReply(NodeRef member, ViewId view, @OrNull NodeRef inm) implements Message { }
@@ -113,11 +109,7 @@ public sealed interface Message {
     record Forgotten(NodeRef node) implements Message { }
 
     /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
-    record Verdict(NodeRef dead, String reason, boolean crashed) implements Message {
-        public Verdict(NodeRef dead, String reason) {
-            this(dead, reason, false);
-        }
-    }
+    record Verdict(NodeRef dead, String reason, boolean crashed) implements Message { }
 
     /** Said by a process before it exits by its own will: it is known ended, once silent. */
     record Goodbye(PeerId leaver) implements Message { }

@@ -51,7 +51,7 @@ class ClusterWatcherTest {
         host.execute(watcher::start);
         host.execute(watcher::recall);
         nodes.forEach(node -> node.host.execute(
-                () -> node.links.broadcast(Links.NODE_GROUP, new Message.Hello(node.self, ViewId.NONE))));
+                () -> node.links.broadcast(Links.NODE_GROUP, new Message.Hello(node.self, ViewId.NONE, 0))));
 
         net.run(20_000);
 

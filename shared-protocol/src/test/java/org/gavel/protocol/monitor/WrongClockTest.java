@@ -74,7 +74,7 @@ class WrongClockTest implements WatchListener {
                 false);
         asker.execute(watcher::start);
         asker.execute(watcher::recall);
-        node.execute(() -> links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE)));
+        node.execute(() -> links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0)));
         network.run(5_000);
 
         assertThat(recalled).hasSize(1);

@@ -41,8 +41,11 @@ class MarkersTest {
                 1,
                 0,
                 false,
-                false);
-        return Failover.of(new Election(account, "summary"), view);
+                false,
+                false,
+                null,
+                null);
+        return Failover.of(new Election(account, "summary", List.of()), view);
     }
 
     private static TraceEvent committed(long atMs, Entry.Bid bid) {

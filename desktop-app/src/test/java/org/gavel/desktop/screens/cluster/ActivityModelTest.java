@@ -135,7 +135,26 @@ class ActivityModelTest {
     private static String detail(ClusterView view, long group, Cause cause, Uid former, List<Uid> candidates) {
         Uid leader = candidates.get(candidates.size() - 1);
         ElectionAccount account = new ElectionAccount(
-                group, 1, 2, leader, former, 1, cause, 0, 9, candidates, 5, true, 1, 0, false, false);
-        return ActivityModel.leader(new Election(account, ""), view, Map.of()).detail();
+                group,
+                1,
+                2,
+                leader,
+                former,
+                1,
+                cause,
+                0,
+                9,
+                candidates,
+                5,
+                true,
+                1,
+                0,
+                false,
+                false,
+                false,
+                null,
+                null);
+        return ActivityModel.leader(new Election(account, "", List.of()), view, Map.of())
+                .detail();
     }
 }

@@ -279,8 +279,26 @@ class ElectionPlayerTest {
         Uid nobody = Uid.NOBODY;
         long atMs = cluster.presented().nowMs() + 60_000;
         ElectionAccount wanted = new ElectionAccount(
-                group, 1, 2, nobody, nobody, 1, Cause.ENDED, atMs, atMs, List.of(), 0, true, 1, 0, false, false);
-        player.focusOn(new Election(wanted, ""));
+                group,
+                1,
+                2,
+                nobody,
+                nobody,
+                1,
+                Cause.ENDED,
+                atMs,
+                atMs,
+                List.of(),
+                0,
+                true,
+                1,
+                0,
+                false,
+                false,
+                false,
+                null,
+                null);
+        player.focusOn(new Election(wanted, "", List.of()));
         cluster.run(world -> world.manager().kill());
         cluster.pass(2_000);
         assertThat(cluster.presented().elections().scripts())

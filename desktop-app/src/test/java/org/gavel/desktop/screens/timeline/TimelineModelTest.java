@@ -81,8 +81,11 @@ class TimelineModelTest {
                 1,
                 0,
                 false,
-                false);
-        model.know(List.of(), List.of(new Election(account, "amber leads.")));
+                false,
+                false,
+                null,
+                null);
+        model.know(List.of(), List.of(new Election(account, "amber leads.", List.of())));
         add(at(10, "before"), at(20, "serves"), at(30, "after"));
         assertThat(sentences()).containsExactly("Before.", "Serves.", "amber leads.", "After.");
         assertThat(model.traced()).as("a summary is not exported as an event").hasSize(3);

@@ -30,10 +30,6 @@ public final class Tables {
 
     private Tables() { }
 
-    public static List<String> status(ClusterStatus status) {
-        return status(status, List.of());
-    }
-
     /** @param web the lines about the nodes that serve phones */
     public static List<String> status(ClusterStatus status, List<String> web) {
         Map<String, String> names = names(status.nodes());
@@ -90,10 +86,6 @@ public final class Tables {
         Map<String, String> names = new TreeMap<>();
         nodes.forEach(node -> names.put(node.uid(), node.name()));
         return names;
-    }
-
-    public static List<String> auctions(List<AuctionInfo> auctions, List<NodeInfo> nodes) {
-        return auctions(auctions, nodes, Map.of());
     }
 
     /**

@@ -15,11 +15,6 @@ import org.gavel.protocol.monitor.TraceKind;
  * @param database the way to the external catalogue, or null if the node has none
  */
 public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, Watchlist watchlist, StoreExecutor database) {
-    /** Creates the context of a node without an external catalogue. */
-    public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, Watchlist watchlist) {
-        this(settings, self, host, links, watchlist, null);
-    }
-
     public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
             host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));

@@ -108,11 +108,6 @@ public sealed interface RingCommand {
         public Start withRow(Item found) {
             return new Start(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found);
         }
-
-        /** An auction of an item of the catalogue. */
-        public Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents) {
-            this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, null);
-        }
     }
 
     /** Claims an item for a new auction on these nodes (ring order) with these acceptors. */

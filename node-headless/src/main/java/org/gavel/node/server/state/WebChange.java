@@ -30,11 +30,6 @@ public sealed interface WebChange {
 
     /** Admits a new guest, unless a guest already has this token. */
     record CheckIn(Uid uid, String name, String tokenHash, GuestContact contact) implements WebChange {
-        /** Admits a guest without contact details. */
-        public CheckIn(Uid uid, String name, String tokenHash) {
-            this(uid, name, tokenHash, GuestContact.NONE);
-        }
-
         @Override
         public JsonObject toJson() {
             return Json.object(

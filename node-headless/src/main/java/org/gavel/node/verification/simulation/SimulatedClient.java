@@ -104,13 +104,6 @@ public final class SimulatedClient {
         client.sale(saleId).thenAccept(sale -> world.observers().forEach(o -> o.onSale(name, sale)));
     }
 
-    /** Checks a guest in, as a web node does. */
-    public CompletableFuture<WebGuest> checkIn(String guestName, String token) {
-        CompletableFuture<WebGuest> checkedIn = client.web().checkIn(guestName, token);
-        checkedIn.thenAccept(guest -> world.observers().forEach(o -> o.onCheckIn(token, guest)));
-        return checkedIn;
-    }
-
     /** Blocks or unblocks a guest, as a clerk does. */
     public CompletableFuture<Void> block(WebGuest guest, boolean blocked) {
         if (blocked) {

@@ -47,7 +47,10 @@ class ElectionLinesTest {
             1,
             0,
             false,
-            false);
+            false,
+            false,
+            null,
+            null);
     private final TraceEvent dead = new TraceEvent(
             AT_MS - 1_500,
             FJORD,

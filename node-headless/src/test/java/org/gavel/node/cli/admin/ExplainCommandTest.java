@@ -125,7 +125,7 @@ class ExplainCommandTest {
         private void onMessage(PeerId from, Address address, long group, Message message) {
             NodeRef sender = new NodeRef(from.uid(), from.incarnation(), address, "", ProcessIdentity.UNKNOWN);
             if (message instanceof Message.Lookup) {
-                links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE));
+                links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0));
             } else if (message instanceof Message.Subscribe subscribe) {
                 watchers.subscribe(sender, subscribe);
                 watchers.publish(new NodeStatus(

@@ -73,7 +73,7 @@ class LogSecretsTest {
     void shouldDescribeGuestsWithoutTheHashesOfTheirTokens() throws IOException {
         store(
                 Uid.NOBODY,
-                web(new WebChange.CheckIn(GUEST, "Zoë", HASH)),
+                web(new WebChange.CheckIn(GUEST, "Zoë", HASH, GuestContact.NONE)),
                 web(new WebChange.AddTokens(
                         List.of(new WebChange.PaddleToken(7, HASH), new WebChange.PaddleToken(8, HASH)))),
                 web(new WebChange.Block(7, true)),

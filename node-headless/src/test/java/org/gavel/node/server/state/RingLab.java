@@ -81,7 +81,7 @@ final class RingLab {
 
     static RingCommand.Claim claim(String itemId, String requestId, int... nodes) {
         List<Acceptor> acceptors = nodes(nodes).stream().limit(3).map(n -> new Acceptor(n, 500 + n.uid().value())).toList();
-        return new RingCommand.Claim(new RingCommand.Start(itemId, requestId, new Uid(0xc1), "Mika", 60_000, null, null), nodes(nodes), acceptors);
+        return new RingCommand.Claim(new RingCommand.Start(itemId, requestId, new Uid(0xc1), "Mika", 60_000, null, null, null), nodes(nodes), acceptors);
     }
 
     static String closed(boolean sold) {

@@ -170,10 +170,10 @@ class RingStateTest {
         assertThat(lab.say(RingLab.claim("sofa", "r", 2, 3, 4, 5)).reason()).contains("no item 'sofa'").contains("list");
         RingCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
         for (RingCommand.Start start : List.of(
-                new RingCommand.Start("lamp", "a", Uid.NOBODY, "x", 0, null, null),
-                new RingCommand.Start("lamp", "b", Uid.NOBODY, "x", 1, -1L, null),
-                new RingCommand.Start("lamp", "c", Uid.NOBODY, "x", 1, null, -1L),
-                new RingCommand.Start("lamp", "d", Uid.NOBODY, "x\u001b", 1, null, null))) {
+                new RingCommand.Start("lamp", "a", Uid.NOBODY, "x", 0, null, null, null),
+                new RingCommand.Start("lamp", "b", Uid.NOBODY, "x", 1, -1L, null, null),
+                new RingCommand.Start("lamp", "c", Uid.NOBODY, "x", 1, null, -1L, null),
+                new RingCommand.Start("lamp", "d", Uid.NOBODY, "x\u001b", 1, null, null, null))) {
             RingOutcome outcome = lab.say(new RingCommand.Claim(start, good.members(), good.acceptors()));
             assertThat(outcome.accepted()).isFalse();
             assertThat(outcome.reason()).isNotEmpty();
@@ -184,7 +184,7 @@ class RingStateTest {
     @Test
     void shouldAuctionAtThePricesOfTheStart() {
         RingCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
-        RingCommand.Start start = new RingCommand.Start("lamp", "r", new Uid(7), "Mika", 5_000, 1_00L, 9_00L);
+        RingCommand.Start start = new RingCommand.Start("lamp", "r", new Uid(7), "Mika", 5_000, 1_00L, 9_00L, null);
         lab.say(new RingCommand.Claim(start, good.members(), good.acceptors()));
         Assignment assignment = ring.auction("lamp-1").orElseThrow().assignment();
         assertThat(assignment.item().startPriceCents()).isEqualTo(1_00);

@@ -35,7 +35,7 @@ class WebStateTest {
     }
 
     private RingOutcome checkIn(int number, String name) {
-        return change(new WebChange.CheckIn(new Uid(number), name, Tokens.hash("guest " + number)));
+        return change(new WebChange.CheckIn(new Uid(number), name, Tokens.hash("guest " + number), GuestContact.NONE));
     }
 
     private RingOutcome addTokens(int... paddles) {
@@ -215,7 +215,8 @@ class WebStateTest {
 
         List<String> names = new ArrayList<>();
         for (RingCommand next : List.of(
-                new RingCommand.Web("again", new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"))),
+                new RingCommand.Web(
+                        "again", new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"), GuestContact.NONE)),
                 new RingCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
                 new RingCommand.Erase("erase", "e1"))) {
             assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));

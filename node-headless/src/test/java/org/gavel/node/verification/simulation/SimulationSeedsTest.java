@@ -49,7 +49,7 @@ class SimulationSeedsTest {
     /** A sale after the other, with all faults: live, timed and silent ones. */
     @Test
     void shouldLoseNoLotOfASale() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, SALE_SEEDS, DURATION_MS, 6, 9, 0, 3, null, 2, true, 0, 1));
+        Campaign campaign = run(new CampaignSettings(1, SALE_SEEDS, DURATION_MS, 6, 9, 0, 3, null, 2, true, 0, 1, 0, false, false, Mode.FAULTS, false));
         assertThat(campaign.summary().coverage().of("lots sold")).isGreaterThan(SALE_SEEDS);
         assertThat(campaign.summary().coverage().of("sales over and kept")).isPositive();
         assertThat(campaign.summary().coverage().of("ledger entries acknowledged and kept")).isGreaterThan(SALE_SEEDS);
@@ -60,7 +60,7 @@ class SimulationSeedsTest {
     @Tag("full")
     @Test
     void shouldSurviveTheLossOfAnyOneOfThreeMachines() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2));
+        Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2, false, false, Mode.FAULTS, false));
         assertThat(campaign.summary().coverage().of("bids answered without a machine")).isGreaterThan(MACHINE_SEEDS / 3);
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
@@ -88,7 +88,7 @@ class SimulationSeedsTest {
     @Tag("full")
     @Test
     void shouldWriteEachResultOnceToADatabaseThatFails() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true));
+        Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true, false, Mode.FAULTS, false));
         assertThat(campaign.summary().coverage().of("results in the database")).isPositive();
         assertThat(campaign.summary().coverage().of("database outages")).isPositive();
         assertThat(campaign.summary().coverage().of("database calls: late")).isPositive();
@@ -97,7 +97,7 @@ class SimulationSeedsTest {
     @Tag("full")
     @Test
     void shouldApplyEachKeyOfAGuestOnceWhileWebNodesCrash() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true));
+        Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true, Mode.FAULTS, false));
         for (String path : List.of("crash of a web node", "guests' bid accepted", "guests' maximum accepted", "guests' repeats answered", "guests' reused keys refused",
             "maximum accepted", "guests blocked", "guests unblocked", "blocked guests' bids refused", "check-in closed", "contact details changed and read",
             "short codes renewed", "sign-ins by short code", "wrong short codes refused")) {
@@ -106,7 +106,7 @@ class SimulationSeedsTest {
     }
 
     private static Campaign run(long first, long last) throws InterruptedException {
-        return run(new CampaignSettings(first, last, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0));
+        return run(new CampaignSettings(first, last, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, false, false, Mode.FAULTS, false));
     }
 
     private static Campaign run(CampaignSettings settings) throws InterruptedException {

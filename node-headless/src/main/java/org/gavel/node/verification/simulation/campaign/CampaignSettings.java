@@ -23,36 +23,6 @@ import java.util.List;
 public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
                                int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, Mode mode,
                                boolean secured) {
-    /** Stays within the failure model. */
-    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
-                            int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, guests, Mode.FAULTS, false);
-    }
-
-    /** Has no guests. */
-    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
-                            int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, false);
-    }
-
-    /** Uses the built-in catalogue. */
-    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
-                            int shrinkRuns, int sales, int nodesPerMachine) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, false);
-    }
-
-    /** Leaves it to each seed how nodes share machines. */
-    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
-                            int shrinkRuns, int sales) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, 0);
-    }
-
-    /** Without sales. */
-    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults, int jobs, boolean keepGoing,
-                            int shrinkRuns) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, 0);
-    }
-
     /** What the seed makes of these. */
     public RunSpec spec(long seed) {
         int nodes = nodesMin + (int) Math.floorMod(seed * 7 + seed / 11, (long) nodesMax - nodesMin + 1);

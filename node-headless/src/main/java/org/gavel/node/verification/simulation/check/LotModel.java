@@ -267,13 +267,6 @@ final class LotModel {
         return is(LotPhase.OPEN) && closedEarly;
     }
 
-    boolean isOver() {
-        return switch (state) {
-            case WAITING, OPEN -> false;
-            case SOLD, PASSED, WITHDRAWN -> true;
-        };
-    }
-
     boolean isFixed() {
         return cents("fixedPriceCents") > 0;
     }

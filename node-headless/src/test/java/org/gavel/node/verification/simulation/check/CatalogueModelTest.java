@@ -31,7 +31,7 @@ class CatalogueModelTest {
     }
 
     private static RingCommand claim(String itemId) {
-        return new RingCommand.Claim(new RingCommand.Start(itemId, "r", new Uid(9), "sela", 10_000, null, null), List.of(), List.of());
+        return new RingCommand.Claim(new RingCommand.Start(itemId, "r", new Uid(9), "sela", 10_000, null, null, null), List.of(), List.of());
     }
 
     private void apply(RingCommand command, String auctionId) {
