@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What must hold for every control of every screen. */
-@Tag("full")
+@Tag("release")
 class ControlsTest {
     private static final int RING = 6;
 

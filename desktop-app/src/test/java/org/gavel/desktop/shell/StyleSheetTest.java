@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("full")
+@Tag("release")
 class StyleSheetTest {
     @ParameterizedTest
     @CsvSource({"false, 14", "true, 14", "false, 12", "true, 18"})

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs real nodes against a real PostgreSQL, and makes both fail. */
-@Tag("full")
+@Tag("release")
 class CatalogueIT {
     private static final int AUCTIONS = 200;
     /** A manager and two groups of four. */
@@ -68,7 +68,6 @@ class CatalogueIT {
     }
 
     @Test
-    @Tag("release")
     void shouldRecordEachOfTwoHundredSalesOnceThroughFailures() throws Exception {
         insertLots(AUCTIONS);
         List<String> items = database.rows("SELECT id FROM gavel_items");

@@ -82,7 +82,7 @@ class BlockedMaximumsTest {
 
         block(joker.paddle(), true);
 
-        assertThat(node.account(joker).lots()).hasSize(2).allMatch(lot -> lot.maximumCents() == 0);
+        assertThat(node.account(joker).lots()).hasSize(2).allMatch(lot -> lot.maximumCents() == null);
         assertThat(state(SALE).lot("1").orElseThrow().standing().leader()).isEqualTo(joker.uid());
         assertThat(state(SALE).lot("1").orElseThrow().standing().priceCents()).isEqualTo(21_00);
         assertThat(state(SALE).maximumOf(anna.uid(), "3")).isEqualTo(50_00);

@@ -40,8 +40,8 @@ public final class ItemCalls {
     public CompletableFuture<ItemInfo> add(NewItem item) {
         return item.complaint().map(ItemCalls::<ItemInfo>refused).orElseGet(() -> calls.call(
                         "item-add", item.toJson().toString())
-                .thenApply(body ->
-                        ItemInfo.of(item.withId(ReplyJson.read(body, Added.class).id()))));
+                .thenApply(body -> ItemInfo.of(
+                        item.withId(ReplyJson.read(body, Added.class).id()))));
     }
 
     /** Changes an available item. */
