@@ -24,9 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotTexts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tree keeps its own house (docs/internals/architecture.md): imports run one way, and nothing below {@code Host} touches the machine. */
+@Tag("full")
 class ArchitectureTest {
     private static final String PROTOCOL = "org.gavel.protocol.";
     /** Lower ones know nothing of those behind them. */

@@ -56,6 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Each run leaves the commands and their real output in target/manual, from where a writer can copy them.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
+@Tag("full")
 class ManualIT {
     static final String README = "README.md";
     static final List<String> GUIDES = List.of(
@@ -77,13 +78,11 @@ class ManualIT {
                         .toList());
     }
 
-    @Tag("full")
     @Test
     void shouldRunTheReadmeAsPrinted() throws Exception {
         follow(README, Page.steps(README));
     }
 
-    @Tag("full")
     @ParameterizedTest
     @MethodSource("guides")
     void shouldRunAGuideAsPrinted(String page) throws Exception {

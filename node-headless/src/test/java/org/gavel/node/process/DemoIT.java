@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration as the README starts it. */
+@Tag("full")
 class DemoIT {
     @TempDir
     Path home;
 
     /** And what its bidders and watchers were told, by real nodes over real sockets, is explained by one order: the history, judged like a simulated run's. */
-    @Tag("full")
     @Test
     void shouldHoldAllPromisesWithFiveNodesAndNoneToSpareAndLeaveALinearizableHistory() throws Exception {
         Path history = home.resolve("demo.jsonl");

@@ -24,10 +24,12 @@ import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mixes sales and repairs at the desk on a simulated cluster, and compares all bills and the stock with a model. */
+@Tag("full")
 class DeskPropertyTest {
     private static final String SALE = "evening-1";
     private static final int STEPS = 120;

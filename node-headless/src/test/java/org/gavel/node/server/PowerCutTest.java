@@ -17,6 +17,7 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that nodes with durable logs resume where they stopped, however many lose power (protocol.md sections 1, 7 and
  * 9).
  */
+@Tag("full")
 class PowerCutTest {
     private static final String LAMP = "lamp-1";
     private static final long HOUR_MS = 3_600_000;

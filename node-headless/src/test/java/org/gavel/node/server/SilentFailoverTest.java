@@ -11,12 +11,14 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures how long clients wait when a machine goes silent, and checks who may replace a leader. */
+@Tag("full")
 class SilentFailoverTest {
     private static final String LAMP = "lamp-1";
     private static final int SEEDS = 3;

@@ -13,8 +13,10 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionListener;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class AuctionsScreenTest extends AuctionsWindow {
     @Test
     void shouldOfferOneButtonOnAnEmptyBoard() {

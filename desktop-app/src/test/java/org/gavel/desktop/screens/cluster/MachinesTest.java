@@ -14,9 +14,11 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills nodes on three simulated machines, and leaves a picture of the window in target/pictures. */
+@Tag("full")
 class MachinesTest {
     @Test
     void shouldShowNoMachineIfThereIsOnlyOne() {

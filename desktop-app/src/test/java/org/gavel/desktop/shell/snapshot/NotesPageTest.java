@@ -13,8 +13,10 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesPart;
 import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class NotesPageTest {
     private static String words(NotesPage page) {
         return page.getChildren().stream()

@@ -98,7 +98,11 @@ export class BillView {
       const number =
         sales.get(purchase.saleId)?.way === "single"
           ? ""
-          : element("span", "muted small", purchase.listedLot ? `No. ${isolate(numbers.join(", "))}` : lotName(purchase));
+          : element(
+              "span",
+              "muted small",
+              purchase.listedLot ? `No. ${isolate(numbers.join(", "))}` : lotName(purchase),
+            );
       const name = element("span", "lines", element("span", "title", times(units, purchase.title)), " ", number);
       return element(
         "li",

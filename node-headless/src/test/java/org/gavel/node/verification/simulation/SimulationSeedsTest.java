@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The campaign at the size that fits into a build: short runs, many seeds, all faults. By hand it is {@code simulate}. */
+@Tag("full")
 class SimulationSeedsTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(30, 300));
     private static final long SALE_SEEDS = Math.max(10, SEEDS / 15);
@@ -39,7 +40,6 @@ class SimulationSeedsTest {
      * Not rebuilt by hand: an acceptor put out within a moment; an active whose next start the ring watched in its place; a ring that lost power while it was founded, and
      * whose newcomers gave up copies that its view counts.
      */
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(longs = {1412, 3841, 25984})
     void shouldHoldForWhatFailedOnce(long seed) throws InterruptedException {
@@ -57,7 +57,6 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("answered SAY")).isGreaterThan(20 * SALE_SEEDS);
     }
 
-    @Tag("full")
     @Test
     void shouldSurviveTheLossOfAnyOneOfThreeMachines() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2, false, false, Mode.FAULTS, false));
@@ -65,7 +64,6 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
-    @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeAMajorityOfMachinesWhateverTheOthersDo(boolean secured) throws InterruptedException {
@@ -76,7 +74,6 @@ class SimulationSeedsTest {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldDestroyNothingAndWarnWhenMostMachinesAreLost() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, Mode.DISASTERS, false));
@@ -85,7 +82,6 @@ class SimulationSeedsTest {
         }
     }
 
-    @Tag("full")
     @Test
     void shouldWriteEachResultOnceToADatabaseThatFails() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true, false, Mode.FAULTS, false));
@@ -94,7 +90,6 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("database calls: late")).isPositive();
     }
 
-    @Tag("full")
     @Test
     void shouldApplyEachKeyOfAGuestOnceWhileWebNodesCrash() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true, Mode.FAULTS, false));

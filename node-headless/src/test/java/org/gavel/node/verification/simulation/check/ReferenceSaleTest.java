@@ -25,6 +25,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Feeds the same valid and invalid commands to the production code and the reference model. They must agree on every
  * outcome and on the state after it.
  */
+@Tag("full")
 class ReferenceSaleTest {
     private static final int SALES = Integer.getInteger("gavel.sales", 40);
     private static final int COMMANDS = 250;
