@@ -329,6 +329,8 @@
             <configuration>
               <!-- These tests mostly wait for other processes. -->
               <forkCount>2</forkCount>
+              <!-- The manual's tests take longest, so they start first. -->
+              <runOrder>alphabetical</runOrder>
               <systemPropertyVariables>
                 <gavel.desktopJar>${project.build.directory}/gavel-desktop.jar</gavel.desktopJar>
                 <gavel.nodeJar>${project.basedir}/../node-headless/target/gavel-node.jar</gavel.nodeJar>

@@ -126,6 +126,7 @@ class EventCommandsIT {
         await(2, status, "Runs on this computer only");
     }
 
+    @Tag("release")
     @Test
     void shouldRefuseToStartWithABusyPortOrAFullDiskAndLeaveNothingBehind() throws Exception {
         machines.type(

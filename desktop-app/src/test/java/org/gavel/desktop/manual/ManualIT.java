@@ -70,15 +70,6 @@ class ManualIT {
     Path scratch;
 
     @Test
-    void shouldRunTheFirstRecipeOfTheReadmeAsPrinted() throws Exception {
-        follow(
-                README,
-                Page.steps(README).stream()
-                        .takeWhile(step -> !step.startsAfresh)
-                        .toList());
-    }
-
-    @Test
     void shouldRunTheReadmeAsPrinted() throws Exception {
         follow(README, Page.steps(README));
     }

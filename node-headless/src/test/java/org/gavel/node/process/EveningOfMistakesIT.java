@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * commands. The power fails during the silent sale and after the checkout, and the manager crashes while two desks take
  * payments. Every bill must equal a ledger that is kept outside.
  */
-@Tag("full")
+@Tag("release")
 class EveningOfMistakesIT {
     private static final int NODES = 5;
     private static final String EUR = "EUR";

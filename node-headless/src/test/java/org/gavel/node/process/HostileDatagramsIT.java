@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever is thrown at the ports of a running auction changes nothing. */
-@Tag("full")
+@Tag("release")
 class HostileDatagramsIT {
     private static final long SEED = 20261122;
     private static final int RANDOM_ONES = 300;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the jar on the networks that laptops have: a cable beside a Wi-Fi, virtual adapters, and a VPN's limits. */
-@Tag("full")
+@Tag("release")
 class LaptopNetworksIT {
     private static final String NOTHING_LEAVES =
             "table ip vpn {\nchain out {\ntype filter hook output priority 0;\noif eth0 drop\n}\n}\n";
@@ -63,7 +63,6 @@ class LaptopNetworksIT {
         lan.awaitRing(1, 2, "--bind lan");
     }
 
-    @Tag("release")
     @Test
     void shouldJoinAnEventOverTheCableAndMoveThereWhenTheCableComesLate() throws Exception {
         lan.machine(2, "10.77.0.2");
@@ -129,7 +128,6 @@ class LaptopNetworksIT {
         lan.awaitOutput(node, "can send to the network again");
     }
 
-    @Tag("release")
     @Test
     void shouldTellAnOrganiserThatNothingCanBeSent() throws Exception {
         lan.rules(1, NOTHING_LEAVES);

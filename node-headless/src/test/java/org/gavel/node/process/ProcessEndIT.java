@@ -44,6 +44,7 @@ class ProcessEndIT {
     }
 
     /** Nobody sits at its terminal, for it has none. */
+    @Tag("release")
     @Test
     void shouldSayHowItGoesInPlainLinesAndLeaveAsAServiceDoes() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -62,6 +63,7 @@ class ProcessEndIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldTurnAwayASecondNodeWithTheSameUidAndKeepTheFirst() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -116,6 +118,7 @@ class ProcessEndIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldEndAWatcherWithoutAReaderAndTellWhoeverStopsWatchingWhatBecameOfThem() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {

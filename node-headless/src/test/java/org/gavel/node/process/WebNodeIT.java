@@ -85,12 +85,14 @@ class WebNodeIT {
                 .doesNotContain("javax.imageio", "java.awt");
     }
 
+    @Tag("release")
     @Test
     void shouldShrinkTheHeapOfALoneWebNodeBeforeItJoins() throws Exception {
         assertThat(startWithCollectorLog("-Xshare:auto"))
                 .containsPattern("(?s)System.gc\\V*M\\(\\d\\dM\\).*ready uid=");
     }
 
+    @Tag("release")
     @Test
     void shouldLeaveTheHeapToWhoeverHasTunedIt() throws Exception {
         assertThat(startWithCollectorLog("-Xms200m")).contains("Using G1").doesNotContain("System.gc");
@@ -154,6 +156,7 @@ class WebNodeIT {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldFollowItsMachineToAnotherAddress() throws Exception {
         try (VirtualLan lan = VirtualLan.orSkip(folder)) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.auction.SaleWord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.WebElement;
 
@@ -39,6 +40,7 @@ class BiddingInBrowserTest extends SharedSale {
         assertBids("Anna 1000", "Mika 1900", "Anna 2000");
     }
 
+    @Tag("release")
     @Test
     void shouldFindALotByAWordOfItsDescription() throws Exception {
         addLot("Chest", "It is made of mahogany.", "");
@@ -169,6 +171,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitIn("main", "*", title, "Total so far €33.00");
     }
 
+    @Tag("release")
     @Test
     void shouldGiveAGuestTheSamePaddleAtAnotherAddress() throws Exception {
         int paddle = arriveAtLot("Lena");
@@ -181,6 +184,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.find("heading", title);
     }
 
+    @Tag("release")
     @Test
     void shouldTakeNoBidsFromAGuestWhileTheyAreBlocked() throws Exception {
         int paddle = arriveAtLot("Jo");
@@ -194,6 +198,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitAnnounced("Your bid of €10 was accepted.");
     }
 
+    @Tag("release")
     @Test
     void shouldSendOnlyAGuestOfAnotherEventToTheCheckIn() throws Exception {
         int paddle = arriveAtLot("Mona");
@@ -278,6 +283,7 @@ class BiddingInBrowserTest extends SharedSale {
                 .isEqualTo(0L);
     }
 
+    @Tag("release")
     @Test
     void shouldBidInMoreTabsThanABrowserHasConnectionsToOneHost() throws Exception {
         venue.west.die();

@@ -10,6 +10,7 @@ import org.gavel.node.web.WebCluster;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bids on the real page while its servers fail and its tab sleeps. */
@@ -77,6 +78,7 @@ class FailuresInBrowserTest extends SharedSale {
         assertRepeatedAndCountedOnce("Chris");
     }
 
+    @Tag("release")
     @Test
     void shouldSayThatItIsOutOfDateAndMoveOnWhenItsServerFallsSilent() throws Exception {
         arriveThroughEast("Dana");
@@ -110,6 +112,7 @@ class FailuresInBrowserTest extends SharedSale {
         assertRepeatedAndCountedOnce("Dirk");
     }
 
+    @Tag("release")
     @Test
     void shouldCatchUpAfterSleepingWithADeadStream() throws Exception {
         arriveAtLot("Emil");
@@ -127,6 +130,7 @@ class FailuresInBrowserTest extends SharedSale {
         assertThat(page.script("return window.hasSlept")).isEqualTo(true);
     }
 
+    @Tag("release")
     @Test
     void shouldOpenALotFromTheCacheWhileItsServerIsDeadAndThenMoveToALivingAddress() throws Exception {
         int paddle = arriveThroughEast("Finn");
@@ -146,6 +150,7 @@ class FailuresInBrowserTest extends SharedSale {
         assertBids("Finn 1000");
     }
 
+    @Tag("release")
     @Test
     void shouldMoveToALivingAddressOnWakingWhileItsServerIsSilent() throws Exception {
         int paddle = arriveAtLot("Gus");
@@ -158,6 +163,7 @@ class FailuresInBrowserTest extends SharedSale {
         page.find("link", "Paddle " + paddle);
     }
 
+    @Tag("release")
     @Test
     void shouldSignInAtAnotherAddressWithTheShortCodeThatThePhoneHasShown() throws Exception {
         int paddle = arriveThroughEast("Hana");
@@ -204,6 +210,7 @@ class FailuresInBrowserTest extends SharedSale {
                 .sold();
     }
 
+    @Tag("release")
     @Test
     void shouldKeepOnePaddleAndSayWhichAfterCheckingInAtTwoAddresses() throws Exception {
         int other = checkInAtWest("Jo");
@@ -219,6 +226,7 @@ class FailuresInBrowserTest extends SharedSale {
         awaitMoveToWest(paddle);
     }
 
+    @Tag("release")
     @Test
     void shouldSayWhichPaddleBidsWhenTheGuestDeclinesToKeepTheLastOne() throws Exception {
         int other = checkInAtWest("Kit");
