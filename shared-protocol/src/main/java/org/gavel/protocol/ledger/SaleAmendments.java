@@ -1,10 +1,13 @@
 package org.gavel.protocol.ledger;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.Holder;
 import org.gavel.protocol.auction.SaleLot;
@@ -24,7 +27,8 @@ public final class SaleAmendments {
                 || change instanceof Change.Reversal;
     }
 
-    public static Amendments of(String saleId, List<LedgerEntry> entries) {
+    /** Returns the amendments of a sale that has these bidders. */
+    public static Amendments of(String saleId, List<Bidder> bidders, List<LedgerEntry> entries) {
         Effects effects = new Effects(entries);
         Map<String, Map<Long, Holder>> holders = new HashMap<>();
         for (Hammer hammer : effects.hammers) {
@@ -43,16 +47,30 @@ public final class SaleAmendments {
                 }
             }
         }
-        return new Amendments(holders, bills(effects.merges));
+        return new Amendments(holders, bills(saleId, bidders, effects));
     }
 
-    private static Map<Integer, Integer> bills(List<Change.Merge> merges) {
+    /**
+     * Finds the sale's paddles whose guests share a bill. Another guest may have the number of a merged paddle in this
+     * sale, so {@link Grouping} decides. A paddle that the sale does not know yet would enter it without a name.
+     */
+    private static Map<Integer, Integer> bills(String saleId, List<Bidder> bidders, Effects effects) {
+        Map<Integer, Bidder> present = new TreeMap<>();
+        effects.merges.stream()
+                .flatMap(merge -> Stream.of(merge.from().paddle(), merge.into().paddle()))
+                .filter(paddle -> paddle != 0)
+                .forEach(paddle -> present.put(paddle, Bidder.inTheRoom(saleId, paddle, "")));
+        bidders.forEach(one -> present.replace(one.paddle(), one));
         Map<Integer, Integer> bills = new HashMap<>();
-        for (Change.Merge merge : merges) {
-            if (merge.from().paddle() != 0 && merge.into().paddle() != 0) {
-                int one = bills.computeIfAbsent(merge.from().paddle(), own -> own);
-                int other = bills.computeIfAbsent(merge.into().paddle(), own -> own);
-                bills.replaceAll((paddle, bill) -> bill == Math.max(one, other) ? Math.min(one, other) : bill);
+        for (Guest guest : Grouping.of(new Appearances(
+                List.copyOf(present.values()), List.of(), List.of(), List.of(), effects.names, effects.merges))) {
+            List<Integer> paddles = guest.bidders().stream()
+                    .filter(one -> one.saleId().equals(saleId))
+                    .map(Bidder::paddle)
+                    .distinct()
+                    .toList();
+            if (paddles.size() > 1) {
+                paddles.forEach(paddle -> bills.put(paddle, Collections.min(paddles)));
             }
         }
         return bills;

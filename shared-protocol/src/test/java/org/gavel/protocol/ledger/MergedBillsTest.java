@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,22 @@ class MergedBillsTest {
         merge("5", "4").sale("silent", "€", 0).sell("silent", "1", 5, "", 1_00).sell("silent", "2", 4, "", 2_00);
 
         assertThat(evening.balances()).containsExactly("Zoe & Ben (4, 5) €33.00");
+    }
+
+    @Test
+    void shouldTellASaleOfMergedPaddlesOnlyIfTheSameGuestsHoldThem() {
+        evening.sell("live", "3", 6, "Ada", 1_00);
+        merge("5", "4");
+        merge("6", "5");
+
+        assertThat(partnersInAnotherSale("")).containsOnlyKeys(4, 5, 6);
+        assertThat(partnersInAnotherSale("ben")).containsOnlyKeys(4, 5, 6);
+        assertThat(partnersInAnotherSale("Carl")).isEqualTo(Map.of(4, 4, 6, 4));
+    }
+
+    private Map<Integer, Integer> partnersInAnotherSale(String nameOf5) {
+        return SaleAmendments.of("silent", List.of(Bidder.inTheRoom("silent", 5, nameOf5)), evening.entries())
+                .bills();
     }
 
     @Test

@@ -114,7 +114,7 @@ public final class Auctioneer {
         trace = new BidTrace(context, replica, attached::get);
         access = new AccessControl(context, replica.machine(), node);
         blockedMaximums = new BlockedMaximums(replica, node::lastKnownRingState);
-        ledgerCopy = new LedgerCopy(replica, node::ringState);
+        ledgerCopy = new LedgerCopy(replica, directory, node::ringState);
     }
 
     // ---------------------------------------------------------------- starting and stopping
@@ -428,6 +428,9 @@ public final class Auctioneer {
             proposedClose &= !own;
             if (own || !proposedClose && state().dueAtMs() < endTimerAtMs) {
                 setEndTimer(); // The next lot may end at the same time.
+            }
+            if (entry.kind() == LogEntry.Kind.COMMAND) {
+                ledgerCopy.onOutcome(outcome);
             }
         }
         if (entry.index() == replica.endIndex()) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.EntryRules;
@@ -69,8 +70,8 @@ public final class LedgerEntries {
     }
 
     /** Returns what the entries change in a running sale. */
-    public Amendments amendmentsOf(String saleId) {
-        return SaleAmendments.of(saleId, entries);
+    public Amendments amendmentsOf(String saleId, List<Bidder> bidders) {
+        return SaleAmendments.of(saleId, bidders, entries);
     }
 
     /** Returns the names that the entries give to clients and to the paddles on the guest list. */

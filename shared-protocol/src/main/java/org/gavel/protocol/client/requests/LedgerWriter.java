@@ -68,7 +68,8 @@ public final class LedgerWriter {
         Map<String, Amendments> wanted = new HashMap<>();
         ledger.sales().stream()
                 .filter(sale -> !sale.finished() && !sale.single())
-                .forEach(sale -> wanted.put(sale.saleId(), SaleAmendments.of(sale.saleId(), ledger.entries())));
+                .forEach(sale ->
+                        wanted.put(sale.saleId(), SaleAmendments.of(sale.saleId(), sale.bidders(), ledger.entries())));
         poll(wanted, AMENDMENT_POLLS_MAX, () -> followed.complete(ledger));
         return followed;
     }
