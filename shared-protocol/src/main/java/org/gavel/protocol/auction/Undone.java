@@ -46,7 +46,8 @@ public record Undone(Kind kind, String name, int paddle, long amountCents) {
             case MAXIMUM -> "the last change to the maximum of " + who;
             case SOLD ->
                 paddle == 0 ? "the closing of the lot" : "the sale to " + who + " for " + money.apply(amountCents);
-            case PURCHASE -> "the purchase by " + who + " for " + money.apply(amountCents);
+            // The desk may have corrected the price, so only the ledger knows what is to be refunded.
+            case PURCHASE -> "the purchase by " + who;
             case PASSED -> "the decision to pass the lot";
         };
     }

@@ -209,11 +209,22 @@ public final class Ledger {
         return billing.hasMerges ? unmerged : this;
     }
 
-    /** Returns a sentence on what reversing an entry leaves to check, if it is a merge that other entries rely on. */
+    /** Returns what to consider before reversing a merge that other entries rely on, or the void of a resold unit. */
     public Optional<String> reversalAdvice(int number) {
-        if (number < 1
-                || number > entries.size()
-                || !(entries.get(number - 1).change() instanceof Change.Merge merge)) {
+        Change change = number < 1 || number > entries.size()
+                ? null
+                : entries.get(number - 1).change();
+        if (change instanceof Change.Voiding it) {
+            List<LedgerEntry> rest = LedgerEntry.inEffect(entries).stream()
+                    .filter(one -> one.number() != number)
+                    .toList();
+            return rows().stream()
+                    .filter(row -> it.hammer().equals(row.hammer())
+                            && !Corrected.of(it.hammer(), rest).voided())
+                    .findFirst()
+                    .flatMap(this::overselling);
+        }
+        if (!(change instanceof Change.Merge merge)) {
             return Optional.empty();
         }
         List<LedgerEntry> joint = LedgerEntry.inEffect(entries.subList(number, entries.size())).stream()
@@ -229,6 +240,22 @@ public final class Ledger {
                         "The entries that were made for the joint bill ("
                                 + join(joint, one -> Integer.toString(one.number()))
                                 + ") stay with the guests for whom they were entered. Reverse and repeat any that belong to the other.");
+    }
+
+    /** Returns a warning if a row is a voided purchase, and its lot has no unit left for it. */
+    public Optional<String> overselling(ResultRow row) {
+        SaleResult.Lot unit = billing.lotOf(row);
+        if (row.status() != ResultRow.Status.VOIDED || unit == null || unit.quantity() == 0) {
+            return Optional.empty();
+        }
+        String listed = row.lot().split("/")[0];
+        long sold = rows(row.saleId()).stream()
+                .filter(one -> one.isSold() && one.lot().startsWith(listed + "/"))
+                .count();
+        return sold < unit.quantity()
+                ? Optional.empty()
+                : Optional.of("Restoring " + row.lot() + " oversells lot " + listed + ", with " + (sold + 1)
+                        + " sold of " + unit.quantity() + ". One purchase then has to be voided.");
     }
 
     public List<LedgerEntry> entries() {
@@ -378,7 +405,7 @@ public final class Ledger {
     }
 
     /**
-     * Returns the person whom a text names, even on a merged bill. A charge or payment for that person goes on the
+     * Returns the person whom a text names, even on a merged bill. A charge or payment for that person is added to the
      * joint bill, and stays with the person if the merge is reversed.
      */
     public Guest person(String typed) {

@@ -38,6 +38,7 @@ public record SaleResult(
      * @param hammers a number that differs each time that the lot is sold again
      * @param valueCents the value that the list of lots states, or 0
      * @param fixedPrice true for a lot with a fixed price, or one purchase of it, which bears no buyer's premium
+     * @param quantity how many of a lot with a fixed price there are in all, or 0 if there is no limit
      */
     public record Lot(
             String lot,
@@ -49,7 +50,23 @@ public record SaleResult(
             Bid runnerUp,
             long hammers,
             long valueCents,
-            boolean fixedPrice) {
+            boolean fixedPrice,
+            int quantity) {
+        /** Creates a lot without a quantity. */
+        public Lot(
+                String lot,
+                String title,
+                String seller,
+                State state,
+                String reason,
+                Bid winner,
+                Bid runnerUp,
+                long hammers,
+                long valueCents,
+                boolean fixedPrice) {
+            this(lot, title, seller, state, reason, winner, runnerUp, hammers, valueCents, fixedPrice, 0);
+        }
+
         /** Creates a lot that is auctioned and has no stated value. */
         public Lot(
                 String lot,
@@ -65,7 +82,17 @@ public record SaleResult(
 
         public Lot withDetails(long statedValueCents, boolean hasFixedPrice) {
             return new Lot(
-                    lot, title, seller, state, reason, winner, runnerUp, hammers, statedValueCents, hasFixedPrice);
+                    lot,
+                    title,
+                    seller,
+                    state,
+                    reason,
+                    winner,
+                    runnerUp,
+                    hammers,
+                    statedValueCents,
+                    hasFixedPrice,
+                    quantity);
         }
 
         public static Lot sold(String lot, String title, String seller, Bid winner, Bid runnerUp, long hammers) {

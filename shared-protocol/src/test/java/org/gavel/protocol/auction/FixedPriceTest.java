@@ -88,8 +88,9 @@ class FixedPriceTest {
     void shouldUndoAPurchaseAndNeverUseItsNumberAgain() {
         BiddingRoom room = room(SaleWay.SILENT, 3);
         room.play("A buy 10; B buy 10; C buy 10");
-        assertThat(room.play("undo").details().undone().describe(Money::format))
-                .isEqualTo("the purchase by C (503) for 10.00");
+        Undone undone = room.play("undo").details().undone();
+        assertThat(undone.describe(Money::format)).isEqualTo("the purchase by C (503)");
+        assertThat(undone.amountCents()).isEqualTo(10_00);
         assertThat(room.clerk(SaleWord.undoPurchase("1", 501)).accepted()).isTrue();
         assertThat(room.clerk(SaleWord.undoPurchase("1", 501)).why().code()).isEqualTo("no-purchase-to-undo");
         room.play("A buy 10");

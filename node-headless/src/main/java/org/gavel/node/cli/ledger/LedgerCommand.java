@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Timestamps;
@@ -13,6 +14,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,6 +46,9 @@ public final class LedgerCommand extends EntryCommand {
     @Option(names = "--include", paramLabel = "SALE", description = "take this sale back into the bills")
     String include;
 
+    @Option(names = "--yes", description = "do not ask about a doubtful reversal")
+    boolean yes;
+
     @Override
     public int run(AuctionHouse house) {
         long actions = Stream.of(reverse, title, exclude, include)
@@ -54,14 +59,23 @@ public final class LedgerCommand extends EntryCommand {
         }
         Ledger ledger = await(house.ledger());
         if (actions == 1) {
-            warnOfChanges(ledger, recordAndShow(house, change(ledger.changes())));
-            Optional.ofNullable(reverse).flatMap(ledger::reversalAdvice).ifPresent(this::notice);
+            Change change = change(ledger.changes());
+            Optional.ofNullable(reverse).flatMap(ledger::reversalAdvice).ifPresent(this::confirm);
+            warnOfChanges(ledger, recordAndShow(house, change));
         } else if (ledger.entries().isEmpty() && !json()) {
             out("the ledger has no entries yet; 'results' shows what was sold");
         } else {
             ledger.entries().forEach(entry -> out(LedgerJson.entry(ledger, entry), line(ledger, entry)));
         }
         return ExitCode.DONE;
+    }
+
+    private void confirm(String advice) {
+        if (!yes && Question.isWelcome(context)) {
+            Question.ask(context, PlainText.line(advice), "Reverse entry " + reverse + "?");
+        } else {
+            notice(advice);
+        }
     }
 
     private Change change(Changes changes) {

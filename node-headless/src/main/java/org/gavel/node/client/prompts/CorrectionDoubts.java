@@ -33,6 +33,7 @@ public final class CorrectionDoubts {
         if (buyer != null && !hasBought(ledger, buyer, row)) {
             doubts.addAll(aboutBuyer(ledger, row, buyer));
             doubts.addAll(aboutTakingAway(ledger, row));
+            ledger.overselling(row).ifPresent(doubts::add);
         }
         Long priceCents = correction.priceCents();
         long hammerCents = row.hammer() == null ? 0 : row.hammer().priceCents();

@@ -94,10 +94,55 @@ class FixedPriceCommandsTest {
         clerk(0, "void 2/3");
         assertThat(clerk(0, "#2 6 buy")).endsWith("5 sold, none left");
         assertThat(terminal.run("results --as clara")).containsPattern("2/3 .*void");
-        terminal.run("ledger --reverse 1 --as clara");
+        assertThat(terminal.run("ledger --reverse 1 --as clara")).contains("Restoring 2/3 oversells lot 2");
         assertThat(clerk(4, "#2 7 buy")).contains("sold out");
         assertThat(terminal.run("sale eve-1")).contains("6 sold, 1 too many");
         assertThat(clerk(0, "#2 6 undo")).endsWith("5 sold, none left");
+    }
+
+    @Test
+    void shouldAskAPersonBeforeAVoidedSeatOversellsItsLot() {
+        beginSilentSale();
+        clerk(0, "#2 1 2 3 4 5 buy");
+        clerk(0, "void 2/3");
+        clerk(0, "void 2/4");
+        clerk(0, "#2 6 buy");
+        terminal.program.interactive = true;
+        terminal.program.input = "no\n";
+
+        terminal.run("ledger --reverse 2 --as clara");
+        assertThat(terminal.run(4, "ledger --reverse 1 --as clara")).contains("Restoring 2/3 oversells lot 2");
+        assertThat(terminal.run(4, "correct eve-1/2/3 --paddle 1 --as clara")).contains("oversells lot 2");
+        assertThat(terminal.run("sale eve-1")).doesNotContain("too many");
+        terminal.run("ledger --reverse 1 --yes --as clara");
+    }
+
+    @Test
+    void shouldNameOnlyTheCorrectedPriceWhenATicketIsUndone() {
+        beginSilentSale();
+        clerk(0, "#2 5 buy");
+        clerk(0, "correct 2/1 price 7");
+        terminal.run("checkout 5 --paid cash --as clara");
+
+        assertThat(clerk(0, "#2 undo")).contains("A refund of 7.00 is due").doesNotContain("for 10.00");
+    }
+
+    @Test
+    void shouldLetAnotherGuestWithTheNumberOfAMergedPaddleBid() {
+        terminal = new Terminal(9, folder);
+        terminal.run("guests 4 Anna --as clara");
+        terminal.run("guests 5 Bert --as clara");
+        terminal.run("guests --merge 5 --into 4 --as clara");
+        beginSilentSale();
+        clerk(0, "#3 4 100");
+        assertThat(clerk(4, "#3 5 200")).contains("same bill");
+        terminal.run("sell @lots.csv --name day --as clara --way live");
+        terminal.run("clerk day-2 --as clara name 5 Bert");
+        terminal.run("clerk day-2 --as clara 5 buy");
+
+        assertThat(clerk(0, "name 5 Carl")).contains("the bills are separate");
+
+        assertThat(clerk(0, "#3 5 200")).contains("200.00 by Carl (5)");
     }
 
     @Test
@@ -105,7 +150,7 @@ class FixedPriceCommandsTest {
         beginSilentSale();
         terminal.run("bid eve-1/2 --buy-now --count 4 --as ben");
         terminal.run("checkout ben --paid cash --as clara");
-        assertThat(clerk(0, "#2 undo")).contains("for 10.00", "3 sold, 2 left", "A refund of 10.00 is due to ben");
+        assertThat(clerk(0, "#2 undo")).contains("by ben (501);", "3 sold, 2 left", "A refund of 10.00 is due to ben");
     }
 
     @Test
@@ -154,7 +199,7 @@ class FixedPriceCommandsTest {
         assertThat(clerk(0, "5 8 13 buy --json").lines())
                 .hasSize(3)
                 .allMatch(line -> line.contains("\"type\":\"buy-now\""));
-        assertThat(clerk(0, "8 undo")).startsWith("took back the purchase by paddle 8 for 50.00");
+        assertThat(clerk(0, "8 undo")).startsWith("took back the purchase by paddle 8;");
         assertThat(clerk(4, "passed")).contains("lot 1 has sold 2");
         assertThat(clerk(0, "sold")).isEqualTo("lot 1 Appeal: sold, 2 sold");
         clerk(0, "end");

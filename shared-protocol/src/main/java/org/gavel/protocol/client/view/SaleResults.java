@@ -1,6 +1,7 @@
 package org.gavel.protocol.client.view;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.LotPhase;
@@ -62,7 +63,9 @@ public final class SaleResults {
     private static Lot purchase(String saleId, LotInfo lot, FixedPriceInfo.Purchase purchase) {
         Bid buyer =
                 new Bid(bidder(saleId, purchase.bidder(), purchase.paddle(), purchase.name()), purchase.priceCents());
-        return Lot.sold(purchase.lot(), lot.title(), orEmpty(lot.seller()), buyer, null, 0);
+        int quantity = Objects.requireNonNullElse(lot.fixedPrice().quantity(), 0);
+        return new Lot(
+                purchase.lot(), lot.title(), orEmpty(lot.seller()), State.SOLD, "", buyer, null, 0, 0, true, quantity);
     }
 
     /** Converts an auction of one item. */
