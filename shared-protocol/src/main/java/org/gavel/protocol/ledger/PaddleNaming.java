@@ -33,15 +33,31 @@ public record PaddleNaming(List<Change> changes, List<String> notes) {
         List<Guest> others = ledger.guests(paddle).stream()
                 .filter(one -> !one.equals(own) && !Names.isSame(name, one.name()))
                 .toList();
-        if (others.size() == 1 && isMisspelt(ledger, others.get(0))) {
-            changes.add(ledger.changes().rename(others.get(0), name));
-            notes.add(others.get(0).label() + " was renamed to " + name + " in all sales, and keeps one bill.");
+        List<Guest> withName =
+                others.stream().filter(one -> !one.name().isEmpty()).toList();
+        // The paddle's bidders without a name belonged to its only named holder, until this sale added a second one.
+        boolean wasOneGuest =
+                withName.size() == 1 && (others.size() == 1 || own.bidders().size() == 1);
+        if (wasOneGuest && others.stream().allMatch(one -> isMisspelt(ledger, one))) {
+            changes.add(ledger.changes().rename(withName.get(0), name));
+            notes.add(withName.get(0).label() + " was renamed to " + name + " in all sales, and keeps one bill.");
         } else if (!others.isEmpty()) {
-            notes.add("Paddle " + paddle + " also belongs to " + Ledger.join(others, Guest::label)
+            others.stream()
+                    .filter(one -> wasOneGuest && one.name().isEmpty())
+                    .forEach(one -> changes.add(naming(one, withName.get(0).name())));
+            List<Guest> apart = wasOneGuest ? withName : others;
+            notes.add("Paddle " + paddle + " also belongs to " + Ledger.join(apart, Guest::label)
                     + ", so the bills are separate. If they are one person, run: "
-                    + RenameCommands.joining(ledger, paddle, name));
+                    + RenameCommands.commands(ledger, paddle, apart, name, " and "));
         }
         return new PaddleNaming(List.copyOf(changes), List.copyOf(notes));
+    }
+
+    /** Unlike {@link Changes#rename}, this leaves the guest list alone, which decides whose bill a card shows. */
+    private static Change naming(Guest guest, String name) {
+        return new Change.Naming(guest.bidders().stream()
+                .map(one -> new Change.NewName(one, name))
+                .toList());
     }
 
     /** The web directory learns a name only from an entry. */

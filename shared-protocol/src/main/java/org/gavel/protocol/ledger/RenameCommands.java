@@ -30,7 +30,8 @@ final class RenameCommands {
                 .toList();
     }
 
-    private static String commands(Ledger ledger, int paddle, List<Guest> guests, String name, String separator) {
+    /** Returns the commands that give this name to these holders of the paddle. */
+    static String commands(Ledger ledger, int paddle, List<Guest> guests, String name, String separator) {
         return guests.stream()
                 .map(guest -> {
                     String byName = paddle + " " + guest.name();
