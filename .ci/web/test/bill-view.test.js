@@ -1,0 +1,40 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { BillView } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/bill-view.js";
+import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
+
+/** Has as much of an element as the bill uses. */
+class FakeElement {
+  children = [];
+  toggleAttribute() {}
+
+  append(...children) {
+    this.children.push(...children);
+  }
+
+  replaceChildren(...children) {
+    this.children = children;
+  }
+
+  toString() {
+    return this.children.join("");
+  }
+}
+
+test("the bill has one line for the tickets of one lot and price, with their numbers", () => {
+  const bills = new FakeElement();
+  globalThis.IntersectionObserver = class {};
+  globalThis.document = {
+    createElement: () => new FakeElement(),
+    getElementById: (id) => (id === "bills" ? bills : new FakeElement()),
+  };
+  const ticket = (lot, priceCents) => ({ saleId: "s", lot, listedLot: "2", title: "Seat", priceCents });
+  const purchases = [ticket("2/1", 1000), ticket("2/4", 700), ticket("2/7", 1000)];
+  const sales = new Sales(() => 0);
+  sales.setMe({ paddle: 23, lots: [], bills: [{ currency: "€", purchases, extras: [], totalCents: 2700 }] });
+
+  new BillView({ sales, session: { loadShortCode() {} }, servers: {} }).render(true);
+
+  const [, rows] = bills.children[0].children;
+  assert.deepEqual(rows.children.map(String), ["2 × Seat No. 2/1, 2/7 €20.00", "Seat No. 2/4 €7.00"]);
+});
