@@ -118,7 +118,7 @@ public final class CheckoutCommand extends EntryCommand {
         return ExitCode.DONE;
     }
 
-    /** A person is asked about a doubtful payment. Whoever is not asked is told afterwards how to reverse it. */
+    /** Asks a person about a doubtful payment. Without a question, it prints how to reverse the payment. */
     private Ledger recordPayment(AuctionHouse house, Ledger ledger, Change payment) {
         String doubts = String.join(" ", PaymentDoubts.before(ledger, payment));
         boolean asks = !doubts.isEmpty() && !files.yes && Question.isWelcome(context);
