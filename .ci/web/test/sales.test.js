@@ -68,6 +68,16 @@ test("the guest's standing follows the lot, and a beaten maximum is not shown", 
   }
 });
 
+test("a guest is not outbid by another paddle of the same bill", () => {
+  const sales = salesOf([{ paddle: 8 }, { lot: "2", paddle: 9 }, { lot: "3", paddle: 8, state: "sold" }]);
+  sales.setMe({ paddle: 23, billPaddles: [8, 23], lots: sales.lots.map(({ lot }) => ({ saleId: "s", lot })) });
+  assert.deepEqual(
+    sales.lots.map((lot) => sales.standing(lot)),
+    ["partner", "outbid", "won"],
+  );
+  assert.equal(standingMessage(sales.lots[0], "partner").title, "Your partner leads on Clock");
+});
+
 test("the search ignores case and accents, and puts an exact lot number first", () => {
   const sales = salesOf([{ lot: "12", title: "Crème brûlée" }, { lot: "2" }]);
   const find = (query) => filterLots(sales, sales.lots, searchFor(query)).all.current.map((lot) => lot.lot);

@@ -153,6 +153,21 @@ class WebModelInClusterTest {
     }
 
     @Test
+    void shouldTellThePhoneAndTheAppWhichPaddlesShareABill() {
+        beginSale(1);
+        evening.bid(web, anna, "1", 20_00, "a");
+        evening.bid(web, ben, "1", 30_00, "b");
+        assertThat(web.account(anna).billPaddles()).isNull();
+
+        record(ledger -> ledger.changes().merge(ledger.guest("Ben"), ledger.guest("Anna")));
+
+        assertThat(web.account(anna).billPaddles()).containsExactly(anna.paddle(), ben.paddle());
+        assertThat(evening.await(evening.clerk.client.sale(SALE))
+                        .shareABill(anna.uid().toString(), ben.uid().toString()))
+                .isTrue();
+    }
+
+    @Test
     void shouldKeepTheHighBidderAsTheBuyerWhenAPriceOnAMergedBillIsCorrected() {
         beginSale(1);
         evening.bid(web, ben, "1", 20_00, "a");

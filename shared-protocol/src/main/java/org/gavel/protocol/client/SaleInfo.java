@@ -242,7 +242,12 @@ public record SaleInfo(
                 you.toString(),
                 lots,
                 auction.participants().stream()
-                        .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
+                        .map(one -> new BidderInfo(
+                                one.paddle(),
+                                one.uid().toString(),
+                                one.name(),
+                                one.bids(),
+                                sale.bills().get(one.paddle())))
                         .toList(),
                 sale.deskClosed(),
                 clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of(),
@@ -277,6 +282,16 @@ public record SaleInfo(
      */
     public SaleInfo withGuestNames(Map<Integer, String> guests) {
         return with(timeMs, lots.stream().map(lot -> lot.withGuestNames(guests)).toList());
+    }
+
+    /** Returns true if the bidders with these two IDs are partners, whose bills the desk has merged. */
+    public boolean shareABill(String uid, String otherUid) {
+        List<Integer> bills = bidders.stream()
+                .filter(one -> one.bill() != null
+                        && (one.uid().equals(uid) || one.uid().equals(otherUid)))
+                .map(BidderInfo::bill)
+                .toList();
+        return bills.size() == 2 && bills.get(0).equals(bills.get(1));
     }
 
     /** Returns the same state at another time on the sale's clock. It shares this one's lists. */

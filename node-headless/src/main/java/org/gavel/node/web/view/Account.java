@@ -8,6 +8,7 @@ import org.gavel.protocol.web.PaymentNote;
  * API's JSON fields.
  *
  * @param bills one for each currency
+ * @param billPaddles the paddles of a merged bill that no other guest holds, or null if the bill has only one paddle
  * @param cancelledLots the lots that were knocked down to the guest, and that a clerk has taken off their bill
  * @param billsKnown false if the ledger has not been read
  * @param paymentNote how to pay, or null
@@ -18,6 +19,7 @@ public record Account(
         boolean blocked,
         List<OwnLot> lots,
         List<OwnBill> bills,
+        List<Integer> billPaddles,
         List<LotId> cancelledLots,
         boolean billsKnown,
         PaymentNote paymentNote) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,6 +87,17 @@ final class GuestBills {
         return ledger.billsOf(guest).stream().map(this::ownBill).toList();
     }
 
+    /** See {@link Account#billPaddles}. */
+    List<Integer> paddlesOf(Uid guest) {
+        return ledger.guestWithId(guest)
+                .map(Guest::paddles)
+                .filter(paddles -> paddles.size() > 1)
+                .map(paddles -> paddles.stream()
+                        .filter(one -> ledger.guests(one).size() == 1)
+                        .toList())
+                .orElse(null);
+    }
+
     List<Account.LotId> cancelledOf(Uid guest) {
         List<Account.LotId> lots = new ArrayList<>();
         cancelled.values().forEach(byBidder -> lots.addAll(byBidder.getOrDefault(guest, List.of())));
@@ -105,6 +117,7 @@ final class GuestBills {
                 .orElse(everybody)
                 .distinct()
                 .filter(guest -> !of(guest).equals(earlier.of(guest))
+                        || !Objects.equals(paddlesOf(guest), earlier.paddlesOf(guest))
                         || !cancelledOf(guest).equals(earlier.cancelledOf(guest)))
                 .toList();
     }

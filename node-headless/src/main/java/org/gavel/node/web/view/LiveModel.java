@@ -170,6 +170,7 @@ public final class LiveModel implements WebModel {
                         .flatMap(sale -> sale.ownLots().of(guest.uid()).stream())
                         .toList(),
                 bills.of(guest.uid()),
+                bills.paddlesOf(guest.uid()),
                 bills.cancelledOf(guest.uid()),
                 bills.known(),
                 follower.directory().event().paymentNote(latest.paddle()).orElse(null));

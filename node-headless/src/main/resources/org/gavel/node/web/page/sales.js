@@ -172,14 +172,15 @@ export class Sales {
     if (lot.fixedPrice) return this.units(lot) ? "bought" : "";
     if (isOver(lot) && this.#bought.has(lot.key)) return "won";
     const isHigh = !!this.me && lot.paddle === this.me.paddle;
+    const isOnBill = isHigh || !!this.me?.billPaddles?.includes(lot.paddle ?? 0);
     if (!lot.bids || !(isHigh || this.#mine.has(lot.key))) return "";
-    if (isHigh && lot.state === "sold") {
+    if (isOnBill && lot.state === "sold") {
       if (!this.#cancelled.has(lot.key)) return "won";
       return lot.correction?.sold ? "reassigned" : "cancelled";
     }
-    if (isHigh && isSoldToHighBidder(lot)) return "won";
+    if (isOnBill && isSoldToHighBidder(lot)) return "won";
     if (isOver(lot)) return isSold(lot) ? "lost" : "unsold";
-    if (!isHigh) return "outbid";
+    if (!isHigh) return isOnBill ? "partner" : "outbid";
     return lot.reserveMet === false ? "reserve" : "winning";
   }
 

@@ -81,9 +81,10 @@
 
 /**
  * Where the guest stands on a lot. "reserve" is the highest bid below the reserve, "bought" is for a lot with a fixed
- * price, "reassigned" is a win that the desk has given to another bidder, and "" is no part in the lot.
- * @typedef {"" | "winning" | "reserve" | "outbid" | "won" | "lost" | "reassigned" | "unsold" | "cancelled" | "bought"}
- *   Standing
+ * price, "reassigned" is a win that the desk has given to another bidder, "partner" is the lead of another paddle on
+ * the guest's bill, and "" is no part in the lot.
+ * @typedef {"" | "winning" | "reserve" | "outbid" | "partner" | "won" | "lost" | "reassigned" | "unsold" | "cancelled"
+ *   | "bought"} Standing
  */
 
 /** @typedef {{name?: string, paddle?: number, amountCents: number}} PastBid */
@@ -110,6 +111,7 @@
  * @property {boolean} [blocked]
  * @property {{saleId: string, lot: string, maximumCents?: number, bought?: number}[]} lots
  * @property {Bill[]} [bills]
+ * @property {number[]} [billPaddles]
  * @property {{saleId: string, lot: string}[]} [cancelledLots]
  * @property {boolean} [billsKnown]
  * @property {{parts: {text: string, link: boolean}[], reference: string}} [paymentNote]

@@ -9,6 +9,7 @@ export const STANDINGS = {
   winning: ["Winning", "good"],
   reserve: ["Reserve not met", "warn"],
   outbid: ["Outbid", "bad"],
+  partner: ["Partner leads", "good"],
   won: ["Won", "good"],
   lost: ["Not won", "plain"],
   reassigned: ["Not won", "plain"],
@@ -138,6 +139,7 @@ export function standingMessage(lot, standing, priceCents = lot.priceCents) {
   /** @type {Partial<Record<Standing, Message>>} */
   const messages = {
     outbid: { tone: "bad", title: `Outbid on ${title}`, text: `${leader} bid ${price}.` },
+    partner: { tone: "good", title: `Your partner leads on ${title}`, text: `${leader} bid ${price} on your bill.` },
     won: { tone: "good", title: `You won ${title}`, text: `It is yours for ${price}.` },
     lost: { tone: "plain", title: `You did not win ${title}`, text: `It sold for ${price}.` },
     reassigned: {
@@ -181,7 +183,7 @@ export function answerMessage(bid, answer, lot, standing) {
   if (bid.kind === "buyNowCents") {
     return { tone: "good", title: `You bought ${bid.title}`, text: `It is yours for ${price}.`, standing };
   }
-  if (!answer.winning && (!standing || standing === "outbid")) {
+  if (!answer.winning && (!standing || standing === "outbid" || standing === "partner")) {
     const text = `Another bidder’s maximum is at least as high. The price is ${price}.`;
     return { tone: "bad", title: `Outbid at once on ${bid.title}`, text, standing };
   }

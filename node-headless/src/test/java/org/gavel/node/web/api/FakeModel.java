@@ -192,6 +192,7 @@ final class FakeModel implements WebModel {
                 false,
                 lots,
                 List.of(bill),
+                List.of(23, guest.paddle()),
                 cancelled,
                 true,
                 PaymentNote.of("See https://example.org", 501));
