@@ -17,6 +17,7 @@ public final class SampleSale {
     private String state = "running";
     private String front;
     private long seq;
+    private List<BidderInfo> bidders = List.of(new BidderInfo(17, NOA, "noa", 1));
 
     private SampleSale(String way, String clerk) {
         this.way = way;
@@ -136,20 +137,14 @@ public final class SampleSale {
         return this;
     }
 
+    /** Puts both bidders on one bill. */
+    public SampleSale merge() {
+        bidders = List.of(new BidderInfo(17, NOA, "noa", 1, 17), new BidderInfo(501, ME, "mika", 1, 17));
+        return this;
+    }
+
     public SaleInfo info() {
         return new SaleInfo(
-                "evening-1",
-                "An evening",
-                way,
-                state,
-                seq,
-                0,
-                front,
-                100,
-                "",
-                clerks,
-                ME,
-                List.copyOf(lots),
-                List.of(new BidderInfo(17, NOA, "noa", 1)));
+                "evening-1", "An evening", way, state, seq, 0, front, 100, "", clerks, ME, List.copyOf(lots), bidders);
     }
 }

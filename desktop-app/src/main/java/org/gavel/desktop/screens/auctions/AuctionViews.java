@@ -113,7 +113,7 @@ final class AuctionViews {
                     case SOLD, UNSOLD ->
                         new SaleNotification(
                                 id, "", "Your auction of " + row.title() + " has ended", row.result(), false);
-                    case NOTHING, JOINED, SELLING, LEADING, TOO_LOW, BOUGHT -> null;
+                    case NOTHING, JOINED, SELLING, LEADING, PARTNER, TOO_LOW, BOUGHT -> null;
                 });
     }
 

@@ -7,6 +7,7 @@ public enum Badge {
     NONE("", "plain", Feather.INFO),
     WINNING("Winning", "good", Feather.CHECK),
     OUTBID("Outbid", "bad", Feather.ALERT_TRIANGLE),
+    PARTNER("Partner leads", "good", Feather.USERS),
     BELOW_RESERVE("Below reserve", "warning", Feather.ALERT_CIRCLE),
     WON("Won", "good", Feather.AWARD),
     BOUGHT("Bought", "good", Feather.CHECK),

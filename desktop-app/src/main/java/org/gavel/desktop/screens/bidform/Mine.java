@@ -9,6 +9,8 @@ public enum Mine {
     /** The user's bid is the highest, but it cannot win because it is below the reserve. */
     TOO_LOW("too low", Badge.BELOW_RESERVE),
     OUTBID("outbid", Badge.OUTBID),
+    /** The user has bid, and another paddle of the user's bill is the high bidder. */
+    PARTNER("partner leads", Badge.PARTNER),
     WON("won", Badge.WON),
     LOST("lost", Badge.LOST),
     /** The user has bought at the fixed price. */
@@ -41,7 +43,7 @@ public enum Mine {
     }
 
     public boolean isGood() {
-        return this == LEADING || this == WON || this == BOUGHT;
+        return this == LEADING || this == PARTNER || this == WON || this == BOUGHT;
     }
 
     public boolean isBad() {

@@ -221,7 +221,7 @@ public final class SaleModel {
         return lot.isOpen()
                 ? lead
                         ? Boolean.FALSE.equals(lot.reserveMet()) ? Mine.TOO_LOW : Mine.LEADING
-                        : bid ? Mine.OUTBID : Mine.NOTHING
+                        : !bid ? Mine.NOTHING : info.shareABill(me, lot.leader()) ? Mine.PARTNER : Mine.OUTBID
                 : lot.isSold() && lead ? Mine.WON : bid && lot.phase() != LotPhase.WAITING ? Mine.LOST : Mine.NOTHING;
     }
 

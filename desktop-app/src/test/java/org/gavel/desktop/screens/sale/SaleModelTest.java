@@ -43,6 +43,15 @@ class SaleModelTest {
     }
 
     @Test
+    void shouldNotSayOutbidWhileAPartnerLeads() {
+        SampleSale lots = SampleSale.waiting("silent", 1, SampleSale.NOA).merge();
+        update(lots.open(1).bid(1, SampleSale.ME, 2_000));
+        update(lots.bid(1, SampleSale.NOA, 2_000));
+        assertThat(sale.row("1").mine()).isEqualTo(Mine.PARTNER);
+        assertThat(notifications()).isEmpty();
+    }
+
+    @Test
     void shouldSayThatFiguresWithoutCorrectionsAreThoseAtTheHammer() {
         update(SampleSale.waiting("live", 3, SampleSale.ME)
                 .open(1)
