@@ -61,10 +61,4 @@ public record AuctionRow(String auctionId, String title, State state, long price
     String buyNow() {
         return isOver() || terms.buyNowCents() == null ? "" : terms.money().format(terms.buyNowCents());
     }
-
-    /** Returns whether the search text occurs in what the board shows of this auction. */
-    boolean matches(String search) {
-        return String.join(" ", auctionId, title, terms.description(), leader, state.word(), mine.label()).toLowerCase(Locale.ROOT)
-            .contains(search.strip().toLowerCase(Locale.ROOT));
-    }
 }

@@ -30,7 +30,8 @@ final class AuctionViews {
                 new ItemView.Price(priceCaption(row), row.price(), row.bids(), row.buyNow()),
                 clock(row),
                 badge(row),
-                status(row));
+                status(row),
+                listing(row));
     }
 
     /** Returns what a recording knows of an auction, which is only its ID. */
@@ -41,10 +42,23 @@ final class AuctionViews {
                 ItemView.Price.UNKNOWN,
                 new ItemView.Clock(ItemView.Section.OPEN, -1, false),
                 Badge.NONE,
-                "A replay shows nodes, not prices.");
+                "A replay shows nodes, not prices.",
+                new ItemView.Listing(Mine.NOTHING, false, "", "", "open", ""));
     }
 
-    static ItemView.Clock clock(AuctionRow row) {
+    private static ItemView.Listing listing(AuctionRow row) {
+        boolean held = row.state() != AuctionRow.State.RUNNING && row.state() != AuctionRow.State.PREPARED;
+        String style = row.isOver() ? "over" : held ? "electing" : "open";
+        String keywords = String.join(
+                " ",
+                row.auctionId(),
+                row.leader(),
+                row.state().word(),
+                row.mine().label());
+        return new ItemView.Listing(row.mine(), false, row.leader(), row.remaining(), style, keywords);
+    }
+
+    private static ItemView.Clock clock(AuctionRow row) {
         if (row.state() == AuctionRow.State.PREPARED) {
             return new ItemView.Clock(ItemView.Section.UPCOMING, -1, false);
         }

@@ -13,6 +13,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
+import org.gavel.desktop.screens.bidform.ListingTable;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.screens.sale.LotDetail;
 import org.gavel.desktop.ui.Desk;
@@ -29,8 +30,7 @@ final class Board extends HBox {
 
     private final Desk desk;
     private final PublishedPhotos photos;
-    private final BoardTable table;
-    private final ItemBrowser<BoardTable.Choice> browser;
+    private final ItemBrowser browser;
     private final EmptyBoard empty;
     private final LotDetail detail;
     private final Label state = Labels.untruncated("", "chip", "warning");
@@ -67,9 +67,8 @@ final class Board extends HBox {
         this.detail = detail;
         photos = new PublishedPhotos(desk);
         Fxml.loadInto(this, "auctions-board.fxml");
-        table = new BoardTable(actions.select());
-        browser = new ItemBrowser<>(
-                "auction", List.of(BoardTable.Choice.values()), table, actions.select(), actions.changed());
+        ListingTable table = ListingTable.ofAuctions(desk, actions.select());
+        browser = new ItemBrowser("auction", table, actions.select(), actions.changed());
         browser.search().setId(Ids.Auctions.FILTER);
         browser.search().setAccessibleText("Search auctions");
         empty = new EmptyBoard(desk, actions.start(), actions.startSale());
@@ -87,8 +86,6 @@ final class Board extends HBox {
         state.setId(Ids.Auctions.DETAIL_STATE);
         release = new ReleaseButton(desk);
         detail.addToFoot(state, release);
-        desk.letters().addListener((property, was, now) -> table.setFontSize(now.intValue()));
-        table.setFontSize(desk.letters().get());
     }
 
     /** Returns the area on which a lot list can be dropped. */
@@ -120,17 +117,7 @@ final class Board extends HBox {
         ClusterView view = desk.view().get();
         browser.setNoun(desk.event().isPresent() ? "sale" : "auction");
         List<AuctionRow> rows = model.rows();
-        List<AuctionRow> matching = rows.stream()
-                .filter(row -> browser.filter().takes(row)
-                        && row.matches(browser.search().getText()))
-                .toList();
-        if (browser.arrange(
-                rows.size(), choice -> rows.stream().filter(choice::takes).count())) {
-            browser.showCards(
-                    matching.stream().map(row -> AuctionViews.item(row, photos)).toList(), selected);
-        } else {
-            table.show(matching, selected);
-        }
+        browser.show(rows.stream().map(row -> AuctionViews.item(row, photos)).toList(), selected);
         browser.setVisible(!rows.isEmpty());
         empty.setVisible(rows.isEmpty());
         empty.show(view, starting);

@@ -1,11 +1,11 @@
 package org.gavel.desktop.screens.bidform;
 
 import atlantafx.base.controls.CustomTextField;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.ToLongFunction;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
@@ -22,21 +22,17 @@ import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 
-/**
- * A search field and filters above a list of items. A short list appears as cards, unless the user prefers the table.
- *
- * @param <F> the filters, whose {@code toString} is their label; the first one shows everything
- */
-public final class ItemBrowser<F> extends VBox {
+/** A search field and filters above a list of items. A short list appears as cards unless the user prefers a table. */
+public final class ItemBrowser extends VBox {
     /** A longer list is quicker to scan and to draw as a table. */
     public static final int CARDS_MAX = 24;
 
     /** The filters move to a row of their own if the search field would be narrower than this. */
     private static final double SEARCH_EM_MIN = 11;
 
-    private final Map<F, ToggleButton> buttons = new LinkedHashMap<>();
+    private final Map<ItemFilter, ToggleButton> buttons = new EnumMap<>(ItemFilter.class);
     private final ItemGrid grid;
-    private final Node table;
+    private final ListingTable table;
     private final Runnable changed;
 
     @FXML
@@ -54,14 +50,14 @@ public final class ItemBrowser<F> extends VBox {
     @FXML
     private StackPane area;
 
-    private F filter;
+    private ItemFilter filter = ItemFilter.ALL;
 
     /**
      * @param noun what an item is called, such as "lot"
      * @param onSelect receives the key of the card that the user selects
      * @param changed called when the search, the filter or the layout has changed
      */
-    public ItemBrowser(String noun, List<F> choices, Node table, Consumer<String> onSelect, Runnable changed) {
+    public ItemBrowser(String noun, ListingTable table, Consumer<String> onSelect, Runnable changed) {
         Fxml.loadInto(this, "item-browser.fxml");
         this.table = table;
         this.changed = changed;
@@ -72,15 +68,14 @@ public final class ItemBrowser<F> extends VBox {
         setNoun(noun);
         search.setTooltip(new Tooltip(KeyNames.in("Search (Ctrl+F)")));
         search.textProperty().addListener((property, was, now) -> changed.run());
-        for (F choice : choices) {
-            ToggleButton button = new ToggleButton(choice.toString(), Labels.untruncated("", "subtle"));
+        for (ItemFilter choice : ItemFilter.values()) {
+            ToggleButton button = new ToggleButton(choice.label(), Labels.untruncated("", "subtle"));
             button.setContentDisplay(ContentDisplay.RIGHT);
             button.setMinWidth(USE_PREF_SIZE);
             button.setOnAction(event -> filter(choice));
             buttons.put(choice, button);
         }
         filters.getChildren().setAll(buttons.values());
-        filter = choices.get(0);
         buttons.get(filter).setSelected(true);
         area.getChildren().setAll(grid);
         widthProperty().addListener((property, was, now) -> placeFilters());
@@ -118,33 +113,29 @@ public final class ItemBrowser<F> extends VBox {
         return search;
     }
 
-    public F filter() {
-        return filter;
-    }
-
     /** Selects a filter. */
-    public void filter(F choice) {
+    public void filter(ItemFilter choice) {
         filter = choice;
         buttons.forEach((each, button) -> button.setSelected(each.equals(choice)));
         changed.run();
     }
 
-    /**
-     * Updates the filters, and chooses between the cards and the table.
-     *
-     * @param count the number of items that a filter lets through; a filter that would change nothing is hidden
-     * @return whether the cards are shown
-     */
-    public boolean arrange(int total, ToLongFunction<F> count) {
-        boolean first = true;
-        for (Map.Entry<F, ToggleButton> each : buttons.entrySet()) {
-            long matching = count.applyAsLong(each.getKey());
-            ToggleButton button = each.getValue();
-            ((Label) button.getGraphic()).setText(Long.toString(matching));
-            button.setAccessibleText(button.getText() + ", " + matching);
-            Visibility.show(first || button.isSelected() || matching > 0 && matching < total, button);
-            first = false;
-        }
+    /** Returns the items that the filter and the search let through. */
+    public List<ItemView> matching(List<ItemView> all) {
+        List<String> words =
+                List.of(search.getText().strip().toLowerCase(Locale.ROOT).split("\\s+"));
+        return all.stream().filter(filter).filter(item -> item.hasAll(words)).toList();
+    }
+
+    /** Shows the matching items as cards or in the table. A filter that would change nothing is hidden. */
+    public void show(List<ItemView> all, String selectedKey) {
+        int total = all.size();
+        buttons.forEach((each, button) -> {
+            long count = all.stream().filter(each).count();
+            ((Label) button.getGraphic()).setText(Long.toString(count));
+            button.setAccessibleText(button.getText() + ", " + count);
+            Visibility.show(each == ItemFilter.ALL || button.isSelected() || count > 0 && count < total, button);
+        });
         Visibility.show(total <= CARDS_MAX, asTable);
         placeFilters();
         Node wanted = total <= CARDS_MAX && !asTable.isSelected() ? grid : table;
@@ -155,12 +146,11 @@ public final class ItemBrowser<F> extends VBox {
                 wanted.requestFocus();
             }
         }
-        return wanted == grid;
-    }
-
-    /** Shows these items as cards. */
-    public void showCards(List<ItemView> items, String selectedKey) {
-        grid.show(items, selectedKey);
+        if (wanted == grid) {
+            grid.show(matching(all), selectedKey);
+        } else {
+            table.show(matching(all), selectedKey);
+        }
     }
 
     /** Returns the container of the cards or the table, for key and mouse handlers. */

@@ -1,14 +1,16 @@
 package org.gavel.desktop.screens.bidform;
 
+import java.util.List;
+import java.util.Locale;
 import org.gavel.node.text.Durations;
 
 /**
- * An auction or a lot, as its card and its detail panel show it.
+ * An auction or a lot, as its card, its row and its detail panel show it.
  *
  * @param key identifies the item among those on the screen
  * @param status a short text on who is winning or how the item ended
  */
-public record ItemView(String key, About about, Price price, Clock clock, Badge badge, String status) {
+public record ItemView(String key, About about, Price price, Clock clock, Badge badge, String status, Listing listing) {
     /** An item with less time left than this is ending soon. */
     public static final long SOON_MS = 120_000;
 
@@ -63,7 +65,7 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
             leftMs = leftMs < 0 ? -1 : leftMs / 1_000 * 1_000;
         }
 
-        public boolean isEndingSoon() {
+        boolean isEndingSoon() {
             return section == Section.OPEN && leftMs >= 0 && leftMs < SOON_MS;
         }
 
@@ -86,6 +88,29 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
         String phrase() {
             return section != Section.OPEN || leftMs < 0 ? figure() : figure() + (stopped ? " paused" : " left");
         }
+    }
+
+    /**
+     * What only the table, the filters and the search use.
+     *
+     * @param leader the high bidder
+     * @param state the time left, or a word in its place
+     * @param style the style class of the row: open, to-come, electing or over
+     * @param keywords what the search finds besides the key, the title and the description
+     */
+    public record Listing(Mine mine, boolean starred, String leader, String state, String style, String keywords) {}
+
+    /** Returns whether every word is a prefix of the key, or occurs in the title, description or keywords. */
+    boolean hasAll(List<String> words) {
+        return words.stream()
+                .allMatch(word -> key.toLowerCase(Locale.ROOT).startsWith(word)
+                        || String.join(" ", about.title(), about.description(), listing.keywords())
+                                .toLowerCase(Locale.ROOT)
+                                .contains(word));
+    }
+
+    String titleWithStock() {
+        return about.title() + (price.stock().isEmpty() ? "" : " · " + price.stock());
     }
 
     /** Returns the text for a screen reader. */

@@ -3,13 +3,9 @@ package org.gavel.desktop.screens.sale;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.gavel.desktop.screens.bidform.BidOrigin;
-import org.gavel.node.text.Durations;
 import org.gavel.node.text.SaleSentences;
-import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.AuctionEvent;
@@ -24,40 +20,9 @@ final class LotText {
 
     private LotText() {}
 
-    /**
-     * Returns a state such as "2:08", "open" or "sold", or an empty string before the lot opens.
-     *
-     * @param leftMs the remaining time, or -1 if the lot has no closing time
-     */
-    static String state(LotRow row, long leftMs) {
-        return isSoldOut(row.lot())
-                ? "sold out"
-                : leftMs >= 0
-                        ? Durations.clock(leftMs)
-                        : row.lot().phase() == LotPhase.WAITING ? "" : row.lot().state();
-    }
-
-    static boolean isSoldOut(LotInfo lot) {
-        return lot.hasFixedPrice() && lot.fixedPrice().isSoldOut();
-    }
-
-    /** Returns the title, followed by how many are sold and left if the lot has a fixed price. */
-    static String titleWithStock(LotInfo lot) {
-        return lot.title() + (lot.hasFixedPrice() ? " · " + lot.fixedPrice().describe() : "");
-    }
-
     /** Returns "going once" or "going twice", or an empty string before the clerk's first call. */
     static String calls(LotInfo lot) {
         return !lot.isOpen() || lot.calls() == 0 ? "" : lot.calls() == 1 ? "going once" : "going twice";
-    }
-
-    /** Returns whether every search word is a prefix of the lot's number or occurs in its title or description. */
-    static boolean hasAll(LotRow row, String... words) {
-        String number = row.number().toLowerCase(Locale.ROOT);
-        String text = (row.lot().title() + " "
-                        + (row.lot().description() == null ? "" : row.lot().description()))
-                .toLowerCase(Locale.ROOT);
-        return Stream.of(words).allMatch(word -> word.isEmpty() || number.startsWith(word) || text.contains(word));
     }
 
     /**

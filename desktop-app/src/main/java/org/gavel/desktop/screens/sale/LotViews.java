@@ -10,6 +10,7 @@ import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.SalePhase;
@@ -17,12 +18,13 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
 
-/** Turns a sale's lots into what the cards and the detail panel show. */
+/** Turns a sale's lots into what the cards, the table and the detail panel show. */
 final class LotViews {
     private LotViews() {}
 
     static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
+        ItemView.Clock clock = clock(sale, row, nowMs);
         Optional<ResultRow> corrected = sale.correction(lot)
                 .filter(ResultRow::isSold)
                 .filter(now ->
@@ -50,11 +52,23 @@ final class LotViews {
                                                 .orElse(lot.priceCents())),
                                 lot.bids(),
                                 lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
-                clock(sale, row, nowMs),
+                clock,
                 sale.correction(lot)
                         .map(now -> now.isSold() ? Badge.SOLD : Badge.NOT_SOLD)
                         .orElseGet(() -> row.mine().badgeOr(badge(row))),
-                sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)));
+                sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)),
+                listing(row, clock));
+    }
+
+    private static ItemView.Listing listing(LotRow row, ItemView.Clock clock) {
+        LotInfo lot = row.lot();
+        String state = clock.leftMs() >= 0 ? Durations.clock(clock.leftMs()) : isWaiting(lot) ? "" : lot.state();
+        String style = lot.isOpen() ? "open" : isWaiting(lot) ? "to-come" : "over";
+        return new ItemView.Listing(row.mine(), row.starred(), "", isSoldOut(lot) ? "sold out" : state, style, "");
+    }
+
+    private static boolean isSoldOut(LotInfo lot) {
+        return lot.hasFixedPrice() && lot.fixedPrice().isSoldOut();
     }
 
     private static String corrected(SaleModel sale, ResultRow now) {
@@ -64,7 +78,7 @@ final class LotViews {
                 : "Corrected: the sale was voided";
     }
 
-    static ItemView.Clock clock(SaleModel sale, LotRow row, long nowMs) {
+    private static ItemView.Clock clock(SaleModel sale, LotRow row, long nowMs) {
         if (row.lot().isOpen()) {
             return new ItemView.Clock(ItemView.Section.OPEN, sale.leftMs(row.lot(), nowMs), sale.isClockStopped());
         }
@@ -86,7 +100,7 @@ final class LotViews {
     }
 
     private static Badge badge(LotRow row) {
-        if (LotText.isSoldOut(row.lot())) {
+        if (isSoldOut(row.lot())) {
             return Badge.SOLD_OUT;
         }
         if (row.lot().isOpen() || isWaiting(row.lot())) {
@@ -118,7 +132,7 @@ final class LotViews {
         if (lot.hasFixedPrice()) {
             return isWaiting(lot)
                     ? "Not open yet."
-                    : LotText.isSoldOut(lot)
+                    : isSoldOut(lot)
                             ? "Sold out."
                             : lot.isOpen() ? "Buy it at the fixed price." : "No longer on sale.";
         }

@@ -1,16 +1,16 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
+import org.gavel.desktop.screens.bidform.ItemFilter;
 import org.gavel.desktop.screens.bidform.ItemView;
+import org.gavel.desktop.screens.bidform.ListingTable;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 
@@ -21,11 +21,9 @@ final class LotsPane extends HBox implements SaleTab {
     private final Desk desk;
     private final BidSender bids;
     private final Pictures pictures;
-    private final LotsTable table;
-    private final ItemBrowser<LotsTable.Choice> browser;
+    private final ItemBrowser browser;
     private final TextField search;
     private final LotDetail card;
-    private List<LotRow> matching = List.of();
     private SaleModel sale;
     private String chosen = "";
     /** Whether the selection follows the current lot. It does so until the user selects another lot. */
@@ -36,10 +34,10 @@ final class LotsPane extends HBox implements SaleTab {
         this.desk = desk;
         bids = new BidSender(desk, sales, this::refresh);
         this.pictures = pictures;
-        table = new LotsTable(() -> sale, () -> desk.view().get().nowMs(), this::choose, this::star);
         card = new LotDetail(desk, "lot", bids);
         card.setOnStar(() -> star(chosen));
-        browser = new ItemBrowser<>("lot", List.of(LotsTable.Choice.values()), table, this::choose, this::refresh);
+        ListingTable table = ListingTable.ofLots(desk, this::choose, this::star);
+        browser = new ItemBrowser("lot", table, this::choose, this::refresh);
         getStyleClass().add("content");
         search = browser.search();
         search.setId(Ids.Sale.SEARCH);
@@ -49,8 +47,6 @@ final class LotsPane extends HBox implements SaleTab {
         card.prefWidthProperty().bind(widthProperty().multiply(CARD_SHARE));
         getChildren().addAll(browser, card);
         browser.area().addEventFilter(KeyEvent.KEY_PRESSED, this::onListKey);
-        desk.letters().addListener((property, was, now) -> table.setFontSize(now.intValue()));
-        table.setFontSize(desk.letters().get());
     }
 
     @Override
@@ -77,15 +73,7 @@ final class LotsPane extends HBox implements SaleTab {
         if (follows && front != null || chosen.isEmpty() && !sale.rows().isEmpty()) {
             chosen = front != null ? front.number() : sale.rows().get(0).number();
         }
-        String[] words = search.getText().strip().toLowerCase(Locale.ROOT).split("\\s+");
-        matching = filtered(browser.filter())
-                .filter(row -> LotText.hasAll(row, words))
-                .toList();
-        if (browser.arrange(sale.rows().size(), choice -> filtered(choice).count())) {
-            browser.showCards(matching.stream().map(this::item).toList(), chosen);
-        } else {
-            table.show(matching, chosen);
-        }
+        browser.show(items(), chosen);
         LotRow row = sale.row(chosen);
         card.setVisible(row != null);
         if (row != null) {
@@ -96,9 +84,8 @@ final class LotsPane extends HBox implements SaleTab {
         }
     }
 
-    private Stream<LotRow> filtered(LotsTable.Choice choice) {
-        long nowMs = desk.view().get().nowMs();
-        return sale.rows().stream().filter(row -> choice.matches(row, LotViews.clock(sale, row, nowMs)));
+    private List<ItemView> items() {
+        return sale.rows().stream().map(this::item).toList();
     }
 
     private ItemView item(LotRow row) {
@@ -114,14 +101,13 @@ final class LotsPane extends HBox implements SaleTab {
     private void onSearchKey(KeyEvent event) {
         if (event.getCode() == KeyCode.ENTER || event.getCode() == KeyCode.DOWN) {
             event.consume();
-            List<LotRow> found = matching;
+            List<String> found =
+                    browser.matching(items()).stream().map(ItemView::key).toList();
             if (!found.isEmpty()) {
                 choose(found.stream()
-                        .filter(row ->
-                                row.number().equalsIgnoreCase(search.getText().strip()))
+                        .filter(search.getText().strip()::equalsIgnoreCase)
                         .findFirst()
-                        .orElse(found.get(0))
-                        .number());
+                        .orElse(found.get(0)));
                 browser.list().requestFocus();
             }
         }
@@ -170,10 +156,10 @@ final class LotsPane extends HBox implements SaleTab {
     /** Shows a lot for a notice's action, or all of the user's lots if the number is empty. */
     void showLot(String number) {
         if (number.isEmpty()) {
-            browser.filter(LotsTable.Choice.MINE);
+            browser.filter(ItemFilter.MINE);
         } else {
             search.clear();
-            browser.filter(LotsTable.Choice.ALL);
+            browser.filter(ItemFilter.ALL);
             choose(number);
             card.focusBid();
         }
