@@ -120,11 +120,11 @@ class RoomTest {
         studio.press(Ids.Sale.part("lots"));
         fill("#" + Ids.Sale.PAGE + " .text-field", "Dinner");
         robot.push(KeyCode.ENTER);
-        studio.press("purchase-more");
-        studio.press("purchase-buy");
-        studio.awaitText("#purchase-question", "Buy 2 for €20?");
-        studio.press(Ids.yes("purchase-question"));
-        studio.awaitText("#purchase", "You bought 2 for €20.");
+        studio.press("bid-more");
+        studio.press("bid-button");
+        studio.awaitText("#bid-question", "Buy 2 for €20?");
+        studio.press("bid-yes");
+        studio.awaitText("#bid-message", "You bought 2 for €20.");
         studio.awaitText("#" + Ids.Sale.MINE, "to pay €20");
         studio.awaitText("#" + Ids.Sale.PAGE, "2 sold, 2 left");
 

@@ -185,7 +185,8 @@ final class AuctionViews {
                 true,
                 lot != null && row.mine().isHighBidder() ? lot.maximumCents() : null,
                 lot != null ? lot.buyNowCents() : null,
-                false);
+                false,
+                0);
     }
 
     private static String closedWhy(BoardEntry entry, boolean readOnly, ClusterView view) {

@@ -262,7 +262,7 @@ public final class BidForm extends VBox {
         }
         updating = false;
         // The field is never disabled, because the focus would jump to the next control.
-        amount.setEditable(model.isOpen() && !model.isLocked());
+        amount.setEditable(model.isOpen() && !model.isLocked() && !model.isCounting());
         amount.setOpacity(model.isOpen() ? 1 : 0.5);
         less.setDisable(!model.canStep(-1));
         more.setDisable(!model.canStep(1));
@@ -286,8 +286,12 @@ public final class BidForm extends VBox {
         Visibility.show(choice, kinds);
         Visibility.show(!choice, heading);
         (model.isMaximum() ? maximum : plain).setSelected(true);
-        amount.setAccessibleText(model.isMaximum() ? "Your maximum" : "Amount of your bid");
-        Offer purchase = model.purchase();
+        boolean counting = model.isCounting();
+        heading.setText(counting ? "Your purchase" : "Your bid");
+        amount.setAccessibleText(counting ? "How many" : model.isMaximum() ? "Your maximum" : "Amount of your bid");
+        less.setAccessibleText(counting ? "One fewer" : "Lower the amount by one increment");
+        more.setAccessibleText(counting ? "One more" : "Raise the amount by one increment");
+        Offer purchase = counting ? null : model.purchase();
         if (purchase == null && buyNow.isFocused()) {
             focusAfterBid();
         }

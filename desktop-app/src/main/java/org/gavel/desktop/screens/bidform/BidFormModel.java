@@ -13,7 +13,7 @@ import org.gavel.protocol.text.Money;
  * <p>The amount is either a plain bid or a maximum. It follows the minimum bid, or the user's standing maximum, until
  * the user changes it; a typed amount is never overwritten. The form is locked from sending until the answer. The
  * client keeps the bid's session and command number through every retry and failover, so one submission is exactly one
- * bid.
+ * bid. For a lot with a fixed price, the form holds how many to buy in place of an amount.
  */
 public final class BidFormModel {
     /** The time that a user needs to read a new amount. A user who bids sooner meant the previous one. */
@@ -51,6 +51,9 @@ public final class BidFormModel {
     /** The amount of the accepted bid, or -1 if the bid is known only from the auction's result. */
     private long acceptedCents = -1;
 
+    /** How many to buy at a fixed price, or 0 if the item takes bids. */
+    private int count;
+
     private boolean suggested = true;
     /** The time before which the suggested amount is too new to be sent. */
     private long readAtMs = Long.MIN_VALUE;
@@ -73,6 +76,11 @@ public final class BidFormModel {
     /** Updates the auction's current state. */
     public void market(BidStanding now, long atMs) {
         standing = now;
+        count = Math.min(Math.max(1, count), now.options().countMax());
+        if (isCounting()) { // The clerk may have given the lot a fixed price since the user typed.
+            suggested = true;
+            kind = BidKind.BID;
+        }
         if (atMs < nowMs) {
             readAtMs = Long.MIN_VALUE; // Another feed has another clock.
         }
@@ -107,6 +115,9 @@ public final class BidFormModel {
 
     /** The amount of a maximum has a line of its own in the form. */
     private String acceptance() {
+        if (offer.count() > 0) {
+            return "You bought " + offer.count() + " for " + offer.total(standing.money());
+        }
         return "Your " + (offer.kind() == BidKind.MAXIMUM ? "maximum" : offer.phrase(standing.money()))
                 + " was accepted";
     }
@@ -143,6 +154,11 @@ public final class BidFormModel {
         return kind == BidKind.MAXIMUM;
     }
 
+    /** Returns whether the form buys at a fixed price. */
+    public boolean isCounting() {
+        return count > 0;
+    }
+
     private String minimumText() {
         return standing.minimumCents() < 0 ? "" : format(standing.minimumCents());
     }
@@ -172,7 +188,7 @@ public final class BidFormModel {
 
     /** Records the text that the user typed. */
     public void type(String newText) {
-        if (phase == Phase.SENDING || newText.equals(text)) {
+        if (phase == Phase.SENDING || isCounting() || newText.equals(text)) {
             return;
         }
         text = newText;
@@ -188,7 +204,10 @@ public final class BidFormModel {
         }
         long cents = amount().orElse(-1L);
         long next = cents + increments * standing.incrementCents();
-        if (cents >= leastCents() && next > leastCents()) {
+        if (isCounting()) {
+            count += increments;
+            become(Phase.EDITING, "");
+        } else if (cents >= leastCents() && next > leastCents()) {
             type(format(next));
         } else if (isLowerable()) {
             type(format(leastCents()));
@@ -199,6 +218,10 @@ public final class BidFormModel {
 
     /** Returns whether a step in this direction would change the amount. */
     public boolean canStep(int increments) {
+        if (isCounting()) {
+            int next = count + increments;
+            return !isLocked() && next >= 1 && next <= standing.options().countMax();
+        }
         long cents = amount().orElse(-1L);
         return isOpen()
                 && !isLocked()
@@ -225,6 +248,9 @@ public final class BidFormModel {
         if (!canSubmit()) {
             return Optional.empty();
         }
+        if (isCounting()) {
+            return propose(purchase());
+        }
         if (suggested && nowMs < readAtMs) {
             if (phase != Phase.ACCEPTED || !standing.leads()) {
                 become(Phase.FAILED, "No bid was sent, because the amount had just changed. Check it and bid again.");
@@ -244,7 +270,7 @@ public final class BidFormModel {
     /** Returns the purchase that is on offer, or null. */
     Offer purchase() {
         Long cents = standing.options().buyNowCents();
-        return cents == null || !isOpen() ? null : new Offer(BidKind.BUY_NOW, cents);
+        return cents == null || !isOpen() ? null : new Offer(BidKind.BUY_NOW, cents, count);
     }
 
     boolean canBuyNow() {
@@ -253,8 +279,9 @@ public final class BidFormModel {
 
     private Optional<Offer> propose(Offer next) {
         offer = next;
-        Optional<BidConfirmation> needed =
-                BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
+        Optional<BidConfirmation> needed = isCounting()
+                ? Optional.of(BidConfirmation.beforePurchase(count, next.cents(), standing.money()::format))
+                : BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
         if (needed.isPresent()) {
             become(Phase.ASKING, "");
             confirmation = needed.get();
@@ -303,6 +330,7 @@ public final class BidFormModel {
                     outbid ? offer.outbidAtOnce(standing.money()) : acceptance());
             acceptedCents = result.seq() > 0 ? offer.cents() : -1;
             suggested = true;
+            count = Math.min(count, 1);
         } else {
             become(
                     Phase.REJECTED,
@@ -320,12 +348,14 @@ public final class BidFormModel {
 
     /**
      * Records that the answer timed out. The bid may still be accepted, so sending the amount again would be a second
-     * bid. A maximum or a purchase can safely be repeated.
+     * bid. A maximum or a buy-now can safely be repeated, but a purchase at a fixed price would buy more.
      */
     public void unanswered() {
         String advice = offer.kind() == BidKind.BID
                 ? "It may still be accepted, so don't repeat it. The result will appear here."
-                : "It may still be accepted, and it is safe to send it again.";
+                : offer.count() > 0
+                        ? "It may still go through, so look at the buyers before you repeat it."
+                        : "It may still be accepted, and it is safe to send it again.";
         become(Phase.UNANSWERED, "No answer yet to your " + offer.phrase(standing.money()) + ". " + advice);
     }
 
@@ -345,7 +375,8 @@ public final class BidFormModel {
                     case UNANSWERED -> offer.kind() != BidKind.BID;
                     case ASKING, SENDING -> false;
                 };
-        return free && !text.isEmpty() && isEnough() && !(isMaximum() && isOwnMaximum(cents));
+        return isCounting()
+ ? canBuyNow() : free && !text.isEmpty() && isEnough() && !(isMaximum() && isOwnMaximum(cents));
     }
 
     public boolean isLocked() {
@@ -425,7 +456,7 @@ public final class BidFormModel {
     /** Returns whether the message reports an accepted bid that is winning. */
     public boolean isGood() {
         return phase == Phase.ACCEPTED
-                && standing.leads()
+                && (standing.leads() || isCounting())
                 && !standing.belowReserve()
                 && isOpen()
                 && standing.waiting().isEmpty();
@@ -443,6 +474,9 @@ public final class BidFormModel {
     public String buttonText() {
         if (phase == Phase.SENDING) {
             return "Sending…";
+        }
+        if (isCounting()) {
+            return new Offer(BidKind.BUY_NOW, standing.priceCents(), count).action(standing.money()) + "…";
         }
         return amount().map(cents -> new Offer(kind, cents).action(standing.money()))
                 .orElse("Bid");
@@ -463,7 +497,7 @@ public final class BidFormModel {
     }
 
     public String text() {
-        return text;
+        return isCounting() ? Integer.toString(count) : text;
     }
 
     public Phase phase() {

@@ -34,9 +34,11 @@ public record BidStanding(
      * @param maximumCents the user's own maximum while the user is winning, or null
      * @param buyNowCents the buy-now price while it is offered, or null
      * @param acceptable whether a clerk may sell at a maximum that stays below the reserve
+     * @param countMax how many one purchase at a fixed price may take, or 0 if the item takes bids
      */
-    public record Options(boolean takesMaximums, Long maximumCents, Long buyNowCents, boolean acceptable) {
-        public static final Options NONE = new Options(false, null, null, false);
+    public record Options(
+            boolean takesMaximums, Long maximumCents, Long buyNowCents, boolean acceptable, int countMax) {
+        public static final Options NONE = new Options(false, null, null, false, 0);
     }
 
     /** Returns a state in which nobody can bid, for this reason. */

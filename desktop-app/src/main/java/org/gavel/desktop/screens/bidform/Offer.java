@@ -3,8 +3,16 @@ package org.gavel.desktop.screens.bidform;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.protocol.auction.BidKind;
 
-/** What the bid form sends: a bid, a maximum or a purchase at the buy-now price. */
-public record Offer(BidKind kind, long cents) {
+/**
+ * What the bid form sends: a bid, a maximum or a purchase.
+ *
+ * @param count how many are bought at a fixed price, or 0 if the item takes bids
+ */
+public record Offer(BidKind kind, long cents, int count) {
+    public Offer(BidKind kind, long cents) {
+        this(kind, cents, 0);
+    }
+
     /** Returns a phrase such as "maximum of €50". */
     public String phrase(MoneyFormat money) {
         String noun =
@@ -13,7 +21,7 @@ public record Offer(BidKind kind, long cents) {
                     case MAXIMUM -> "maximum of ";
                     case BUY_NOW -> "purchase for ";
                 };
-        return noun + money.format(cents);
+        return noun + total(money);
     }
 
     /** Returns the label of the button that sends this offer. */
@@ -22,9 +30,13 @@ public record Offer(BidKind kind, long cents) {
                 switch (kind) {
                     case BID -> "Bid ";
                     case MAXIMUM -> "Bid up to ";
-                    case BUY_NOW -> "Buy now for ";
+                    case BUY_NOW -> count == 0 ? "Buy now for " : "Buy " + count + " for ";
                 };
-        return verb + money.format(cents);
+        return verb + total(money);
+    }
+
+    String total(MoneyFormat money) {
+        return money.format(Math.max(1, count) * cents);
     }
 
     /** Returns the sentence, without its full stop, for an offer that was accepted and outbid in the same step. */

@@ -159,7 +159,7 @@ public final class BidSender {
                                 model.failed(Failures.message(failure));
                             }
                             // The list of lots shows an accepted bid by itself.
-                            if (model != shown && (target.lot().isEmpty() || model.isError())) {
+                            if (model != shown && (target.lot().isEmpty() || model.isError() || offer.count() > 0)) {
                                 notifyUser(model, model.message(), model.isError());
                             }
                             changed.run();
@@ -168,9 +168,10 @@ public final class BidSender {
     }
 
     private CompletableFuture<BidResult> request(Target target, Offer offer) {
+        SaleWord word = SaleWord.bid(offer.kind(), target.lot(), offer.cents(), 0);
         return target.lot().isEmpty() && offer.kind() == BidKind.BID
                 ? desk.house().bid(target.auctionId(), offer.cents(), null)
-                : desk.house().say(target.auctionId(), SaleWord.bid(offer.kind(), target.lot(), offer.cents(), 0));
+                : desk.house().say(target.auctionId(), offer.count() > 0 ? word.times(offer.count()) : word);
     }
 
     private Optional<SaleModel> saleOf(Target target) {
@@ -194,7 +195,7 @@ public final class BidSender {
     }
 
     private void notifyUser(BidFormModel model, String sentence, boolean trouble) {
-        String title = "Your bid on " + model.title();
+        String title = (model.isCounting() ? "Your purchase of " : "Your bid on ") + model.title();
         desk.notify(trouble ? Notice.warning(title, sentence) : Notice.of(title, sentence));
     }
 }

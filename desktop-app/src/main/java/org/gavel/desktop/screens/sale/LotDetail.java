@@ -7,7 +7,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
@@ -32,13 +31,16 @@ public final class LotDetail extends VBox {
     private final PriceChart chart = new PriceChart();
     private final Tooltip wholeCaption = new Tooltip();
     private final BidForm form;
-    private final PurchaseForm purchase;
 
     @FXML
     private VBox body;
 
     @FXML
     private BidHistory history;
+
+    /** Stands in for the history if the item takes no bids. */
+    @FXML
+    private Label notes;
 
     @FXML
     private HBox foot;
@@ -62,13 +64,11 @@ public final class LotDetail extends VBox {
         body.setId(idPrefix + "-detail");
         summary = new ItemSummary(idPrefix);
         form = bids.newForm();
-        purchase = new PurchaseForm(desk);
-        VBox.setVgrow(purchase, Priority.ALWAYS);
         body.getChildren()
                 .addAll(
                         0,
-                        desk.readOnly() ? List.of(summary, purchase, chart) : List.of(summary, form, purchase, chart));
-        Visibility.show(false, purchase, chart, star);
+                        desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
+        Visibility.show(false, notes, chart, star);
         wholeCaption.getStyleClass().add("telling");
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
         summary.setOnPhotoClicked(enlarge::fire);
@@ -109,11 +109,9 @@ public final class LotDetail extends VBox {
         bids.choose(sale, row.number(), row.name(), LotViews.standing(sale, row));
         show(sale, row.number(), item, row.lot().bids() > 0 ? row.lot().priceCents() : -1, sale.money());
         boolean fixed = row.lot().hasFixedPrice();
-        Visibility.show(fixed, purchase);
+        Visibility.show(fixed, notes);
         Visibility.show(!fixed, history);
-        if (fixed) {
-            purchase.show(sale, row);
-        }
+        notes.setText(fixed ? LotViews.buyers(sale, row.lot().fixedPrice()) : "");
         int permille = fixed ? 0 : sale.info().premiumPermille();
         caption.setWrapText(true);
         caption.setText(
@@ -123,7 +121,7 @@ public final class LotDetail extends VBox {
                                 + "% buyer's premium is added to the winning bid.");
         star.setText(row.starred() ? "Remove star" : "Star");
         Visibility.show(!sale.isOver(), star);
-        Visibility.show(!sale.isOver() && !fixed, form);
+        Visibility.show(!sale.isOver() && !(fixed && row.lot().phase().isOver()), form);
     }
 
     private void show(SaleModel sale, String lot, ItemView item, long highCents, MoneyFormat money) {
@@ -135,15 +133,6 @@ public final class LotDetail extends VBox {
 
     /** Moves the focus to the amount when the user presses B. */
     public void focusBid() {
-        if (purchase.isVisible()) {
-            purchase.focus();
-        } else {
-            form.focusAmount();
-        }
-    }
-
-    /** Asks whether to buy the lot, which has a fixed price. */
-    void askToBuy() {
-        purchase.ask();
+        form.focusAmount();
     }
 }

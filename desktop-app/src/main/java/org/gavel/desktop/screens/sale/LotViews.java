@@ -1,8 +1,11 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
@@ -10,16 +13,22 @@ import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.bidform.Photo;
+import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
 
 /** Turns a sale's lots into what the cards, the table and the detail panel show. */
 final class LotViews {
+    /** The results list all of them. */
+    private static final int BUYERS_SHOWN = 30;
+
     private LotViews() {}
 
     static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
@@ -151,7 +160,8 @@ final class LotViews {
 
     static BidStanding standing(SaleModel sale, LotRow row) {
         LotInfo lot = row.lot();
-        long minimum = lot.isOpen() ? lot.minimumCents() : -1;
+        int countMax = lot.hasFixedPrice() ? countMax(lot.fixedPrice()) : 0;
+        long minimum = lot.isOpen() && countMax == 0 ? lot.minimumCents() : -1;
         long increment = lot.bids() > 0 && minimum > 0 ? minimum - lot.priceCents() : Steps.usual(lot.priceCents());
         return new BidStanding(
                 lot.priceCents(),
@@ -163,10 +173,16 @@ final class LotViews {
                 "",
                 sale.money(),
                 new BidStanding.Options(
-                        sale.info().takesMaximums(),
+                        sale.info().takesMaximums() && countMax == 0,
                         lot.maximumCents(),
                         lot.buyNowCents(),
-                        Boolean.FALSE.equals(lot.reserveMet())));
+                        Boolean.FALSE.equals(lot.reserveMet()),
+                        countMax));
+    }
+
+    private static int countMax(FixedPriceInfo offer) {
+        int left = Objects.requireNonNullElse(offer.left(), Purchases.PER_ORDER_MAX);
+        return Math.max(1, Math.min(Purchases.PER_ORDER_MAX, left));
     }
 
     private static String closedWhy(SaleModel sale, LotRow row) {
@@ -214,6 +230,19 @@ final class LotViews {
                         bid.accepted() ? "" : rejection(bid.reason(), money),
                         bid.origin()))
                 .toList();
+    }
+
+    /** Returns a line for each buyer at a fixed price. */
+    static String buyers(SaleModel sale, FixedPriceInfo offer) {
+        Map<Integer, Integer> counts = new LinkedHashMap<>();
+        offer.purchases().forEach(one -> counts.merge(one.paddle(), 1, Integer::sum));
+        String shown = counts.entrySet().stream()
+                .limit(BUYERS_SHOWN)
+                .map(one ->
+                        ReadingOrder.leftToRight(("Paddle " + one.getKey() + " " + sale.nameOf(one.getKey())).strip())
+                                + (one.getValue() == 1 ? "" : " × " + one.getValue()))
+                .collect(Collectors.joining("\n"));
+        return shown + (counts.size() > BUYERS_SHOWN ? "\nand " + (counts.size() - BUYERS_SHOWN) + " more" : "");
     }
 
     private static String rejection(Reason reason, MoneyFormat money) {

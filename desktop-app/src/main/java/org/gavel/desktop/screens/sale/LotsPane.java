@@ -119,11 +119,7 @@ final class LotsPane extends HBox implements SaleTab {
                 && !desk.readOnly()
                 && sale.row(chosen) != null) {
             event.consume();
-            if (sale.row(chosen).lot().hasFixedPrice()) {
-                card.askToBuy();
-            } else {
-                bids.submit(() -> {});
-            }
+            bids.submit(() -> {});
         }
     }
 

@@ -21,8 +21,14 @@ class MaximumAndBuyNowTest {
     }
 
     private void market(long priceCents, boolean leads, Long maximumCents, Long buyNowCents) {
-        Options options = new Options(true, maximumCents, buyNowCents, false);
+        Options options = new Options(true, maximumCents, buyNowCents, false, 0);
         form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options), 0);
+    }
+
+    /** Shows a lot at a fixed price of €10. */
+    private void stock(int left) {
+        Options options = new Options(false, null, left == 0 ? null : 10_00L, false, Math.max(1, left));
+        form.market(new BidStanding(10_00, -1, 1_00, false, false, "", "", EUROS, options), 0);
     }
 
     private void answer(String leader) {
@@ -127,10 +133,56 @@ class MaximumAndBuyNowTest {
     @Test
     void shouldSayThatAClerkMaySellAtAMaximumBelowTheReserve() {
         form.market(
-                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true)),
+                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0)),
                 0);
         form.useMaximum(true);
 
         assertThat(form.message()).contains("may sell to you at your full maximum");
+    }
+
+    @Test
+    void shouldBuySeveralAtAFixedPriceAfterAConfirmation() {
+        form.useMaximum(true);
+        form.type("nonsense");
+        stock(2);
+        assertThat(form.message()).isEmpty();
+        assertThat(form.canStep(-1)).isFalse();
+        form.step(1);
+        assertThat(form.canStep(1)).isFalse();
+        assertThat(form.buttonText()).isEqualTo("Buy 2 for €20…");
+
+        assertThat(form.submit()).isEmpty();
+        assertThat(form.answerQuestion(true)).contains(new Offer(BidKind.BUY_NOW, 10_00, 2));
+        assertThat(form.canSubmit()).isFalse();
+        answer("");
+        stock(0);
+
+        assertThat(form.message()).isEqualTo("You bought 2 for €20.");
+        assertThat(form.isGood()).isTrue();
+        assertThat(form.text()).isEqualTo("1");
+        assertThat(form.canSubmit()).as("sold out").isFalse();
+    }
+
+    @Test
+    void shouldWithdrawTheQuestionIfFewerAreLeft() {
+        stock(3);
+        form.step(2);
+        form.submit();
+
+        stock(2);
+
+        assertThat(form.answerQuestion(true)).isEmpty();
+        assertThat(form.text()).isEqualTo("2");
+    }
+
+    @Test
+    void shouldNotCallItSafeToRepeatAPurchaseAtAFixedPrice() {
+        stock(3);
+        form.submit();
+        form.answerQuestion(true);
+
+        form.unanswered();
+
+        assertThat(form.message()).endsWith("look at the buyers before you repeat it.");
     }
 }
