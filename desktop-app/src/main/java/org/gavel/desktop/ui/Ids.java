@@ -145,7 +145,6 @@ public final class Ids {
     /** Sales of many lots: their lots, the clerk's desk, the room's screen, the form for a new one. */
     public static final class Sale {
         public static final String PAGE = "sale-page";
-        public static final String CARD = "sale-card";
         public static final String OPEN = "sale-open";
         public static final String BACK = "sale-back";
         public static final String TITLE = "sale-title";

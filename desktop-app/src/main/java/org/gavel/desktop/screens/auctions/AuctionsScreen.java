@@ -30,6 +30,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.SaleInfo;
@@ -88,7 +89,8 @@ public final class AuctionsScreen implements Screen {
         });
         learnAnew();
         detail = new LotDetail(desk, "auction", sender(desk));
-        board = new Board(desk, detail, new Board.Actions(this::select, this::refresh, () -> starting(true), openSale::prepare, () -> BidsExport.ask(desk, model)));
+        board = new Board(desk, detail, new Board.Actions(this::select, this::refresh, () -> starting(true), openSale::prepare,
+            () -> openSale.open(selected), () -> BidsExport.ask(desk, model)));
         openSale.opensFrom(board.listArea(), () -> selected);
         if (!desk.readOnly()) {
             openSale.acceptLists(board.dropArea());
@@ -228,7 +230,7 @@ public final class AuctionsScreen implements Screen {
         ClusterView view = desk.view().get();
         refreshBid();
         AuctionRow row = model.row(selected).orElse(null);
-        openSale.show(selected);
+        openSale.show();
         boolean wasEmpty = !board.isFilled();
         boolean replaced = arrange();
         board.show(model, selected, starting.isOpen());
@@ -239,9 +241,9 @@ public final class AuctionsScreen implements Screen {
         boolean isSale = openSale.isSale(selected);
         // The panel of a sale that cannot be reached is about its quorum. An event has a banner for that.
         boolean unreachable = row != null && row.terms().sale() && !isSale && desk.event().isPresent();
-        board.showBeside(starting.isOpen() || row == null || unreachable ? null : isSale ? openSale.card() : detail);
-        if (row != null && !isSale) {
-            board.showDetail(model.entry(selected));
+        Visibility.show(!starting.isOpen() && row != null && !unreachable, detail);
+        if (row != null) {
+            board.showDetail(model.entry(selected), isSale);
         }
         if (inFront && (replaced || wasEmpty && board.isFilled() && !starting.isOpen())) {
             focus(); // The control that had the focus is gone, and the next one would be the search field.

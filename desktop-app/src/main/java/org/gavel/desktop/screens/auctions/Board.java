@@ -6,11 +6,9 @@ import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
 import org.gavel.desktop.screens.bidform.ListingTable;
@@ -36,6 +34,7 @@ final class Board extends HBox {
     private final Label state = Labels.untruncated("", "chip", "warning");
     private final Tooltip protocol = new Tooltip();
     private final ReleaseButton release;
+    private final Button open = new Button("Open the sale");
     private final Button newAuction = new Button("New auction", new FontIcon(Feather.PLUS));
 
     @FXML
@@ -53,14 +52,8 @@ final class Board extends HBox {
     @FXML
     private Button export;
 
-    @FXML
-    private VBox side;
-
-    @FXML
-    private ScrollPane scroll;
-
     /** What the user can ask for on the board. */
-    record Actions(Consumer<String> select, Runnable changed, Runnable start, Runnable startSale, Runnable export) {}
+    record Actions(Consumer<String> select, Runnable changed, Runnable start, Runnable startSale, Runnable openSale, Runnable export) {}
 
     Board(Desk desk, LotDetail detail, Actions actions) {
         this.desk = desk;
@@ -80,12 +73,15 @@ final class Board extends HBox {
             browser.addAction(newAuction);
         }
         export.setOnAction(event -> actions.export().run());
-        side.prefWidthProperty().bind(widthProperty().multiply(SIDE_SHARE));
-        detail.prefWidthProperty().bind(side.prefWidthProperty());
+        detail.prefWidthProperty().bind(widthProperty().multiply(SIDE_SHARE));
         getChildren().add(detail);
         state.setId(Ids.Auctions.DETAIL_STATE);
         release = new ReleaseButton(desk);
-        detail.addToFoot(state, release);
+        open.setId(Ids.Sale.OPEN);
+        open.getStyleClass().add("accent");
+        open.setMinWidth(USE_PREF_SIZE);
+        open.setOnAction(event -> actions.openSale().run());
+        detail.addToFoot(state, release, open);
     }
 
     /** Returns the area on which a lot list can be dropped. */
@@ -143,23 +139,18 @@ final class Board extends HBox {
                 : "";
     }
 
-    /** Shows this panel beside the list, or none if it is null. */
-    void showBeside(Node panel) {
-        boolean other = panel != null && panel != detail;
-        Visibility.show(panel == detail, detail);
-        Visibility.show(other, side);
-        if (other) {
-            scroll.setContent(panel);
-        }
-    }
-
-    /** Fills the detail panel with an auction, and says what holds it up. */
-    void showDetail(BoardEntry entry) {
+    /**
+     * Fills the detail panel with an auction, and says what holds it up.
+     *
+     * @param opens whether it is a sale that can be opened
+     */
+    void showDetail(BoardEntry entry, boolean opens) {
         AuctionRow row = entry.row();
-        detail.showAuction(entry.sale(), AuctionViews.item(row, photos));
-        release.show(row.isOver() ? "" : row.auctionId());
+        detail.showAuction(entry.sale(), AuctionViews.item(row, photos), opens);
+        Visibility.show(opens, open);
+        release.show(row.isOver() || opens ? "" : row.auctionId());
         state.setText(row.isOver() ? "ended" : row.state().word());
-        Visibility.show(!row.isOver() && row.state() != AuctionRow.State.RUNNING, state);
+        Visibility.show(!opens && !row.isOver() && row.state() != AuctionRow.State.RUNNING, state);
         protocol.setText(entry.notice());
         state.setTooltip(entry.notice().isEmpty() ? null : protocol);
     }

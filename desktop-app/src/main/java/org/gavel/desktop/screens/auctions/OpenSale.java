@@ -9,9 +9,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import org.gavel.desktop.screens.sale.ListReader;
-import org.gavel.desktop.screens.sale.SaleCard;
 import org.gavel.desktop.screens.sale.SaleForm;
-import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SalePage;
 import org.gavel.desktop.screens.sale.SaleStart;
 import org.gavel.desktop.ui.Desk;
@@ -24,7 +22,6 @@ import org.gavel.desktop.ui.ScreenId;
 final class OpenSale {
     private final Desk desk;
     private final SalePage page;
-    private final SaleCard card;
     private final SaleStart start;
     private SaleForm form;
     private boolean preparing;
@@ -41,7 +38,6 @@ final class OpenSale {
         this.desk = desk;
         this.changed = changed;
         page = new SalePage(desk, () -> open(""), id -> auctions.sale(id));
-        card = new SaleCard(this::open);
         start = new SaleStart(desk, this::started);
         form = emptyForm();
     }
@@ -129,10 +125,6 @@ final class OpenSale {
         return page;
     }
 
-    SaleCard card() {
-        return card;
-    }
-
     /** @param saleId the sale to open, or an empty string for the board */
     void open(String saleId) {
         opened = saleId;
@@ -171,20 +163,17 @@ final class OpenSale {
         return auctions.sales().containsKey(auctionId) && !auctions.isCancelled(auctionId);
     }
 
-    void show(String selected) {
+    void show() {
         if (preparing && isOpen()) {
             preparing = false;
             form = emptyForm();
         }
-        SaleModel chosen = auctions.sales().get(selected);
         if (isOpen()) {
             // An event has a banner for a delay.
             boolean explained = desk.event().isEmpty() && auctions.row(opened).isPresent();
             page.show(
                     auctions.sale(opened),
                     explained ? AuctionViews.line(auctions.entry(opened), false).notice() : "");
-        } else if (chosen != null) {
-            card.show(chosen);
         }
     }
 }

@@ -68,7 +68,7 @@ public final class LotDetail extends VBox {
                 .addAll(
                         0,
                         desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
-        Visibility.show(false, notes, chart, star);
+        Visibility.show(false, chart, star);
         wholeCaption.getStyleClass().add("telling");
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
         summary.setOnPhotoClicked(enlarge::fire);
@@ -92,15 +92,20 @@ public final class LotDetail extends VBox {
         foot.getChildren().addAll(controls);
     }
 
-    /** Shows a single auction, at which the sender already points, with its price over time and its participants. */
-    public void showAuction(SaleModel sale, ItemView item) {
+    /**
+     * Shows an auction, at which the sender already points, with its price over time and its participants.
+     *
+     * @param ofLots whether it is a sale that can be opened, of which only a summary is shown
+     */
+    public void showAuction(SaleModel sale, ItemView item, boolean ofLots) {
         BidStanding standing = bids.model().standing();
         show(sale, "", item, standing.priceCents(), standing.money());
-        Visibility.show(!item.clock().equals(ItemView.Clock.ENDED), form);
+        showNotes(ofLots ? LotViews.progress(sale) : null);
+        Visibility.show(!ofLots && !item.clock().equals(ItemView.Clock.ENDED), form);
         List<PriceStep> steps = sale.log().steps();
-        Visibility.show(heightEm() >= CHART_FROM_EM && steps.size() > 1, chart);
+        Visibility.show(!ofLots && heightEm() >= CHART_FROM_EM && steps.size() > 1, chart);
         chart.show(steps, sale.log().estimatedTimeMs(), standing.money());
-        caption.setText(LotViews.participants(sale, item));
+        caption.setText(ofLots ? "" : LotViews.participants(sale, item));
         wholeCaption.setText(caption.getText());
         caption.setTooltip(wholeCaption);
     }
@@ -109,9 +114,7 @@ public final class LotDetail extends VBox {
         bids.choose(sale, row.number(), row.name(), LotViews.standing(sale, row));
         show(sale, row.number(), item, row.lot().bids() > 0 ? row.lot().priceCents() : -1, sale.money());
         boolean fixed = row.lot().hasFixedPrice();
-        Visibility.show(fixed, notes);
-        Visibility.show(!fixed, history);
-        notes.setText(fixed ? LotViews.buyers(sale, row.lot().fixedPrice()) : "");
+        showNotes(fixed ? LotViews.buyers(sale, row.lot().fixedPrice()) : null);
         int permille = fixed ? 0 : sale.info().premiumPermille();
         caption.setWrapText(true);
         caption.setText(
@@ -129,6 +132,13 @@ public final class LotDetail extends VBox {
         about = item.about();
         Visibility.show(about.photo() != Photo.NONE, enlarge);
         history.show(LotViews.history(sale, lot, highCents, money), item.price().bids(), LotViews.noBids(sale, item));
+    }
+
+    /** @param text null to show the history */
+    private void showNotes(String text) {
+        notes.setText(text);
+        Visibility.show(text != null, notes);
+        Visibility.show(text == null, history);
     }
 
     /** Moves the focus to the amount when the user presses B. */

@@ -232,6 +232,15 @@ final class LotViews {
                 .toList();
     }
 
+    /** Returns a line on the current lot, if there is one, and another on the user's lots. */
+    static String progress(SaleModel sale) {
+        LotRow now = sale.isOver() ? null : sale.currentLot();
+        String mine = sale.mine().summary(sale.money());
+        return now == null
+                ? mine
+                : ReadingOrder.leftToRight("Now " + now.name() + ", " + sale.money().format(now.lot().priceCents())) + "\n" + mine;
+    }
+
     /** Returns a line for each buyer at a fixed price. */
     static String buyers(SaleModel sale, FixedPriceInfo offer) {
         Map<Integer, Integer> counts = new LinkedHashMap<>();
