@@ -1,19 +1,23 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javafx.fxml.FXML;
+import javafx.geometry.VPos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.layout.GridPane;
 import org.gavel.desktop.screens.auctions.ItemEditorModel.Field;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.Visibility;
@@ -39,34 +43,13 @@ final class ItemEditor {
     private TextArea description;
 
     @FXML
-    private TextField startPrice;
-
-    @FXML
-    private TextField increment;
-
-    @FXML
-    private TextField reserve;
-
-    @FXML
-    private TextField buyNow;
+    private GridPane prices;
 
     @FXML
     private Label titleMessage;
 
     @FXML
     private Label descriptionMessage;
-
-    @FXML
-    private Label startPriceMessage;
-
-    @FXML
-    private Label incrementMessage;
-
-    @FXML
-    private Label reserveMessage;
-
-    @FXML
-    private Label buyNowMessage;
 
     @FXML
     private Label refusal;
@@ -85,15 +68,28 @@ final class ItemEditor {
         save.setId(Ids.yes(ID));
         bind(Field.TITLE, title, titleMessage);
         bind(Field.DESCRIPTION, description, descriptionMessage);
-        bind(Field.START_PRICE, startPrice, startPriceMessage);
-        bind(Field.INCREMENT, increment, incrementMessage);
-        bind(Field.RESERVE, reserve, reserveMessage);
-        bind(Field.BUY_NOW, buyNow, buyNowMessage);
+        addPrice(Field.START_PRICE, "Start price", "Start price");
+        addPrice(Field.INCREMENT, "Increment", "Increment, the least step between two bids");
+        addPrice(Field.RESERVE, "Reserve (optional)", "Reserve, the lowest price at which the item is sold");
+        addPrice(Field.BUY_NOW, "Buy now (optional)", "Buy-now price, at which a bidder can end the auction at once");
         refresh();
     }
 
     void show() {
         desk.overlays().show(overlay);
+    }
+
+    private void addPrice(Field field, String name, String spoken) {
+        TextField amount = new TextField();
+        amount.setId("item-" + field.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        amount.getStyleClass().add("mono");
+        amount.setAccessibleText(spoken);
+        Label label = new Label(name);
+        label.setLabelFor(amount);
+        Label message = Labels.wrapping("");
+        GridPane.setValignment(message, VPos.TOP);
+        prices.addColumn(field.ordinal() - Field.START_PRICE.ordinal(), label, amount, message);
+        bind(field, amount, message);
     }
 
     private void bind(Field field, TextInputControl control, Label message) {
