@@ -14,7 +14,6 @@ import org.gavel.desktop.model.MoneyFormat;
  * @param ends the time left, such as "2:08"; "ended"; or a dash
  * @param you the user's status, or empty
  * @param tone whether that status is good or bad for the user
- * @param notice a sentence on what holds the auction up; empty if nothing does
  * @param paused whether the auction's clock is stopped
  * @param money the format of this auction's amounts
  */
@@ -28,7 +27,6 @@ public record BoardLine(
         String ends,
         String you,
         Tone tone,
-        String notice,
         boolean paused,
         MoneyFormat money) {
     /** The colour and weight of {@link #you}. */
@@ -42,6 +40,6 @@ public record BoardLine(
     /** Creates the line of an auction of which only the price and the number of bids are known. */
     public static BoardLine of(String auctionId, String title, long priceCents, long bids, MoneyFormat money) {
         return new BoardLine(
-                auctionId, title, money.format(priceCents), bids, "", "", "", "", Tone.PLAIN, "", false, money);
+                auctionId, title, money.format(priceCents), bids, "", "", "", "", Tone.PLAIN, false, money);
     }
 }

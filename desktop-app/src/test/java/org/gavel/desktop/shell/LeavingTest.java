@@ -134,7 +134,6 @@ class LeavingTest {
                 "1:10",
                 "leading",
                 BoardLine.Tone.GOOD,
-                "",
                 false,
                 MoneyFormat.PLAIN);
         BoardLine cake = new BoardLine(
@@ -147,7 +146,6 @@ class LeavingTest {
                 "over",
                 "",
                 BoardLine.Tone.OVER,
-                "",
                 false,
                 MoneyFormat.PLAIN);
         assertThat(consequences(3, 3, FeedMode.LIVE, cake, lamp))

@@ -37,6 +37,11 @@ public record AuctionRow(String auctionId, String title, State state, long price
     public enum State {
         PENDING, ELECTING, PREPARED, RUNNING, PAUSED, NO_QUORUM, CLOSED, FINISHED;
 
+        /** Returns whether its nodes cannot order bids at present. */
+        boolean isStalled() {
+            return this == ELECTING || this == PAUSED || this == NO_QUORUM;
+        }
+
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', ' ');
         }

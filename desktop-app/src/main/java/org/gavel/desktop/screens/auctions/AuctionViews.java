@@ -92,13 +92,7 @@ final class AuctionViews {
         String standing = row.bids() == 0
                 ? "No bids yet."
                 : row.leader().isEmpty() ? "Loading the high bidder…" : "High bidder: " + row.leader();
-        return switch (row.mine()) {
-            case LEADING -> "You are winning.";
-            case TOO_LOW -> "Your bid is below the reserve and can't win.";
-            case OUTBID -> "Outbid. " + row.leader() + " bid " + row.price() + ".";
-            case SELLING -> "Your item. " + standing;
-            default -> standing;
-        };
+        return row.mine() == Mine.SELLING ? "Your item. " + standing : row.mine().statusOr(standing, row.leader(), row.price());
     }
 
     private static String capitalised(String text) {
@@ -131,20 +125,10 @@ final class AuctionViews {
                 });
     }
 
-    static BoardLine line(BoardEntry entry, boolean stale) {
-        AuctionRow row = entry.row();
+    static BoardLine line(AuctionRow row) {
         BoardLine.Tone tone = row.mine() == Mine.LEADING
                 ? BoardLine.Tone.GOOD
                 : row.mine().isBad() ? BoardLine.Tone.BAD : BoardLine.Tone.PLAIN;
-        String delay =
-                switch (row.state()) {
-                    case NO_QUORUM -> PlainText.line(entry.info().notice());
-                    case ELECTING ->
-                        row.auctionId() + " is electing a new auctioneer. Pending bids are resent in order.";
-                    case PAUSED ->
-                        row.auctionId() + " is paused" + (entry.notice().isEmpty() ? "." : ": " + entry.notice());
-                    case PENDING, PREPARED, RUNNING, CLOSED, FINISHED -> "";
-                };
         return new BoardLine(
                 row.auctionId(),
                 row.title(),
@@ -155,7 +139,6 @@ final class AuctionViews {
                 row.remaining(),
                 row.mine().label(),
                 row.isOver() ? BoardLine.Tone.OVER : tone,
-                stale ? "" : delay,
                 row.paused(),
                 row.terms().money());
     }
@@ -209,7 +192,7 @@ final class AuctionViews {
     }
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
-    private static String delayMessage(BoardEntry entry, ClusterView view) {
+    static String delayMessage(BoardEntry entry, ClusterView view) {
         AuctionRow.State state = entry.row().state();
         if (state == AuctionRow.State.NO_QUORUM) {
             return PlainText.line(entry.info().notice()) + ".";

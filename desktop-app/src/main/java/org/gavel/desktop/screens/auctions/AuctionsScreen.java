@@ -155,7 +155,7 @@ public final class AuctionsScreen implements Screen {
         bidding.settle();
         openSale.tick();
         notifier.update(model);
-        List<BoardLine> lines = model.lines(tick.view().isStale());
+        List<BoardLine> lines = model.lines();
         if (!lines.equals(desk.board().get())) {
             desk.board().set(lines);
         }

@@ -266,9 +266,7 @@ final class BoardModel {
     }
 
     /** Returns the rows in the short form that other screens show. */
-    List<BoardLine> lines(boolean stale) {
-        return rows.stream()
-                .map(row -> AuctionViews.line(entry(row.auctionId()), stale))
-                .toList();
+    List<BoardLine> lines() {
+        return rows.stream().map(AuctionViews::line).toList();
     }
 }

@@ -38,6 +38,16 @@ public enum Mine {
         return badge == Badge.NONE ? ofItem : badge;
     }
 
+    /** Returns the sentence on the user's bid in an open auction, or the given one if the user has made none. */
+    public String statusOr(String otherwise, String leader, String price) {
+        return switch (this) {
+            case LEADING -> "You are winning.";
+            case TOO_LOW -> "Your bid is below the reserve and can't win.";
+            case OUTBID -> "Outbid. " + leader + " bid " + price + ".";
+            default -> otherwise;
+        };
+    }
+
     public boolean isHighBidder() {
         return this == LEADING || this == TOO_LOW;
     }

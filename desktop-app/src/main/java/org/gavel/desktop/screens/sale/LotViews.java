@@ -121,18 +121,14 @@ final class LotViews {
     private static String status(SaleModel sale, LotRow row) {
         LotInfo lot = row.lot();
         String calls = LotText.calls(lot);
+        String price = sale.money().format(lot.priceCents());
         String standing =
                 switch (row.mine()) {
-                    case LEADING -> "You are winning.";
-                    case TOO_LOW -> "Your bid is below the reserve and can't win.";
-                    case OUTBID ->
-                        "Outbid. " + sale.highBidder(lot) + " bid "
-                                + sale.money().format(lot.priceCents()) + ".";
                     case WON ->
                         "You won it. To pay, before any correction: "
                                 + sale.money().format(sale.toPay(lot));
                     case BOUGHT -> "You have " + sale.purchases(lot).size() + " on your bill.";
-                    default -> othersStatus(sale, lot);
+                    default -> row.mine().statusOr(othersStatus(sale, lot), sale.highBidder(lot), price);
                 };
         return calls.isEmpty() ? standing : "G" + calls.substring(1) + "! " + standing;
     }

@@ -64,13 +64,13 @@ class BoardModelTest {
         assertThat(row().priceCents()).as("nobody has said it").isEqualTo(-1);
         assertThat(row().leftMs()).isEqualTo(-1);
         assertThat(row().remaining()).isEqualTo("–");
-        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bidCount()).isEqualTo("–, -1");
+        assertThat(model.lines().get(0).price() + ", " + model.lines().get(0).bidCount()).isEqualTo("–, -1");
 
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 10_000, Auctions.NOA, "noa", 5_000));
         model.tick(Auctions.view(2_000, Auctions.market(1_000, unreported)));
         model.tick(Auctions.view(4_000, Auctions.market(3_500, unreported)));
         assertThat(row().leftMs()).as("what the auction said last goes on").isEqualTo(48_000);
-        assertThat(model.lines(false).get(0).price() + ", " + model.lines(false).get(0).bidCount()).isEqualTo("€50, 3");
+        assertThat(model.lines().get(0).price() + ", " + model.lines().get(0).bidCount()).isEqualTo("€50, 3");
     }
 
     @Test
@@ -80,9 +80,10 @@ class BoardModelTest {
         model.tick(Auctions.view(5_000, Auctions.market(1_000, still)));
         assertThat(row().state().word()).isEqualTo("no quorum");
         assertThat(row().leftMs()).isEqualTo(60_000);
-        assertThat(model.lines(false).get(0).notice()).isEqualTo("lamp-1 stands still: 1 of 3 copies here; birch and coral are missing");
+        assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(1_000, still))))
+            .isEqualTo("lamp-1 stands still: 1 of 3 copies here; birch and coral are missing.");
         tick(6_000);
-        assertThat(model.lines(false).get(0).notice()).isEmpty();
+        assertThat(row().state().isStalled()).isFalse();
     }
 
     @Test
@@ -226,7 +227,7 @@ class BoardModelTest {
         tick(2_600);
         assertThat(row().priceCents()).isEqualTo(7_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
-        assertThat(model.lines(false).get(0).price()).as("in the middle of the ring, too").isEqualTo("€70");
+        assertThat(model.lines().get(0).price()).as("in the middle of the ring, too").isEqualTo("€70");
         assertThat(model.notifications()).isEmpty();
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 1_500, Auctions.ME, "mika", 7_000));
         tick(2_700);

@@ -59,6 +59,6 @@ class RingCountdownTest {
 
     private static List<BoardLine> boardAt(String left) {
         return List.of(new BoardLine(
-                "lamp-3", "Lamp", "55", -1, "", "", left, "", BoardLine.Tone.PLAIN, "", false, MoneyFormat.PLAIN));
+                "lamp-3", "Lamp", "55", -1, "", "", left, "", BoardLine.Tone.PLAIN, false, MoneyFormat.PLAIN));
     }
 }
