@@ -20,19 +20,10 @@ import org.gavel.node.text.Durations;
  * @param belowReserve there are bids, and it would not be sold for the highest
  * @param mine         what the person has to do with it
  * @param result       when it is over: 'sold to zed for 70.00'; else empty
- * @param terms        what does not change while it runs
+ * @param sale         whether it is a sale of many lots
  */
 public record AuctionRow(String auctionId, String title, State state, long priceCents, String leader, long bids, long minimumCents, long leftMs,
-                         boolean paused, boolean belowReserve, Mine mine, String result, Terms terms) {
-    /**
-     * The fixed facts of an auction.
-     *
-     * @param itemId the ID of the item, or an empty string for a sale
-     * @param sale whether it is a sale of many lots
-     * @param buyNowCents the buy-now price, or null once it is withdrawn
-     */
-    public record Terms(String itemId, String description, MoneyFormat money, boolean sale, Long buyNowCents, long incrementCents) { }
-
+                         boolean paused, boolean belowReserve, Mine mine, String result, MoneyFormat money, boolean sale) {
     /** The state that the board shows. */
     public enum State {
         PENDING, ELECTING, PREPARED, RUNNING, PAUSED, NO_QUORUM, CLOSED, FINISHED;
@@ -58,12 +49,7 @@ public record AuctionRow(String auctionId, String title, State state, long price
 
     /** Returns the formatted price. That of a sale is its lowest start price before the first bid, and then the total of its high bids. */
     String price() {
-        String amount = terms.money().format(priceCents);
-        return !terms.sale() || priceCents < 0 ? amount : bids == 0 ? "from " + amount : amount + " total";
-    }
-
-    /** Returns the formatted buy-now price while it is offered, and otherwise an empty string. */
-    String buyNow() {
-        return isOver() || terms.buyNowCents() == null ? "" : terms.money().format(terms.buyNowCents());
+        String amount = money.format(priceCents);
+        return !sale || priceCents < 0 ? amount : bids == 0 ? "from " + amount : amount + " total";
     }
 }

@@ -18,16 +18,19 @@ import org.gavel.protocol.text.PlainText;
 final class AuctionViews {
     private AuctionViews() {}
 
-    static ItemView item(AuctionRow row, PublishedPhotos photos) {
+    static ItemView item(BoardEntry entry, PublishedPhotos photos) {
+        AuctionRow row = entry.row();
+        Long buyNowCents = row.isOver() || row.sale() ? null : entry.info().buyNowCents();
+        String buyNow = buyNowCents == null ? "" : row.money().format(buyNowCents);
         return new ItemView(
                 row.auctionId(),
                 new ItemView.About(
-                        row.terms().sale() ? "Sale" : row.auctionId(),
+                        row.sale() ? "Sale" : row.auctionId(),
                         row.title(),
-                        row.terms().description(),
-                        photos.ofItem(row.terms().itemId()),
+                        entry.description(),
+                        photos.ofItem(row.sale() ? "" : entry.info().itemId()),
                         true),
-                new ItemView.Price(priceCaption(row), row.price(), row.bids(), row.buyNow()),
+                new ItemView.Price(priceCaption(row), row.price(), row.bids(), buyNow, ""),
                 clock(row),
                 badge(row),
                 status(row),
@@ -68,7 +71,7 @@ final class AuctionViews {
     }
 
     private static String priceCaption(AuctionRow row) {
-        if (row.terms().sale()) {
+        if (row.sale()) {
             return "At the hammer";
         }
         if (row.bids() == 0) {
@@ -79,11 +82,11 @@ final class AuctionViews {
 
     private static Badge badge(AuctionRow row) {
         Badge ofEnd = row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
-        return row.mine().badgeOr(row.isOver() && !row.terms().sale() ? ofEnd : Badge.NONE);
+        return row.mine().badgeOr(row.isOver() && !row.sale() ? ofEnd : Badge.NONE);
     }
 
     private static String status(AuctionRow row) {
-        if (row.terms().sale()) {
+        if (row.sale()) {
             return row.isOver() ? capitalised(row.result()) : "Open the sale to see its lots.";
         }
         if (row.isOver()) {
@@ -104,7 +107,7 @@ final class AuctionViews {
         String id = row.auctionId();
         String minimum = row.minimumCents() < 0
                 ? ""
-                : ". Min bid is now " + row.terms().money().format(row.minimumCents());
+                : ". Min bid is now " + row.money().format(row.minimumCents());
         return Optional.ofNullable(
                 switch (row.mine()) {
                     case OUTBID ->
@@ -135,12 +138,12 @@ final class AuctionViews {
                 row.price(),
                 row.priceCents() < 0 ? -1 : row.bids(),
                 row.leader(),
-                row.isOver() ? "" : row.terms().money().format(row.minimumCents()),
+                row.isOver() ? "" : row.money().format(row.minimumCents()),
                 row.remaining(),
                 row.mine().label(),
                 row.isOver() ? BoardLine.Tone.OVER : tone,
                 row.paused(),
-                row.terms().money());
+                row.money());
     }
 
     static BidStanding standing(BoardEntry entry, boolean readOnly, ClusterView view) {
@@ -150,17 +153,17 @@ final class AuctionViews {
         return new BidStanding(
                 row.priceCents(),
                 row.minimumCents(),
-                row.terms().incrementCents(),
+                entry.incrementCents(),
                 row.mine().isHighBidder(),
                 row.belowReserve(),
                 closedWhy(entry, readOnly, view),
                 delayed ? delayMessage(entry, view) : "",
-                row.terms().money(),
+                row.money(),
                 options(row, entry.sale()));
     }
 
     private static BidStanding.Options options(AuctionRow row, SaleModel sale) {
-        if (row.isOver() || row.terms().sale()) {
+        if (row.isOver() || row.sale()) {
             return BidStanding.Options.NONE;
         }
         LotInfo lot = sale.isKnown() ? sale.currentLot().lot() : null;

@@ -240,7 +240,7 @@ public final class AuctionsScreen implements Screen {
         starting.show();
         boolean isSale = openSale.isSale(selected);
         // The panel of a sale that cannot be reached is about its quorum. An event has a banner for that.
-        boolean unreachable = row != null && row.terms().sale() && !isSale && desk.event().isPresent();
+        boolean unreachable = row != null && row.sale() && !isSale && desk.event().isPresent();
         Visibility.show(!starting.isOpen() && row != null && !unreachable, detail);
         if (row != null) {
             board.showDetail(model.entry(selected), isSale);

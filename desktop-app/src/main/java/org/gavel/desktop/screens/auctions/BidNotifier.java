@@ -61,7 +61,7 @@ final class BidNotifier {
     private static boolean isStillOutbid(SaleNotification news, BoardModel board) {
         return board.row(news.saleId())
                 .filter(row ->
-                        row.terms().sale() ? board.sale(news.saleId()).isOutbid(news.lot()) : row.mine() == Mine.OUTBID)
+                        row.sale() ? board.sale(news.saleId()).isOutbid(news.lot()) : row.mine() == Mine.OUTBID)
                 .isPresent();
     }
 }

@@ -113,7 +113,7 @@ final class Board extends HBox {
         ClusterView view = desk.view().get();
         browser.setNoun(desk.event().isPresent() ? "sale" : "auction");
         List<AuctionRow> rows = model.rows();
-        browser.show(rows.stream().map(row -> AuctionViews.item(row, photos)).toList(), selected);
+        browser.show(rows.stream().map(row -> AuctionViews.item(model.entry(row.auctionId()), photos)).toList(), selected);
         browser.setVisible(!rows.isEmpty());
         empty.setVisible(rows.isEmpty());
         empty.show(view, starting);
@@ -146,7 +146,7 @@ final class Board extends HBox {
      */
     void showDetail(BoardEntry entry, boolean opens) {
         AuctionRow row = entry.row();
-        detail.showAuction(entry.sale(), AuctionViews.item(row, photos), opens);
+        detail.showAuction(entry.sale(), AuctionViews.item(entry, photos), opens);
         Visibility.show(opens, open);
         release.show(row.isOver() || opens ? "" : row.auctionId());
         state.setText(row.isOver() ? "ended" : row.state().word());

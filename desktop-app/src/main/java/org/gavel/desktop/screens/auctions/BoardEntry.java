@@ -5,9 +5,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ItemInfo;
@@ -19,6 +22,8 @@ final class BoardEntry {
     private final Countdown clock = new Countdown();
     private AuctionInfo info;
     private AuctionRow row;
+    /** The item as the catalogue listed it, or null. */
+    private ItemInfo listed;
     /** Null while the auction is not followed. */
     private AuctionInbox inbox;
 
@@ -82,7 +87,8 @@ final class BoardEntry {
      */
     AuctionRow updateRow(ItemInfo item, ClusterView view, Consumer<SaleNotification> notifications) {
         AuctionRow before = row;
-        row = info.isSale() ? BoardRows.ofSale(info, sale, view) : BoardRows.ofItem(info, sale, clock, item, view);
+        listed = item;
+        row = info.isSale() ? BoardRows.ofSale(info, sale, view) : BoardRows.ofItem(info, sale, clock, view);
         sale.clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused());
         sale.log().setCountdownMs(row.isOver() ? -1 : row.leftMs());
         if (!info.isSale() && !followedAfterEnd && before != null && before.mine() != row.mine()) {
@@ -96,6 +102,22 @@ final class BoardEntry {
         List<BidLine> before = savedBids;
         savedBids = sale.log().ownBids();
         return Optional.of(savedBids).filter(own -> !own.equals(before));
+    }
+
+    /** Returns one unit of money while the increment is unknown. */
+    long incrementCents() {
+        SaleTerms terms = sale.isKnown() ? sale.info().terms() : null;
+        return terms != null ? terms.steps().above(0) : listed != null ? listed.incrementCents() : 100;
+    }
+
+    String description() {
+        if (info.isSale()) {
+            return sale.isKnown() ? "A " + sale.info().way() + " sale: " + sale.soldSummary() : "";
+        }
+        return Optional.ofNullable(sale.isKnown() ? sale.currentLot().lot().description() : null)
+                .or(() -> Optional.ofNullable(listed).map(ItemInfo::description))
+                .or(() -> SampleItems.find(info.itemId(), info.title()).map(Item::description))
+                .orElse("");
     }
 
     boolean isFollowed() {

@@ -225,7 +225,7 @@ final class BoardModel {
     /** Returns the ended sales whose end the app did not see. Only their nodes know what became of the lots. */
     List<String> salesToLookUp() {
         return rows.stream()
-                .filter(row -> row.isOver() && row.terms().sale())
+                .filter(row -> row.isOver() && row.sale())
                 .map(AuctionRow::auctionId)
                 .filter(id -> !sale(id).isOver() && !entry(id).isFollowed())
                 .toList();
@@ -251,10 +251,10 @@ final class BoardModel {
         Map<MoneyFormat, Long> totals = new LinkedHashMap<>();
         for (AuctionRow row : rows) {
             SaleModel.MyLots lots = sale(row.auctionId()).mine();
-            int won = row.terms().sale() ? lots.won() : row.mine() == Mine.WON ? 1 : 0;
+            int won = row.sale() ? lots.won() : row.mine() == Mine.WON ? 1 : 0;
             if (won > 0) {
                 things += won;
-                totals.merge(row.terms().money(), row.terms().sale() ? lots.wonCents() : row.priceCents(), Long::sum);
+                totals.merge(row.money(), row.sale() ? lots.wonCents() : row.priceCents(), Long::sum);
             }
         }
         long over = rows.stream().filter(AuctionRow::isOver).count();

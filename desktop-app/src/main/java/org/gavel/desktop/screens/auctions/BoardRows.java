@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.GroupView;
@@ -12,12 +11,9 @@ import org.gavel.desktop.screens.sale.BidLog;
 import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.EntryKind;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SalePhase;
-import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
-import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.PlainText;
@@ -32,12 +28,8 @@ final class BoardRows {
         return info.status().isOver() || book.isClosed();
     }
 
-    /**
-     * Builds the row for an auction of one item.
-     *
-     * @param listed the item as the catalogue listed it, or null
-     */
-    static AuctionRow ofItem(AuctionInfo info, SaleModel single, Countdown clock, ItemInfo listed, ClusterView view) {
+    /** Builds the row for an auction of one item. */
+    static AuctionRow ofItem(AuctionInfo info, SaleModel single, Countdown clock, ClusterView view) {
         BidLog book = single.log();
         MoneyFormat money = SampleItems.money(info.itemId(), info.title());
         LotInfo lot = single.isKnown() ? single.currentLot().lot() : null;
@@ -66,13 +58,8 @@ final class BoardRows {
                 !over && belowReserve,
                 single.isKnown() ? mine(info, single, newer, over) : Mine.NOTHING,
                 over ? result(info, single, leader, money) : "",
-                new AuctionRow.Terms(
-                        info.itemId(),
-                        description(info, lot, listed),
-                        money,
-                        false,
-                        info.buyNowCents(),
-                        incrementCents(single, listed)));
+                money,
+                false);
     }
 
     private static State state(AuctionInfo info, boolean over, ClusterView view) {
@@ -90,22 +77,6 @@ final class BoardRows {
             case CLOSED -> State.CLOSED;
             case FINISHED, CANCELLED, LAPSED -> State.FINISHED;
         };
-    }
-
-    /** Returns one unit of money while the increment is unknown. */
-    private static long incrementCents(SaleModel single, ItemInfo listed) {
-        SaleTerms terms = single.isKnown() ? single.info().terms() : null;
-        return terms != null ? terms.steps().above(0) : listed != null ? listed.incrementCents() : 100;
-    }
-
-    private static String description(AuctionInfo info, LotInfo lot, ItemInfo listed) {
-        if (lot != null && lot.description() != null) {
-            return lot.description();
-        }
-        return Optional.ofNullable(listed)
-                .map(ItemInfo::description)
-                .or(() -> SampleItems.find(info.itemId(), info.title()).map(Item::description))
-                .orElse("");
     }
 
     /** Builds the row for a sale, with its total and the user's status across all its lots. */
@@ -137,15 +108,8 @@ final class BoardRows {
                 false,
                 mine,
                 !over ? "" : !sale.isKnown() ? "ended" : sale.soldSummary(),
-                !sale.isKnown()
-                        ? new AuctionRow.Terms("", "", MoneyFormat.PLAIN, true, null, 0)
-                        : new AuctionRow.Terms(
-                                "",
-                                "A " + sale.info().way() + " sale: " + sale.soldSummary(),
-                                sale.money(),
-                                true,
-                                null,
-                                0));
+                !sale.isKnown() ? MoneyFormat.PLAIN : sale.money(),
+                true);
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */

@@ -83,11 +83,11 @@ final class RingBidPanel implements BidPanel {
                             : "Start one to see nodes leave the idle pool and store its bids.");
         } else {
             card.show(
-                    AuctionViews.item(row, photos),
-                    !row.isOver() && !row.terms().sale(),
+                    AuctionViews.item(auctions.entry(selected), photos),
+                    !row.isOver() && !row.sale(),
                     !desk.preferences().get().reducedMotion());
         }
-        if (row != null && row.terms().sale()) {
+        if (row != null && row.sale()) {
             card.offer("Open the sale", true, () -> onOpenSale.accept(selected));
         } else if (desk.readOnly() || row != null && !row.isOver()) {
             card.offer("", false, () -> {});
@@ -123,7 +123,7 @@ final class RingBidPanel implements BidPanel {
         if (auctions == null || auctions.row(id).isEmpty()) {
             return List.of();
         }
-        MoneyFormat money = auctions.entry(id).row().terms().money();
+        MoneyFormat money = auctions.entry(id).row().money();
         return auctions.sale(id).log().ladder(BidLine::accepted).stream()
                 .limit(BIDS_MAX)
                 .map(bid -> new Bid(bid.seq(), bid.heardMs(), bid.bidder(), bid.own(), money.format(bid.amountCents())))

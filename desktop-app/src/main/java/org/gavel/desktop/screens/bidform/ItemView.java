@@ -39,12 +39,7 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      */
     public record Price(String caption, String amount, long bids, String buyNow, String stock) {
         /** Stands for a price of which nothing is known, not even whether there are bids. */
-        public static final Price UNKNOWN = new Price("", "", -1, "");
-
-        /** Creates the price of an item that takes bids. */
-        public Price(String caption, String amount, long bids, String buyNow) {
-            this(caption, amount, bids, buyNow, "");
-        }
+        public static final Price UNKNOWN = new Price("", "", -1, "", "");
 
         String bidsText() {
             return !stock.isEmpty() ? stock : bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");

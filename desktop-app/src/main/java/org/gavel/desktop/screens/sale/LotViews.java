@@ -60,7 +60,8 @@ final class LotViews {
                                                 .map(ResultRow::priceCents)
                                                 .orElse(lot.priceCents())),
                                 lot.bids(),
-                                lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents())),
+                                lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents()),
+""),
                 clock,
                 sale.correction(lot)
                         .map(now -> now.isSold() ? Badge.SOLD : Badge.NOT_SOLD)

@@ -61,7 +61,7 @@ class BidPanelTest extends AuctionsWindow {
         open(false, info);
 
         AuctionRow row = BoardRows.ofItem(
-                info, new SaleModel("", info), new Countdown(), null, Auctions.view(0, Auctions.market(0, info)));
+                info, new SaleModel("", info), new Countdown(), Auctions.view(0, Auctions.market(0, info)));
 
         assertThat(row.paused()).isFalse();
     }

@@ -155,7 +155,7 @@ class BoardModelTest {
         tick(2_000);
         assertThat(row().mine()).isEqualTo(Mine.SELLING);
         assertThat(row().leftMs()).isEqualTo(40_000);
-        assertThat(row().terms().incrementCents()).isEqualTo(700);
+        assertThat(model.entry("lamp-1").incrementCents()).isEqualTo(700);
         assertThat(model.sale("lamp-1").bidderNames()).containsExactly("noa");
     }
 
