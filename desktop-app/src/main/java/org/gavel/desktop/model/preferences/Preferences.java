@@ -13,7 +13,7 @@ package org.gavel.desktop.model.preferences;
  * @param place         size and place of the window when it was closed last, as {@code WindowPlace} writes them; empty for those of a first start
  * @param learnt        files of the lessons that were played to their end, with a space between them
  * @param pictures      folder with pictures of lots; empty for none
- * @param lots          lots that the person has starred or bid on, as {@code LotMarks} writes them
+ * @param lots          lots that the person has starred or bid on, as {@link StoredLines} writes them
  * @param guideHidden   the user has hidden the guide on the Cluster screen
  * @param bids          the user's own bids, in the encoding of the Auctions screen
  */

@@ -1,11 +1,9 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.gavel.desktop.model.preferences.StoredLines;
 import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.BidLog;
@@ -14,14 +12,11 @@ import org.gavel.protocol.auction.Reason;
 /**
  * Encodes the user's own bids for the preferences. The nodes tell a client that connects late only how an auction
  * stands, so without this a restarted app would show none of them.
- *
- * <p>The text has one line per auction, newest last. A line holds the auction's key and its bids, separated by tabs.
  */
 final class StoredBids {
     /** Together with {@link BidLog#OWN_MAX}, this keeps the preferences below 100 kB. */
-    static final int AUCTIONS_MAX = 20;
+    private static final StoredLines LINES = new StoredLines(20);
 
-    private static final String TAB = "\t";
     private static final Pattern BID = Pattern.compile("(\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (\\d{1,18}) (.*)");
 
     private StoredBids() {}
@@ -33,9 +28,7 @@ final class StoredBids {
 
     /** Returns the bids that are stored under a key. Damaged entries are skipped. */
     static List<BidLine> of(String stored, String key, String myName) {
-        return stored.lines()
-                .filter(line -> line.startsWith(key + TAB))
-                .flatMap(line -> Stream.of(line.split(TAB)))
+        return LINES.of(stored, key).stream()
                 .map(BID::matcher)
                 .filter(Matcher::matches)
                 .map(bid -> new BidLine(
@@ -55,13 +48,11 @@ final class StoredBids {
 
     /** Returns the stored text with the bids under this key replaced. */
     static String with(String stored, String key, List<BidLine> oldestFirst) {
-        List<String> lines = new ArrayList<>(
-                stored.lines().filter(line -> !line.startsWith(key + TAB)).toList());
-        lines.add(oldestFirst.stream()
+        List<String> bids = oldestFirst.stream()
                 .skip(Math.max(0, oldestFirst.size() - BidLog.OWN_MAX))
                 .map(bid -> bid.seq() + " " + bid.timeMs() + " " + bid.heardMs() + " " + bid.amountCents() + " "
                         + bid.lot())
-                .collect(Collectors.joining(TAB, key + TAB, "")));
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - AUCTIONS_MAX), lines.size()));
+                .toList();
+        return LINES.with(stored, key, bids);
     }
 }

@@ -9,6 +9,6 @@
  * <p>No price is older than the user's last bid, and the reserve is shown nowhere.
  *
  * <p>The limits are {@code BoardModel.FOLLOWED_MAX} and {@code KEPT_MAX}, {@code BidLog.LINES_MAX},
- * {@code AuctionInbox.EVENTS_MAX} and {@code StoredBids.AUCTIONS_MAX}.
+ * {@code AuctionInbox.EVENTS_MAX} and {@code StoredBids.LINES}.
  */
 package org.gavel.desktop.screens.auctions;

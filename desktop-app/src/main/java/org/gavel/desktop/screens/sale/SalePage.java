@@ -20,6 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.preferences.StoredLines;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
@@ -174,9 +175,9 @@ public final class SalePage extends VBox {
         String sale = model.id() + "/" + model.group();
         String stored = desk.preferences().get().lots();
         if (restored.add(model)) {
-            model.restoreMarks(LotMarks.of(stored, sale));
-        } else if (!model.marks().equals(LotMarks.of(stored, sale))) {
-            desk.preferences().set(desk.preferences().get().withLots(LotMarks.with(stored, sale, model.marks())));
+            model.restoreMarks(StoredLines.LOT_MARKS.of(stored, sale));
+        } else if (!model.marks().equals(StoredLines.LOT_MARKS.of(stored, sale))) {
+            desk.preferences().set(desk.preferences().get().withLots(StoredLines.LOT_MARKS.with(stored, sale, model.marks())));
         }
         projector.show(model);
         lots.settle();

@@ -5,7 +5,7 @@
  * and corrects lots, share {@code ImportPreview}.
  *
  * <p>{@code SaleModel}, {@code SaleDraft}, {@code ProjectorView}, {@code ClerkLine}, {@code ClerkKey},
- * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate}, {@code LotMarks}, {@code LotText}, {@code LotViews}
+ * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate}, {@code LotText}, {@code LotViews}
  * and {@code DisplayedPrice} use no controls. {@code BidSender}, {@code ClerkController} and {@code SaleStart} send the
  * user's requests and handle the answers.
  *

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.gavel.desktop.model.preferences.StoredLines;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.testing.SampleSale;
@@ -210,15 +211,15 @@ class SaleModelTest {
                 SampleSale.waiting("silent", 3, SampleSale.NOA).open(1).open(2).bid(1, SampleSale.ME, 2_000);
         update(lots);
         sale.star("3");
-        String stored = LotMarks.with("other-1/4\t*9", "evening-1/7", sale.marks());
+        String stored = StoredLines.LOT_MARKS.with("other-1/4\t*9", "evening-1/7", sale.marks());
         SaleModel later = new SaleModel(SampleSale.ME, "", 0, false);
         later.update(List.of(), lots.bid(1, SampleSale.NOA, 2_500).info(), 0);
-        later.restoreMarks(LotMarks.of(stored, "evening-1/7"));
+        later.restoreMarks(StoredLines.LOT_MARKS.of(stored, "evening-1/7"));
         assertThat(later.rows()).extracting(LotRow::mine).containsExactly(Mine.OUTBID, Mine.NOTHING, Mine.NOTHING);
         assertThat(later.row("3").starred()).isTrue();
         assertThat(later.notifications()).isEmpty();
-        assertThat(LotMarks.of(stored, "other-1/4")).containsExactly("*9");
-        assertThat(LotMarks.of(stored, "evening-1/8"))
+        assertThat(StoredLines.LOT_MARKS.of(stored, "other-1/4")).containsExactly("*9");
+        assertThat(StoredLines.LOT_MARKS.of(stored, "evening-1/8"))
                 .as("another sale of that name")
                 .isEmpty();
     }
