@@ -61,7 +61,7 @@ public final class FlatLotJson implements TypeAdapterFactory {
         public JsonElement serialize(Pricing pricing, Type type, JsonSerializationContext context) {
             SaleLot lot = new SaleLot("", LotTexts.of("", null), pricing, 0);
             return Json.add(
-                    context.serialize(lot.bidding()).getAsJsonObject(),
+                    context.serialize(pricing.bidding()).getAsJsonObject(),
                     "fixedPriceCents",
                     lot.fixedPriceCents(),
                     "quantity",

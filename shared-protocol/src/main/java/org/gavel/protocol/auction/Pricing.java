@@ -12,6 +12,11 @@ public sealed interface Pricing {
     /** Returns what is wrong with these prices, or an empty result. */
     Optional<String> complaint();
 
+    /** Returns the prices for bids, which are all 0 at a fixed price. */
+    default Bidding bidding() {
+        return this instanceof Bidding bidding ? bidding : Bidding.NONE;
+    }
+
     /**
      * The prices of a lot that takes bids.
      *

@@ -125,25 +125,21 @@ public record SaleLot(
         return pricing.openingCents();
     }
 
-    /** Returns the prices for bids. Like the accessors below, it gives 0 for what this kind of lot lacks. */
-    Bidding bidding() {
-        return pricing instanceof Bidding bidding ? bidding : Bidding.NONE;
-    }
-
+    /** Like the accessors below, it gives 0 for what this kind of lot lacks. */
     public long startPriceCents() {
-        return bidding().startPriceCents();
+        return pricing.bidding().startPriceCents();
     }
 
     public long incrementCents() {
-        return bidding().incrementCents();
+        return pricing.bidding().incrementCents();
     }
 
     public long reserveCents() {
-        return bidding().reserveCents();
+        return pricing.bidding().reserveCents();
     }
 
     public long buyNowCents() {
-        return bidding().buyNowCents();
+        return pricing.bidding().buyNowCents();
     }
 
     public long fixedPriceCents() {

@@ -83,7 +83,7 @@ record LotPosition(
                 paused,
                 over,
                 List.of(new HighBid(
-                        Lead.opening(terms.isFixed() ? terms.fixedPriceCents() : terms.startPriceCents()), Uid.NOBODY)),
+                        Lead.opening(terms.pricing().openingCents()), Uid.NOBODY)),
                 commands,
                 lastSeq,
                 orders);

@@ -2,6 +2,7 @@ package org.gavel.node.verification.linearizability;
 
 import com.google.gson.JsonObject;
 import org.gavel.node.verification.prices.ReferencePrices;
+import org.gavel.protocol.auction.Pricing;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.MalformedException;
@@ -9,21 +10,9 @@ import org.gavel.protocol.wire.MalformedException;
 /**
  * The terms of one lot, as far as the checker needs them.
  *
- * @param incrementCents the lot's increment, or 0 to use the sale's increments
- * @param reserveCents the reserve, or 0 for none
- * @param buyNowCents the buy-now price, or 0 for none
  * @param hasSeller whether the lot names a seller, who may not bid; the checker cannot tell which client that is
- * @param fixedPriceCents the price at which many can buy the lot, or 0 if it takes bids
- * @param quantity how many can be bought at the fixed price, or 0 for no limit
  */
-record LotTerms(
-        long startPriceCents,
-        long incrementCents,
-        long reserveCents,
-        long buyNowCents,
-        boolean hasSeller,
-        long fixedPriceCents,
-        long quantity) {
+record LotTerms(Pricing pricing, boolean hasSeller) {
     static JsonObject toJson(SaleLot lot) {
         return Json.object(
                 "lot",
@@ -45,32 +34,32 @@ record LotTerms(
     }
 
     static LotTerms of(HistoryValue in) throws MalformedException {
-        return new LotTerms(
-                in.centsOr("startPrice", 0L),
-                in.centsOr("increment", 0L),
-                in.centsOr("reserve", 0L),
-                in.centsOr("buyNow", 0L),
-                in.has("seller"),
-                in.centsOr("fixedPrice", 0L),
-                in.numberOr("quantity", 0));
+        long fixedCents = in.centsOr("fixedPrice", 0L);
+        Pricing pricing = fixedCents > 0
+                ? new Pricing.Fixed(fixedCents, (int) Math.min(in.numberOr("quantity", 0), Integer.MAX_VALUE))
+                : new Pricing.Bidding(
+                        in.centsOr("startPrice", 0L),
+                        in.centsOr("increment", 0L),
+                        in.centsOr("reserve", 0L),
+                        in.centsOr("buyNow", 0L));
+        return new LotTerms(pricing, in.has("seller"));
     }
 
     boolean isFixed() {
-        return fixedPriceCents > 0;
+        return pricing instanceof Pricing.Fixed;
     }
 
     /** Returns true if this many can be sold in all. */
     boolean holds(long units) {
-        return units == 0 || isFixed() && (quantity == 0 || units <= quantity);
+        return units == 0
+                || pricing instanceof Pricing.Fixed offer && (offer.quantity() == 0 || units <= offer.quantity());
     }
 
     ReferencePrices prices(SaleRules sale) {
+        Pricing.Bidding own = pricing.bidding();
         return new ReferencePrices(
-                reserveCents, buyNowCents, price -> incrementCents > 0 ? incrementCents : sale.stepAbove(price));
-    }
-
-    LotTerms withSeller(boolean named) {
-        return new LotTerms(
-                startPriceCents, incrementCents, reserveCents, buyNowCents, named, fixedPriceCents, quantity);
+                own.reserveCents(),
+                own.buyNowCents(),
+                price -> own.incrementCents() > 0 ? own.incrementCents() : sale.stepAbove(price));
     }
 }

@@ -128,7 +128,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 && !at.paused()
                 && !at.over()
                 && bid.op() == Op.BUY_NOW
-                && bid.amountCents() == at.terms().fixedPriceCents()
+                && bid.amountCents() == at.terms().pricing().openingCents()
                 && count >= 1
                 && count <= Purchases.PER_ORDER_MAX
                 && at.terms().holds(at.orders().sold() + count);
@@ -155,7 +155,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
 
     private static boolean isSellable(LotPosition at) {
         return at.orders().sold() > 0
-                || at.now().bids() > 0 && at.now().priceCents() >= at.terms().reserveCents();
+                || at.now().bids() > 0 && at.now().priceCents() >= at.terms().pricing().bidding().reserveCents();
     }
 
     private static Phase byClock(LotPosition at) {
@@ -288,7 +288,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         }
         boolean priced = at.phase().isSold()
                 || (at.is(Phase.OPEN) || terms.isFixed()) && at.now().bids() > 0;
-        LotPosition after = at.withTerms(priced ? at.terms().withSeller(terms.hasSeller()) : terms);
+        LotPosition after = at.withTerms(priced ? new LotTerms(at.terms().pricing(), terms.hasSeller()) : terms);
         boolean opens =
                 at.is(Phase.OPEN) && !priced || at.is(Phase.WAITING) && at.begun() && sale.way() == SaleWay.SILENT;
         return opens ? after.opened() : after;
