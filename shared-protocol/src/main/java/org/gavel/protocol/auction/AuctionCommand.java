@@ -28,8 +28,6 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static final int NAME_CHARS_READ_MAX = 1_000;
     /** How {@link #bid} begins. */
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
-    /** How {@link SaleWord#maximum} begins. */
-    private static final byte[] MAXIMUM = "{\"type\":\"maximum\"".getBytes(StandardCharsets.US_ASCII);
 
     /** Creates a command that names no rules. */
     public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder) {
@@ -97,11 +95,6 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     /** Nobody could bid for a while, as there was no active, or too few followers: lots that end in a moment get more time. */
     public static byte[] goOn() {
         return new FlatJsonWriter().field("type", "go-on").field(RuleSet.FIELD, RuleSet.CURRENT.number()).bytes();
-    }
-
-    /** Returns true if the body that begins at {@code start} was written by {@link SaleWord#maximum}, without parsing it. */
-    public static boolean isMaximum(byte[] bytes, int start) {
-        return new FlatJsonReader(bytes, start).takes(MAXIMUM);
     }
 
     /** Reads a body; a {@link MalformedException} says what is wrong with it. */

@@ -124,14 +124,7 @@ public record LotState(
      */
     LotState withoutLastBid() {
         Lead lead = earlier.get(0);
-        Standing before = lead.standing();
-        Standing now = new Standing(
-                before.priceCents(),
-                before.leader(),
-                before.leaderName(),
-                before.minimumCents(),
-                before.bids(),
-                standing.endsAtMs());
+        Standing now = lead.standing().withEnd(standing.endsAtMs());
         List<Lead> rest = earlier.subList(1, earlier.size());
         return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead), purchases);
     }

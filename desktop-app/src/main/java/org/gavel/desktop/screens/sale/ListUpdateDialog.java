@@ -61,7 +61,7 @@ final class ListUpdateDialog {
         changes.setId("import-changes");
         changes.setRowFactory(table -> new ChangeRow());
         changes.setPlaceholder(Labels.of("The list adds no lot and changes no text or start price.", "subtle"));
-        ImportPreview.addColumn(changes, "Action", 80, ListUpdateDialog::action);
+        ImportPreview.addColumn(changes, "Action", 80, change -> LotText.capitalised(change.kind().verb()));
         ImportPreview.addColumn(changes, "Lot", 60, change -> change.lot().number());
         ImportPreview.addColumn(
                 changes,
@@ -71,14 +71,6 @@ final class ListUpdateDialog {
                         ? change.lot().title()
                         : change.before().title());
         ImportPreview.addColumn(changes, "Details", 500, this::details);
-    }
-
-    private static String action(LotChange change) {
-        return switch (change.kind()) {
-            case ADD -> "Add";
-            case CHANGE, MOVES_BID -> "Change";
-            case KEEP, SAME -> "Keep";
-        };
     }
 
     private String details(LotChange change) {

@@ -7,7 +7,6 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +17,7 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
@@ -193,15 +193,11 @@ public final class SaleModel {
     }
 
     private static String key(LotInfo lot) {
-        return key(lot.lot());
+        return SaleLot.key(lot.lot());
     }
 
     private static String key(Outcome outcome) {
-        return key(outcome.lot().isEmpty() ? AuctionRelay.ONLY_LOT : outcome.lot());
-    }
-
-    private static String key(String number) {
-        return number.strip().toLowerCase(Locale.ROOT);
+        return SaleLot.key(outcome.lot().isEmpty() ? AuctionRelay.ONLY_LOT : outcome.lot());
     }
 
     /** Returns the user's purchases of a lot with a fixed price. */
@@ -337,7 +333,7 @@ public final class SaleModel {
     private void notifyUndone(LotRow row, LotRow was) {
         String why = events.stream()
                 .filter(event -> event.action() == SaleAction.UNDO
-                        && key(event.outcome().lot()).equals(key(row.lot())))
+                        && SaleLot.key(event.outcome().lot()).equals(key(row.lot())))
                 .findFirst()
                 .map(event -> event.outcome().reason())
                 .orElse(null);
@@ -431,7 +427,7 @@ public final class SaleModel {
     /** Returns the row of this lot, or null if there is none. */
     LotRow row(String number) {
         return rows.stream()
-                .filter(row -> key(row.lot()).equals(key(number)))
+                .filter(row -> key(row.lot()).equals(SaleLot.key(number)))
                 .findFirst()
                 .orElse(null);
     }
@@ -448,15 +444,15 @@ public final class SaleModel {
 
     void star(String number) {
         version++;
-        if (!starred.remove(key(number))) {
-            starred.add(key(number));
+        if (!starred.remove(SaleLot.key(number))) {
+            starred.add(SaleLot.key(number));
         }
         rows = rows.stream().map(row -> row(row.lot(), row)).toList();
     }
 
     /** Returns the events of the user's latest bids on a lot, newest first. */
     Stream<AuctionEvent> ownBidEvents(String number) {
-        return ownEvents.stream().filter(event -> key(event.outcome()).equals(key(number)));
+        return ownEvents.stream().filter(event -> key(event.outcome()).equals(SaleLot.key(number)));
     }
 
     /** Returns the accepted events, newest first. */

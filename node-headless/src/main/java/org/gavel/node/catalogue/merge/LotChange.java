@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.merge;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -27,7 +28,12 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         MOVES_BID,
         /** The list differs, but the lot stays as it is because it is sold or has bids. */
         KEEP,
-        SAME
+        SAME;
+
+        /** Returns "add", "change" or "keep". */
+        public String verb() {
+            return (this == MOVES_BID ? CHANGE : this == SAME ? KEEP : this).name().toLowerCase(Locale.ROOT);
+        }
     }
 
     public LotChange {
@@ -151,13 +157,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
 
     /** Returns one line for a person, such as "add lot 3 Jar of jam". */
     public String line() {
-        String verb =
-                switch (kind) {
-                    case ADD -> "add";
-                    case CHANGE, MOVES_BID -> "change";
-                    case KEEP, SAME -> "keep";
-                };
-        return verb + " lot " + lot.number() + " " + (before == null ? lot.title() : before.title())
+        return kind.verb() + " lot " + lot.number() + " " + (before == null ? lot.title() : before.title())
                 + (details.isEmpty() ? "" : ": " + String.join("; ", details));
     }
 

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.gavel.node.text.Durations;
@@ -24,7 +23,6 @@ public final class Tables {
     /** Nobody has said it. */
     private static final String UNHEARD = "-";
     /** States of auctions that have a result. */
-    private static final Set<String> OVER = Set.of("finished", "cancelled", "lapsed");
 
     private static final int WORDS_SHOWN = 5;
 
@@ -97,7 +95,7 @@ public final class Tables {
     }
 
     private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima) {
-        List<AuctionInfo> over = auctions.stream().filter(a -> OVER.contains(a.state())).toList();
+        List<AuctionInfo> over = auctions.stream().filter(a -> a.status().isOver()).toList();
         List<AuctionInfo> underWay = auctions.stream().filter(a -> !over.contains(a)).toList();
         List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima));
         if (!over.isEmpty()) {
