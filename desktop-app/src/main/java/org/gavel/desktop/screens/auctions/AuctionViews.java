@@ -22,6 +22,7 @@ final class AuctionViews {
         AuctionRow row = entry.row();
         Long buyNowCents = row.isOver() || row.sale() ? null : entry.info().buyNowCents();
         String buyNow = buyNowCents == null ? "" : row.money().format(buyNowCents);
+        String caption = row.sale() ? "At the hammer" : ItemView.Price.captionOf(row.bids(), row.isOver(), row.belowReserve());
         return new ItemView(
                 row.auctionId(),
                 new ItemView.About(
@@ -30,7 +31,7 @@ final class AuctionViews {
                         entry.description(),
                         photos.ofItem(row.sale() ? "" : entry.info().itemId()),
                         true),
-                new ItemView.Price(priceCaption(row), row.price(), row.bids(), buyNow, ""),
+                new ItemView.Price(caption, row.price(), row.bids(), buyNow, ""),
                 clock(row),
                 badge(row),
                 status(row),
@@ -68,16 +69,6 @@ final class AuctionViews {
         return row.isOver()
                 ? ItemView.Clock.ENDED
                 : new ItemView.Clock(ItemView.Section.OPEN, row.leftMs(), row.paused());
-    }
-
-    private static String priceCaption(AuctionRow row) {
-        if (row.sale()) {
-            return "At the hammer";
-        }
-        if (row.bids() == 0) {
-            return "Start price";
-        }
-        return row.isOver() ? "Final bid" : row.belowReserve() ? "Current bid · reserve not met" : "Current bid";
     }
 
     private static Badge badge(AuctionRow row) {

@@ -41,6 +41,12 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
         /** Stands for a price of which nothing is known, not even whether there are bids. */
         public static final Price UNKNOWN = new Price("", "", -1, "", "");
 
+        /** Returns the caption of a price that bids have set, or will set. */
+        public static String captionOf(long bids, boolean over, boolean belowReserve) {
+            String open = belowReserve ? "Current bid · reserve not met" : "Current bid";
+            return bids == 0 ? "Start price" : over ? "Final bid" : open;
+        }
+
         String bidsText() {
             return !stock.isEmpty() ? stock : bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
         }

@@ -34,10 +34,6 @@ final class LotViews {
     static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
         ItemView.Clock clock = clock(sale, row, nowMs);
-        Optional<ResultRow> corrected = sale.correction(lot)
-                .filter(ResultRow::isSold)
-                .filter(now ->
-                        now.hammer() == null || now.priceCents() != now.hammer().priceCents());
         return new ItemView(
                 row.number(),
                 new ItemView.About(
@@ -46,28 +42,33 @@ final class LotViews {
                         Objects.requireNonNullElse(lot.description(), ""),
                         photo,
                         sample),
-                lot.hasFixedPrice()
-                        ? new ItemView.Price(
-                                "Fixed price",
-                                sale.money().format(lot.priceCents()),
-                                0,
-                                "",
-                                lot.fixedPrice().describe())
-                        : new ItemView.Price(
-                                corrected.isPresent() ? "Corrected price" : priceCaption(lot),
-                                sale.money()
-                                        .format(corrected
-                                                .map(ResultRow::priceCents)
-                                                .orElse(lot.priceCents())),
-                                lot.bids(),
-                                lot.buyNowCents() == null ? "" : sale.money().format(lot.buyNowCents()),
-""),
+                price(sale, lot),
                 clock,
                 sale.correction(lot)
                         .map(now -> now.isSold() ? Badge.SOLD : Badge.NOT_SOLD)
                         .orElseGet(() -> row.mine().badgeOr(badge(row))),
                 sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)),
                 listing(row, clock));
+    }
+
+    private static ItemView.Price price(SaleModel sale, LotInfo lot) {
+        MoneyFormat money = sale.money();
+        if (lot.hasFixedPrice()) {
+            String stock = lot.fixedPrice().describe();
+            return new ItemView.Price("Fixed price", money.format(lot.priceCents()), 0, "", stock);
+        }
+        Optional<Long> corrected = sale.correction(lot)
+                .filter(ResultRow::isSold)
+                .filter(now ->
+                        now.hammer() == null || now.priceCents() != now.hammer().priceCents())
+                .map(ResultRow::priceCents);
+        String caption = ItemView.Price.captionOf(lot.bids(), !lot.isOpen(), Boolean.FALSE.equals(lot.reserveMet()));
+        return new ItemView.Price(
+                corrected.isPresent() ? "Corrected price" : lot.isSold() ? "Hammer price" : caption,
+                money.format(corrected.orElse(lot.priceCents())),
+                lot.bids(),
+                lot.buyNowCents() == null ? "" : money.format(lot.buyNowCents()),
+                "");
     }
 
     private static ItemView.Listing listing(LotRow row, ItemView.Clock clock) {
@@ -97,16 +98,6 @@ final class LotViews {
 
     private static boolean isWaiting(LotInfo lot) {
         return lot.phase() == LotPhase.WAITING;
-    }
-
-    private static String priceCaption(LotInfo lot) {
-        if (lot.bids() == 0) {
-            return "Start price";
-        }
-        if (!lot.isOpen()) {
-            return lot.isSold() ? "Hammer price" : "Final bid";
-        }
-        return Boolean.FALSE.equals(lot.reserveMet()) ? "Current bid · reserve not met" : "Current bid";
     }
 
     private static Badge badge(LotRow row) {
