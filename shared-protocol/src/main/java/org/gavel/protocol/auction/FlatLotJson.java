@@ -46,7 +46,9 @@ public final class FlatLotJson implements TypeAdapterFactory {
             @Override
             public T read(JsonReader in) throws IOException {
                 JsonObject json = objects.read(in);
-                json.add(PRICING, json.deepCopy());
+                if (type.getRawType() == SaleLot.class) {
+                    json.add(PRICING, json.deepCopy());
+                }
                 json.add(
                         TEXTS,
                         gson.toJsonTree(LotTexts.from(field -> gson.fromJson(json.get(field.word()), String.class))));
@@ -71,7 +73,8 @@ public final class FlatLotJson implements TypeAdapterFactory {
         @Override
         public Pricing deserialize(JsonElement json, Type type, JsonDeserializationContext context) {
             try {
-                return SaleLot.pricingIn(JsonFields.of(json, "the lot"));
+                JsonFields lot = JsonFields.of(json, "the lot");
+                return SaleLot.pricingIn(lot.textOr("number", Integer.MAX_VALUE, ""), lot);
             } catch (MalformedException e) {
                 throw new JsonParseException(e.getMessage(), e);
             }

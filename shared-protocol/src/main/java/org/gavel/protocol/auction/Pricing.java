@@ -95,15 +95,16 @@ public sealed interface Pricing {
     /**
      * Reads the form of stored lots and of JSON, in which 0 stands for an absent number.
      *
+     * @param lot the lot's number, for the message
      * @throws IllegalArgumentException if the numbers belong to both kinds
      */
-    static Pricing of(Bidding bidding, long fixedPriceCents, long quantity) {
+    static Pricing of(String lot, Bidding bidding, long fixedPriceCents, long quantity) {
         if (fixedPriceCents == 0 && quantity != 0) {
-            throw new IllegalArgumentException("a quantity needs a fixed price");
+            throw new IllegalArgumentException("lot " + lot + ": a quantity needs a fixed price");
         }
         if (fixedPriceCents != 0 && !bidding.equals(Bidding.NONE)) {
             throw new IllegalArgumentException(
-                    "a lot with a fixed price has no start price, increment, reserve or buy-now price");
+                    "lot " + lot + ": a lot with a fixed price has no start price, increment, reserve or buy-now price");
         }
         return fixedPriceCents == 0
                 ? bidding

@@ -51,6 +51,7 @@ public record SaleLot(
                 number,
                 texts,
                 Pricing.of(
+number,
                         new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents),
                         fixedPriceCents,
                         quantity),
@@ -236,7 +237,7 @@ public record SaleLot(
                             ? json.text(field.word(), Integer.MAX_VALUE)
                             : json.textOr(field.word(), Integer.MAX_VALUE, ""));
         }
-        SaleLot lot = new SaleLot(number, new LotTexts(texts), pricingIn(json), json.numberOr("valueCents", 0L));
+        SaleLot lot = new SaleLot(number, new LotTexts(texts), pricingIn(number, json), json.numberOr("valueCents", 0L));
         Optional<String> complaint = lot.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());
@@ -244,14 +245,14 @@ public record SaleLot(
         return lot;
     }
 
-    static Pricing pricingIn(JsonFields json) throws MalformedException {
+    static Pricing pricingIn(String number, JsonFields json) throws MalformedException {
         Bidding bidding = new Bidding(
                 json.numberOr("startPriceCents", 0L),
                 json.numberOr("incrementCents", 0L),
                 json.numberOr("reserveCents", 0L),
                 json.numberOr("buyNowCents", 0L));
         try {
-            return Pricing.of(bidding, json.numberOr("fixedPriceCents", 0L), json.numberOr("quantity", 0L));
+            return Pricing.of(number, bidding, json.numberOr("fixedPriceCents", 0L), json.numberOr("quantity", 0L));
         } catch (IllegalArgumentException e) {
             throw new MalformedException(e.getMessage());
         }

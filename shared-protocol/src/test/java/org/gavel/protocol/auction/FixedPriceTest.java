@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -10,6 +11,8 @@ import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +63,16 @@ class FixedPriceTest {
         assertThat(result(room.state.snapshot()).lots().get(0))
                 .matches(lot -> lot.fixedPrice() && lot.valueCents() == 8_00);
         assertThat(room.state.standing().priceCents()).isEqualTo(30_00);
+    }
+
+    @Test
+    void shouldNameTheLotWhosePricesAreOfBothKinds() {
+        byte[] json = JsonFields.bytes(Json.object("lot", "7", "title", "Dinner", "quantity", 4));
+
+        assertThatThrownBy(() -> SaleLot.fromJson(JsonFields.parse(json, "the lot")))
+                .hasMessage("lot 7: a quantity needs a fixed price");
+        assertThatThrownBy(() -> new SaleLot("7", LotTexts.of("Dinner", null), 5_00, 0, 0, 0, 10_00, 0, 0))
+                .hasMessageStartingWith("lot 7: a lot with a fixed price has no start price");
     }
 
     @Test
