@@ -103,8 +103,8 @@ public sealed interface Pricing {
             throw new IllegalArgumentException("lot " + lot + ": a quantity needs a fixed price");
         }
         if (fixedPriceCents != 0 && !bidding.equals(Bidding.NONE)) {
-            throw new IllegalArgumentException(
-                    "lot " + lot + ": a lot with a fixed price has no start price, increment, reserve or buy-now price");
+            throw new IllegalArgumentException("lot " + lot
+                    + ": a lot with a fixed price has no start price, increment, reserve or buy-now price");
         }
         return fixedPriceCents == 0
                 ? bidding

@@ -51,7 +51,7 @@ public record SaleLot(
                 number,
                 texts,
                 Pricing.of(
-number,
+                        number,
                         new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents),
                         fixedPriceCents,
                         quantity),
@@ -237,7 +237,8 @@ number,
                             ? json.text(field.word(), Integer.MAX_VALUE)
                             : json.textOr(field.word(), Integer.MAX_VALUE, ""));
         }
-        SaleLot lot = new SaleLot(number, new LotTexts(texts), pricingIn(number, json), json.numberOr("valueCents", 0L));
+        SaleLot lot =
+                new SaleLot(number, new LotTexts(texts), pricingIn(number, json), json.numberOr("valueCents", 0L));
         Optional<String> complaint = lot.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

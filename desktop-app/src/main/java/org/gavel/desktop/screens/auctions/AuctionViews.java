@@ -22,7 +22,8 @@ final class AuctionViews {
         AuctionRow row = entry.row();
         Long buyNowCents = row.isOver() || row.sale() ? null : entry.info().buyNowCents();
         String buyNow = buyNowCents == null ? "" : row.money().format(buyNowCents);
-        String caption = row.sale() ? "At the hammer" : ItemView.Price.captionOf(row.bids(), row.isOver(), row.belowReserve());
+        String caption =
+                row.sale() ? "At the hammer" : ItemView.Price.captionOf(row.bids(), row.isOver(), row.belowReserve());
         return new ItemView(
                 row.auctionId(),
                 new ItemView.About(
@@ -86,7 +87,9 @@ final class AuctionViews {
         String standing = row.bids() == 0
                 ? "No bids yet."
                 : row.leader().isEmpty() ? "Loading the high bidder…" : "High bidder: " + row.leader();
-        return row.mine() == Mine.SELLING ? "Your item. " + standing : row.mine().statusOr(standing, row.leader(), row.price());
+        return row.mine() == Mine.SELLING
+                ? "Your item. " + standing
+                : row.mine().statusOr(standing, row.leader(), row.price());
     }
 
     private static String capitalised(String text) {
@@ -96,9 +99,8 @@ final class AuctionViews {
     /** Returns the notification for a change of the user's status in a single auction, if the new status has one. */
     static Optional<SaleNotification> notification(AuctionRow row) {
         String id = row.auctionId();
-        String minimum = row.minimumCents() < 0
-                ? ""
-                : ". Min bid is now " + row.money().format(row.minimumCents());
+        String minimum =
+                row.minimumCents() < 0 ? "" : ". Min bid is now " + row.money().format(row.minimumCents());
         return Optional.ofNullable(
                 switch (row.mine()) {
                     case OUTBID ->

@@ -60,8 +60,7 @@ final class BidNotifier {
 
     private static boolean isStillOutbid(SaleNotification news, BoardModel board) {
         return board.row(news.saleId())
-                .filter(row ->
-                        row.sale() ? board.sale(news.saleId()).isOutbid(news.lot()) : row.mine() == Mine.OUTBID)
+                .filter(row -> row.sale() ? board.sale(news.saleId()).isOutbid(news.lot()) : row.mine() == Mine.OUTBID)
                 .isPresent();
     }
 }

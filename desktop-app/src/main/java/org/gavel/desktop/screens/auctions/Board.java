@@ -53,7 +53,13 @@ final class Board extends HBox {
     private Button export;
 
     /** What the user can ask for on the board. */
-    record Actions(Consumer<String> select, Runnable changed, Runnable start, Runnable startSale, Runnable openSale, Runnable export) {}
+    record Actions(
+            Consumer<String> select,
+            Runnable changed,
+            Runnable start,
+            Runnable startSale,
+            Runnable openSale,
+            Runnable export) {}
 
     Board(Desk desk, LotDetail detail, Actions actions) {
         this.desk = desk;
@@ -113,7 +119,11 @@ final class Board extends HBox {
         ClusterView view = desk.view().get();
         browser.setNoun(desk.event().isPresent() ? "sale" : "auction");
         List<AuctionRow> rows = model.rows();
-        browser.show(rows.stream().map(row -> AuctionViews.item(model.entry(row.auctionId()), photos)).toList(), selected);
+        browser.show(
+                rows.stream()
+                        .map(row -> AuctionViews.item(model.entry(row.auctionId()), photos))
+                        .toList(),
+                selected);
         browser.setVisible(!rows.isEmpty());
         empty.setVisible(rows.isEmpty());
         empty.show(view, starting);

@@ -170,10 +170,16 @@ final class OpenSale {
         }
         if (isOpen()) {
             // An event has a banner for a delay.
-            boolean explained = desk.event().isEmpty() && auctions.row(opened).filter(row -> row.state().isStalled()).isPresent();
+            boolean explained = desk.event().isEmpty()
+                    && auctions.row(opened)
+                            .filter(row -> row.state().isStalled())
+                            .isPresent();
             page.show(
                     auctions.sale(opened),
-                    explained ? AuctionViews.delayMessage(auctions.entry(opened), desk.view().get()) : "");
+                    explained
+                            ? AuctionViews.delayMessage(
+                                    auctions.entry(opened), desk.view().get())
+                            : "");
         }
     }
 }

@@ -376,7 +376,8 @@ public final class BidFormModel {
                     case ASKING, SENDING -> false;
                 };
         return isCounting()
- ? canBuyNow() : free && !text.isEmpty() && isEnough() && !(isMaximum() && isOwnMaximum(cents));
+                ? canBuyNow()
+                : free && !text.isEmpty() && isEnough() && !(isMaximum() && isOwnMaximum(cents));
     }
 
     public boolean isLocked() {

@@ -61,7 +61,11 @@ final class ListUpdateDialog {
         changes.setId("import-changes");
         changes.setRowFactory(table -> new ChangeRow());
         changes.setPlaceholder(Labels.of("The list adds no lot and changes no text or start price.", "subtle"));
-        ImportPreview.addColumn(changes, "Action", 80, change -> LotText.capitalised(change.kind().verb()));
+        ImportPreview.addColumn(
+                changes,
+                "Action",
+                80,
+                change -> LotText.capitalised(change.kind().verb()));
         ImportPreview.addColumn(changes, "Lot", 60, change -> change.lot().number());
         ImportPreview.addColumn(
                 changes,

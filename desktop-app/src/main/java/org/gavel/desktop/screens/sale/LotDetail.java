@@ -64,10 +64,7 @@ public final class LotDetail extends VBox {
         body.setId(idPrefix + "-detail");
         summary = new ItemSummary(idPrefix);
         form = bids.newForm();
-        body.getChildren()
-                .addAll(
-                        0,
-                        desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
+        body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
         Visibility.show(false, chart, star);
         wholeCaption.getStyleClass().add("telling");
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));

@@ -129,9 +129,7 @@ final class LotViews {
         if (lot.hasFixedPrice()) {
             return isWaiting(lot)
                     ? "Not open yet."
-                    : isSoldOut(lot)
-                            ? "Sold out."
-                            : lot.isOpen() ? "Buy it at the fixed price." : "No longer on sale.";
+                    : isSoldOut(lot) ? "Sold out." : lot.isOpen() ? "Buy it at the fixed price." : "No longer on sale.";
         }
         if (lot.isOpen()) {
             return lot.bids() == 0 ? "No bids yet." : "High bidder: " + sale.highBidder(lot);
@@ -226,7 +224,8 @@ final class LotViews {
         String mine = sale.mine().summary(sale.money());
         return now == null
                 ? mine
-                : ReadingOrder.leftToRight("Now " + now.name() + ", " + sale.money().format(now.lot().priceCents())) + "\n" + mine;
+                : ReadingOrder.leftToRight("Now " + now.name() + ", "
+                                + sale.money().format(now.lot().priceCents())) + "\n" + mine;
     }
 
     /** Returns a line for each buyer at a fixed price. */

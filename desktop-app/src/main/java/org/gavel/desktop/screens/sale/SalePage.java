@@ -177,7 +177,8 @@ public final class SalePage extends VBox {
         if (restored.add(model)) {
             model.restoreMarks(StoredLines.LOT_MARKS.of(stored, sale));
         } else if (!model.marks().equals(StoredLines.LOT_MARKS.of(stored, sale))) {
-            desk.preferences().set(desk.preferences().get().withLots(StoredLines.LOT_MARKS.with(stored, sale, model.marks())));
+            desk.preferences()
+                    .set(desk.preferences().get().withLots(StoredLines.LOT_MARKS.with(stored, sale, model.marks())));
         }
         projector.show(model);
         lots.settle();

@@ -5,8 +5,8 @@
  * and corrects lots, share {@code ImportPreview}.
  *
  * <p>{@code SaleModel}, {@code SaleDraft}, {@code ProjectorView}, {@code ClerkLine}, {@code ClerkKey},
- * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate}, {@code LotText}, {@code LotViews}
- * and {@code DisplayedPrice} use no controls. {@code BidSender}, {@code ClerkController} and {@code SaleStart} send the
+ * {@code ClerkAnswers}, {@code ImportModel}, {@code ListUpdate}, {@code LotText}, {@code LotViews} and
+ * {@code DisplayedPrice} use no controls. {@code BidSender}, {@code ClerkController} and {@code SaleStart} send the
  * user's requests and handle the answers.
  *
  * <p>A single auction is a sale of one lot, and uses the same {@code SaleModel}, {@code BidSender} and

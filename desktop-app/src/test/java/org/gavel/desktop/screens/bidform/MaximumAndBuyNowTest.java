@@ -133,7 +133,8 @@ class MaximumAndBuyNowTest {
     @Test
     void shouldSayThatAClerkMaySellAtAMaximumBelowTheReserve() {
         form.market(
-                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0)),
+                new BidStanding(
+                        20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0)),
                 0);
         form.useMaximum(true);
 

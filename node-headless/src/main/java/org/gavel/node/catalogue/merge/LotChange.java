@@ -32,7 +32,9 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
 
         /** Returns "add", "change" or "keep". */
         public String verb() {
-            return (this == MOVES_BID ? CHANGE : this == SAME ? KEEP : this).name().toLowerCase(Locale.ROOT);
+            return (this == MOVES_BID ? CHANGE : this == SAME ? KEEP : this)
+                    .name()
+                    .toLowerCase(Locale.ROOT);
         }
     }
 

@@ -82,8 +82,7 @@ record LotPosition(
                 true,
                 paused,
                 over,
-                List.of(new HighBid(
-                        Lead.opening(terms.pricing().openingCents()), Uid.NOBODY)),
+                List.of(new HighBid(Lead.opening(terms.pricing().openingCents()), Uid.NOBODY)),
                 commands,
                 lastSeq,
                 orders);

@@ -155,7 +155,9 @@ final class SequentialLot implements SequentialObject<LotPosition> {
 
     private static boolean isSellable(LotPosition at) {
         return at.orders().sold() > 0
-                || at.now().bids() > 0 && at.now().priceCents() >= at.terms().pricing().bidding().reserveCents();
+                || at.now().bids() > 0
+                        && at.now().priceCents()
+                                >= at.terms().pricing().bidding().reserveCents();
     }
 
     private static Phase byClock(LotPosition at) {
