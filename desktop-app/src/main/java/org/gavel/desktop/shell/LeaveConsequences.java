@@ -50,9 +50,7 @@ record LeaveConsequences(boolean ends, String loss) {
     }
 
     private static Optional<LeaveConsequences> ofBids(List<BoardLine> board) {
-        List<BoardLine> mine = board.stream()
-                .filter(line -> line.tone() == BoardLine.Tone.GOOD || line.tone() == BoardLine.Tone.BAD)
-                .toList();
+        List<BoardLine> mine = board.stream().filter(BoardLine::bidding).toList();
         return mine.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new LeaveConsequences(
@@ -73,7 +71,7 @@ record LeaveConsequences(boolean ends, String loss) {
                     .append(" (")
                     .append(line.auctionId())
                     .append("), ")
-                    .append(line.tone() == BoardLine.Tone.OVER ? "over" : "running")
+                    .append(line.over() ? "over" : "running")
                     .append(" at ")
                     .append(line.price())
                     .append(line.you().isEmpty() ? "" : " (you: " + line.you() + ")");

@@ -13,7 +13,7 @@ import org.gavel.desktop.model.MoneyFormat;
  * @param next the formatted minimum bid; empty if no bid would be accepted
  * @param ends the time left, such as "2:08"; "ended"; or a dash
  * @param you the user's status, or empty
- * @param tone whether that status is good or bad for the user
+ * @param bidding whether the auction runs and the user is winning it, outbid or below its reserve
  * @param paused whether the auction's clock is stopped
  * @param money the format of this auction's amounts
  */
@@ -26,20 +26,13 @@ public record BoardLine(
         String next,
         String ends,
         String you,
-        Tone tone,
+        boolean bidding,
+        boolean over,
         boolean paused,
         MoneyFormat money) {
-    /** The colour and weight of {@link #you}. */
-    public enum Tone {
-        PLAIN,
-        GOOD,
-        BAD,
-        OVER
-    }
-
     /** Creates the line of an auction of which only the price and the number of bids are known. */
     public static BoardLine of(String auctionId, String title, long priceCents, long bids, MoneyFormat money) {
         return new BoardLine(
-                auctionId, title, money.format(priceCents), bids, "", "", "", "", Tone.PLAIN, false, money);
+                auctionId, title, money.format(priceCents), bids, "", "", "", "", false, false, false, money);
     }
 }

@@ -133,11 +133,12 @@ class LeavingTest {
                 "130.00",
                 "1:10",
                 "leading",
-                BoardLine.Tone.GOOD,
+                true,
+                false,
                 false,
                 MoneyFormat.PLAIN);
         BoardLine cake = new BoardLine(
-                "cake-1", "Cake", "20.00", 1, "tove", "", "over", "", BoardLine.Tone.OVER, false, MoneyFormat.PLAIN);
+                "cake-1", "Cake", "20.00", 1, "tove", "", "over", "", false, true, false, MoneyFormat.PLAIN);
         assertThat(consequences(3, 3, FeedMode.LIVE, cake, lamp))
                 .startsWith("All its 3 nodes run in this app")
                 .contains("(lamp-1), running at 125.00 (you: leading)\n")

@@ -61,13 +61,9 @@ public final class FlatLotJson implements TypeAdapterFactory {
     static final class Prices implements JsonSerializer<Pricing>, JsonDeserializer<Pricing> {
         @Override
         public JsonElement serialize(Pricing pricing, Type type, JsonSerializationContext context) {
-            SaleLot lot = new SaleLot("", LotTexts.of("", null), pricing, 0);
-            return Json.add(
-                    context.serialize(pricing.bidding()).getAsJsonObject(),
-                    "fixedPriceCents",
-                    lot.fixedPriceCents(),
-                    "quantity",
-                    lot.quantity());
+            Pricing.Fixed offer = pricing instanceof Pricing.Fixed fixed ? fixed : new Pricing.Fixed(0, 0);
+            JsonObject json = context.serialize(pricing.bidding()).getAsJsonObject();
+            return Json.add(json, "fixedPriceCents", offer.priceCents(), "quantity", offer.quantity());
         }
 
         @Override

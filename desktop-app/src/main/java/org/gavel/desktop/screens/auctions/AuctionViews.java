@@ -8,6 +8,7 @@ import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.screens.sale.LotText;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
@@ -79,10 +80,10 @@ final class AuctionViews {
 
     private static String status(AuctionRow row) {
         if (row.sale()) {
-            return row.isOver() ? capitalised(row.result()) : "Open the sale to see its lots.";
+            return row.isOver() ? LotText.capitalised(row.result()) : "Open the sale to see its lots.";
         }
         if (row.isOver()) {
-            return row.mine() == Mine.WON ? "You won it for " + row.price() + "." : capitalised(row.result());
+            return row.mine() == Mine.WON ? "You won it for " + row.price() + "." : LotText.capitalised(row.result());
         }
         String standing = row.bids() == 0
                 ? "No bids yet."
@@ -90,10 +91,6 @@ final class AuctionViews {
         return row.mine() == Mine.SELLING
                 ? "Your item. " + standing
                 : row.mine().statusOr(standing, row.leader(), row.price());
-    }
-
-    private static String capitalised(String text) {
-        return text.isEmpty() ? text : Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     /** Returns the notification for a change of the user's status in a single auction, if the new status has one. */
@@ -122,9 +119,6 @@ final class AuctionViews {
     }
 
     static BoardLine line(AuctionRow row) {
-        BoardLine.Tone tone = row.mine() == Mine.LEADING
-                ? BoardLine.Tone.GOOD
-                : row.mine().isBad() ? BoardLine.Tone.BAD : BoardLine.Tone.PLAIN;
         return new BoardLine(
                 row.auctionId(),
                 row.title(),
@@ -134,7 +128,8 @@ final class AuctionViews {
                 row.isOver() ? "" : row.money().format(row.minimumCents()),
                 row.remaining(),
                 row.mine().label(),
-                row.isOver() ? BoardLine.Tone.OVER : tone,
+                !row.isOver() && (row.mine().isHighBidder() || row.mine() == Mine.OUTBID),
+                row.isOver(),
                 row.paused(),
                 row.money());
     }

@@ -72,7 +72,7 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
         String tone = scene.isShown() ? ELECTING : trouble.isEmpty() ? PLAIN : PAUSED;
         String idle = view.nodes().isEmpty() || powerless ? "" : "No auction is running";
         return board.stream()
-                .filter(line -> line.paused() && line.tone() != BoardLine.Tone.OVER)
+                .filter(line -> line.paused() && !line.over())
                 .min(Comparator.comparing(line -> !line.auctionId().equals(chosen)))
                 .map(line -> new CentreText(line.title(), line.price(), clock(line), true, state, tone, ""))
                 .orElse(new CentreText("", "", "", false, state.isEmpty() ? idle : state, tone, ""));
@@ -80,7 +80,7 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
 
     private static String clock(BoardLine line) {
         if (!line.ends().contains(":")) {
-            return line.paused() ? "Clock paused" : line.tone() == BoardLine.Tone.OVER ? "Ended" : "";
+            return line.paused() ? "Clock paused" : line.over() ? "Ended" : "";
         }
         return line.paused() ? "Paused at " + line.ends() : line.ends() + " left";
     }

@@ -12,11 +12,6 @@ import org.gavel.protocol.client.LotInfo;
 public record LotRow(LotInfo lot, Mine mine, boolean starred) {
     private static final int TITLE_CHARS = 36;
 
-    /** Returns whether the user is the high bidder. */
-    boolean isHighBidder() {
-        return mine.isHighBidder();
-    }
-
     String number() {
         return lot.lot();
     }

@@ -15,7 +15,7 @@ import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.PlainText;
 
 /** Formats lots and their events for the sale's views. */
-final class LotText {
+public final class LotText {
     private static final Set<SaleAction> NOT_LOGGED = EnumSet.of(SaleAction.LOTS, SaleAction.CALL, SaleAction.PADDLE);
 
     private LotText() {}
@@ -43,8 +43,8 @@ final class LotText {
         return new SaleSentences(sale.money()::format, sale.guestNames());
     }
 
-    /** Returns one of the {@link #sentences} as a line of plain text that starts with a capital. */
-    static String capitalised(String sentence) {
+    /** Returns a sentence as a line of plain text that starts with a capital. */
+    public static String capitalised(String sentence) {
         return sentence.isEmpty()
                 ? ""
                 : Character.toUpperCase(sentence.charAt(0))

@@ -153,7 +153,7 @@ final class LotViews {
                 lot.priceCents(),
                 minimum,
                 increment,
-                row.isHighBidder(),
+                row.mine().isHighBidder(),
                 row.mine() == Mine.TOO_LOW,
                 closedWhy(sale, row),
                 "",

@@ -86,8 +86,7 @@ public final class SaleModel {
             if (won > 0) {
                 parts.add("won " + won + ", to pay " + money.format(toPayCents) + " before any correction");
             }
-            String all = String.join(" · ", parts);
-            return all.isEmpty() ? "" : Character.toUpperCase(all.charAt(0)) + all.substring(1);
+            return LotText.capitalised(String.join(" · ", parts));
         }
     }
 
@@ -287,14 +286,17 @@ public final class SaleModel {
                         "A clerk has taken it off your bill.",
                         false));
             } else if (was.mine() == Mine.WON
-                    || was.isHighBidder()
+                    || was.mine().isHighBidder()
                             && row.lot().isOpen()
                             && row.lot().priceCents() < was.lot().priceCents()) {
                 notifyUndone(row, was);
             } else if (row.mine() != was.mine()) {
                 changed.computeIfAbsent(row.mine(), mine -> new ArrayList<>()).add(row);
             }
-            if (row.starred() && row.lot().isOpen() && was.lot().phase() == LotPhase.WAITING && !row.isHighBidder()) {
+            if (row.starred()
+                    && row.lot().isOpen()
+                    && was.lot().phase() == LotPhase.WAITING
+                    && !row.mine().isHighBidder()) {
                 notifications.add(new SaleNotification(
                         id,
                         row.number(),
@@ -344,7 +346,7 @@ public final class SaleModel {
                 (why == null ? "" : "Reason: " + why + ". ")
                         + (row.lot().bids() == 0
                                 ? ""
-                                : row.isHighBidder()
+                                : row.mine().isHighBidder()
                                         ? "You are the high bidder. "
                                         : "The high bidder is " + highBidder(row.lot()) + ". ")
                         + "Min bid is " + money().format(row.lot().minimumCents()),
@@ -561,7 +563,8 @@ public final class SaleModel {
     }
 
     public MyLots mine() {
-        List<LotRow> leading = rows.stream().filter(LotRow::isHighBidder).toList();
+        List<LotRow> leading =
+                rows.stream().filter(row -> row.mine().isHighBidder()).toList();
         List<LotRow> won = rows.stream().filter(row -> row.mine() == Mine.WON).toList();
         List<FixedPriceInfo.Purchase> bought =
                 rows.stream().flatMap(row -> purchases(row.lot()).stream()).toList();

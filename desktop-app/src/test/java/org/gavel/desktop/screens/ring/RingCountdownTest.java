@@ -58,7 +58,7 @@ class RingCountdownTest {
     }
 
     private static List<BoardLine> boardAt(String left) {
-        return List.of(new BoardLine(
-                "lamp-3", "Lamp", "55", -1, "", "", left, "", BoardLine.Tone.PLAIN, false, MoneyFormat.PLAIN));
+        return List.of(
+                new BoardLine("lamp-3", "Lamp", "55", -1, "", "", left, "", false, false, false, MoneyFormat.PLAIN));
     }
 }

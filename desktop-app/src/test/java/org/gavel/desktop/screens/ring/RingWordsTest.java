@@ -31,8 +31,8 @@ class RingWordsTest {
     }
 
     private static List<BoardLine> board(boolean paused) {
-        return List.of(new BoardLine(
-                "lamp-3", "Lamp", "€55", 4, "", "", "8:44", "", BoardLine.Tone.PLAIN, paused, MoneyFormat.PLAIN));
+        return List.of(
+                new BoardLine("lamp-3", "Lamp", "€55", 4, "", "", "8:44", "", false, false, paused, MoneyFormat.PLAIN));
     }
 
     @Test
