@@ -23,8 +23,9 @@ final class AuctionViews {
         AuctionRow row = entry.row();
         Long buyNowCents = row.isOver() || row.sale() ? null : entry.info().buyNowCents();
         String buyNow = buyNowCents == null ? "" : row.money().format(buyNowCents);
-        String caption =
-                row.sale() ? "At the hammer" : ItemView.Price.captionOf(row.bids(), row.isOver(), row.belowReserve());
+        String caption = row.sale()
+                ? row.isOver() ? "At the hammer" : ""
+                : ItemView.Price.captionOf(row.bids(), row.isOver(), row.belowReserve());
         return new ItemView(
                 row.auctionId(),
                 new ItemView.About(
