@@ -21,6 +21,7 @@ import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.merge.LotChange;
 import org.gavel.node.catalogue.merge.MergePlan;
+import org.gavel.protocol.auction.Pricing;
 import org.gavel.protocol.auction.SaleWord;
 
 /** Shows what a list would add to a sale and change in it, and sends it when the clerk agrees. */
@@ -78,11 +79,12 @@ final class ListUpdateDialog {
     }
 
     private String details(LotChange change) {
-        long startCents = change.lot().startPriceCents();
+        long startCents = change.lot().pricing().openingCents();
         if (change.before() == null) {
             return startCents == 0
                     ? "no start price"
-                    : "starts at " + sale.money().format(startCents);
+                    : (change.lot().pricing() instanceof Pricing.Fixed ? "costs " : "starts at ")
+                            + sale.money().format(startCents);
         }
         return String.join("\n", change.details());
     }

@@ -90,6 +90,9 @@ public final class LotCards {
 
     /** Clients know a lot's start price only until its first bid, and its buy-now price while it is offered. */
     private static String prices(SaleInfo sale, LotInfo lot) {
+        if (lot.fixedPrice() != null) {
+            return "<div class=\"prices\">" + price("Price", lot.fixedPrice().priceCents(), sale) + "</div>";
+        }
         String prices = price("Start price", lot.bids() > 0 ? 0 : lot.priceCents(), sale)
                 + price("Buy now", lot.buyNowCents() == null ? 0 : lot.buyNowCents(), sale);
         if (prices.isEmpty()) {
