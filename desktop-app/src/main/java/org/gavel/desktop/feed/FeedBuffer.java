@@ -46,6 +46,10 @@ public final class FeedBuffer {
             forgetLongestSilent();
         }
         NodeReport known = nodes.get(status.uid());
+        if (known == null) {
+            // A node that stores nothing returns under a new ID.
+            nodes.values().removeIf(other -> other.with(NodePower.ON).isKeptDown(nowMs) && other.status().address().equals(status.address()));
+        }
         NodePower power = known == null ? NodePower.ON : known.power();
         if (power == NodePower.OFF && nowMs - known.lostMs() < IN_FLIGHT_MS) {
             return;
@@ -107,6 +111,11 @@ public final class FeedBuffer {
         if (known != null && known.status().incarnation() == incarnation && !known.isLost()) {
             nodes.put(uid, new NodeReport(known.status(), known.heardMs(), nowMs, why));
         }
+    }
+
+    /** Returns the latest report of every node. */
+    synchronized List<NodeReport> reports() {
+        return List.copyOf(nodes.values());
     }
 
     /** The person has seen enough of a lost node. */

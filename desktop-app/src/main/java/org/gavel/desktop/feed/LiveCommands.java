@@ -1,36 +1,74 @@
 package org.gavel.desktop.feed;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ConsoleAccess;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.protocol.wire.Message;
 
-/** Faults go over the wire to any node of the cluster; starts and restarts concern this machine. */
+/** Sends faults to the cluster's nodes through a console, and starts nodes on this machine. */
 final class LiveCommands implements NodeCommands {
     private final AuctionHouse house;
+    private final ConsoleAccess console;
     private final LocalNodes local;
     private final FeedBuffer buffer;
 
-    LiveCommands(AuctionHouse house, LocalNodes local, FeedBuffer buffer) {
+    LiveCommands(AuctionHouse house, ConsoleAccess console, LocalNodes local, FeedBuffer buffer) {
         this.buffer = buffer;
         this.house = house;
+        this.console = console;
         this.local = local;
     }
 
     @Override
     public CompletableFuture<Void> kill(Uid node) {
-        return done(house.fault(node.toString(), "kill", 0));
+        return inject(Map.of(node, InjectedFault.of(InjectedFault.Kind.KILL, 0)));
     }
 
     @Override
-    public CompletableFuture<Void> pause(Uid node, long forMs) {
-        return done(house.fault(node.toString(), "pause", forMs));
+    public CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan) {
+        Map<NodeRef, InjectedFault> faults = new LinkedHashMap<>();
+        known().filter(node -> plan.containsKey(node.uid())).forEach(node -> faults.put(node, plan.get(node.uid())));
+        return console.call(each -> each.inject(faults));
+    }
+
+    private Stream<NodeRef> known() {
+        return buffer.reports().stream().map(report -> report.status().ref());
     }
 
     @Override
-    public CompletableFuture<Void> isolate(Uid node, long forMs) {
-        return done(house.fault(node.toString(), "isolate", forMs));
+    public CompletableFuture<Void> healAll() {
+        List<CompletableFuture<?>> steps = new ArrayList<>();
+        known().map(NodeRef::uid).filter(node -> local.whyNoRestart(node).isEmpty()).forEach(node -> steps.add(restart(node)));
+        steps.add(heal(reply -> true));
+        return CompletableFuture.allOf(steps.toArray(CompletableFuture[]::new));
+    }
+
+    /** Finds the nodes anew, because one that is kept down answers at another port. It returns those that had faults. */
+    private CompletableFuture<List<NodeRef>> heal(Predicate<Message.FaultSurveyReply> wanted) {
+        List<Address> addresses = buffer.reports().stream().filter(report -> !report.isKeptDown(System.currentTimeMillis()))
+            .map(report -> report.status().ref().address()).toList();
+        return console.call(each -> each.survey(addresses).thenCompose(found -> each.heal(found.stream().filter(wanted).toList())))
+            .thenApply(healed -> {
+                healed.stream().map(NodeRef::uid).filter(this::isKeptDown).forEach(node -> buffer.starting(node.toString(), System.currentTimeMillis()));
+                return healed;
+            });
+    }
+
+    private boolean isKeptDown(Uid node) {
+        return buffer.reports().stream().anyMatch(report -> report.status().uid().equals(node.toString()) && report.isKeptDown(System.currentTimeMillis()));
     }
 
     @Override
@@ -45,6 +83,13 @@ final class LiveCommands implements NodeCommands {
 
     @Override
     public CompletableFuture<Void> restart(Uid node) {
+        if (isKeptDown(node)) {
+            return heal(reply -> reply.node().uid().equals(node)).thenAccept(healed -> {
+                if (healed.isEmpty()) {
+                    throw new NoAnswerException("its machine does not answer; check that 'gavel-node node' still runs there");
+                }
+            });
+        }
         if (local.whyNoRestart(node).isPresent()) {
             return local.restart(node);
         }
@@ -74,7 +119,7 @@ final class LiveCommands implements NodeCommands {
 
     @Override
     public Optional<String> whyNoRestart(Uid node) {
-        return local.whyNoRestart(node);
+        return isKeptDown(node) ? Optional.empty() : local.whyNoRestart(node);
     }
 
     private static CompletableFuture<Void> done(CompletableFuture<NodeInfo> obeyed) {

@@ -13,6 +13,7 @@ import java.util.function.BiConsumer;
 import org.gavel.node.cli.IdentityKeyFile;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClusterSearch;
+import org.gavel.node.client.ConsoleAccess;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.AuctionList;
@@ -37,6 +38,8 @@ public final class LiveFeed implements ClusterFeed {
     /** Pause between two questions for items and auctions. */
     public static final long MARKET_MS = 1_000;
     private static final long FIRST_MARKET_MS = 100;
+    /** A node that has not acknowledged a fault within this time is reported. */
+    private static final long FAULT_MS = 5_000;
     private static final long CLOSE_MS = 1_000;
 
     private volatile FeedSettings settings;
@@ -54,7 +57,7 @@ public final class LiveFeed implements ClusterFeed {
     /** Nodes that this feed was to start, while it is not sure that all of them run; else 0. */
     private volatile int doubted;
 
-    private LiveFeed(FeedSettings settings, UdpHost host, GavelClient house, LocalNodes localNodes, Admission admission, AtomicBoolean turnedAway) {
+    private LiveFeed(FeedSettings settings, UdpHost host, GavelClient house, ConsoleAccess console, LocalNodes localNodes, Admission admission, AtomicBoolean turnedAway) {
         this.settings = settings;
         this.admission = admission;
         this.turnedAway = turnedAway;
@@ -62,7 +65,8 @@ public final class LiveFeed implements ClusterFeed {
         this.renamable = new RenamableClient(house);
         this.house = renamable.house();
         this.localNodes = localNodes;
-        this.commands = new LiveCommands(house, localNodes, buffer);
+        this.commands = new LiveCommands(house, console, localNodes, buffer);
+        closeWith(console::close);
         LinkLayer[] links = new LinkLayer[1];
         watcher = new ClusterWatcher(host, (self, listener) -> {
             links[0] = new LinkLayer(host, self, settings.cluster(), listener);
@@ -87,11 +91,16 @@ public final class LiveFeed implements ClusterFeed {
         ClusterKey key = settings.words() == null ? null : ClusterKey.of(settings.words(), settings.cluster());
         Admission admission = Admission.to(settings.cluster(), key, new Operators(List.of(), key == null ? null : IdentityKeyFile.of(SystemText.environment()).key()), () -> turnedAway.set(true));
         GavelClient house = client(bind, settings, admission);
+        ConsoleAccess console = null;
         try {
+            console = ConsoleAccess.open(bind, settings.port(), settings.peers(), settings.cluster(), admission, FAULT_MS);
             UdpHost host = UdpHost.open(UdpHostSettings.of(bind, settings.port()).withPeers(settings.peers()).withDaemon(true).withAdmission(admission));
-            return new LiveFeed(settings, host, house, localNodes, admission, turnedAway);
+            return new LiveFeed(settings, host, house, console, localNodes, admission, turnedAway);
         } catch (IOException e) {
             house.close();
+            if (console != null) {
+                console.close();
+            }
             throw e;
         }
     }

@@ -1,8 +1,10 @@
 package org.gavel.desktop.feed;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * What may be done to nodes. Every call may come from any thread and returns at once; a refusal is a future that fails with a sentence for
@@ -12,11 +14,11 @@ public interface NodeCommands {
     /** The process ends at once, without goodbye. */
     CompletableFuture<Void> kill(Uid node);
 
-    /** Processes nothing for that long. */
-    CompletableFuture<Void> pause(Uid node, long forMs);
+    /** Gives each of these nodes its fault. */
+    CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan);
 
-    /** Drops every packet, both ways, for that long. */
-    CompletableFuture<Void> isolate(Uid node, long forMs);
+    /** Ends every injected fault but a pause, and restarts the killed nodes that can be restarted from here. */
+    CompletableFuture<Void> healAll();
 
     /** The operator's word that a node has ended for good. */
     CompletableFuture<Void> forget(Uid node);

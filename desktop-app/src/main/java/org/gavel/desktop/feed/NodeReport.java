@@ -1,6 +1,7 @@
 package org.gavel.desktop.feed;
 
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * The latest information about one node.
@@ -19,6 +20,13 @@ public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lo
 
     public boolean isLost() {
         return lostMs != 0;
+    }
+
+    /** Returns whether the node was killed, and its supervisor is waiting for a request to restart it. */
+    public boolean isKeptDown(long nowMs) {
+        return power == NodePower.ON
+                && status.faultsAfter(nowMs - heardMs).stream()
+                        .anyMatch(fault -> fault.kind() == InjectedFault.Kind.KEEP_DOWN);
     }
 
     NodeReport with(NodePower newPower) {

@@ -1,5 +1,7 @@
 package org.gavel.desktop.feed;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +12,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 
 /** Faults, starts and restarts of simulated nodes. What is alive is looked up on the simulation's thread, where the command acts. */
 final class SimulatedCommands implements NodeCommands {
@@ -33,17 +36,23 @@ final class SimulatedCommands implements NodeCommands {
     }
 
     @Override
-    public CompletableFuture<Void> pause(Uid node, long forMs) {
-        return onNode(node, SimulatedNode::isAlive, "is already dead", found -> {
-            found.pause(forMs);
+    public CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan) {
+        return onSimulation(() -> {
+            feed.world().livingNodes().stream().filter(node -> plan.containsKey(node.uid())).forEach(node -> node.inject(plan.get(node.uid())));
             return null;
         });
     }
 
     @Override
-    public CompletableFuture<Void> isolate(Uid node, long forMs) {
-        return onNode(node, SimulatedNode::isAlive, "is already dead", found -> {
-            found.isolate(forMs);
+    public CompletableFuture<Void> healAll() {
+        return onSimulation(() -> {
+            for (SimulatedNode node : List.copyOf(feed.world().nodes())) {
+                if (node.isAlive()) {
+                    node.inject(InjectedFault.HEAL);
+                } else {
+                    restart(node.uid());
+                }
+            }
             return null;
         });
     }

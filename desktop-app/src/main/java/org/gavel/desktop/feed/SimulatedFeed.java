@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,7 +16,6 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.AuctionClient;
-import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -62,7 +60,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private final NodeCommands commands;
     private final Thread thread;
     private volatile boolean closed;
-    private volatile Dials dials = new Dials(false, 1, 0, 0, false, 0);
+    private volatile Dials dials = new Dials(false, 1, 0);
     private volatile long nowMs;
     private Uid speaker;
     private String speakerName;
@@ -240,13 +238,13 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public void paused(boolean still) {
-        post(() -> dials = new Dials(still, dials.speed(), dials.lossPercent(), dials.delayMs(), dials.cut(), dials.crashesPerMinute()));
+        post(() -> dials = new Dials(still, dials.speed(), dials.crashesPerMinute()));
     }
 
     @Override
     public void step() {
         post(() -> {
-            dials = new Dials(true, dials.speed(), dials.lossPercent(), dials.delayMs(), dials.cut(), dials.crashesPerMinute());
+            dials = new Dials(true, dials.speed(), dials.crashesPerMinute());
             long before = traced;
             for (int i = 0; i < STEP_INSTANTS_MAX && traced == before; i++) {
                 world.step();
@@ -258,55 +256,14 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     @Override
     public void speed(double factor) {
         double bounded = Math.max(SPEED_MIN, Math.min(SPEED_MAX, factor));
-        post(() -> dials = new Dials(dials.paused(), bounded, dials.lossPercent(), dials.delayMs(), dials.cut(), dials.crashesPerMinute()));
-    }
-
-    @Override
-    public void loss(double percent) {
-        double bounded = Math.max(0, Math.min(100, percent));
-        post(() -> {
-            dials = new Dials(dials.paused(), dials.speed(), bounded, dials.delayMs(), dials.cut(), dials.crashesPerMinute());
-            applyFaults();
-        });
-    }
-
-    @Override
-    public void delay(long ms) {
-        long bounded = Math.max(0, ms);
-        post(() -> {
-            dials = new Dials(dials.paused(), dials.speed(), dials.lossPercent(), bounded, dials.cut(), dials.crashesPerMinute());
-            applyFaults();
-        });
-    }
-
-    private void applyFaults() {
-        long extraNs = (long) (dials.delayMs() * NS_PER_MS);
-        world.faults(Faults.NONE.withLoss(dials.lossPercent()).withDelayNs(Faults.NONE.minDelayNs() + extraNs / 2, Faults.NONE.maxDelayNs() + extraNs));
-    }
-
-    @Override
-    public void cut(Set<Uid> side) {
-        post(() -> {
-            List<SimulatedHost> here = world.nodes().stream().filter(node -> side.contains(node.uid())).map(SimulatedNode::host).toList();
-            List<SimulatedHost> there = world.nodes().stream().filter(node -> !side.contains(node.uid())).map(SimulatedNode::host).toList();
-            world.partition(here, there);
-            dials = new Dials(dials.paused(), dials.speed(), dials.lossPercent(), dials.delayMs(), true, dials.crashesPerMinute());
-        });
-    }
-
-    @Override
-    public void heal() {
-        post(() -> {
-            world.heal();
-            dials = new Dials(dials.paused(), dials.speed(), dials.lossPercent(), dials.delayMs(), false, dials.crashesPerMinute());
-        });
+        post(() -> dials = new Dials(dials.paused(), bounded, dials.crashesPerMinute()));
     }
 
     @Override
     public void crashes(double perMinute) {
         double bounded = Math.max(0, perMinute);
         post(() -> {
-            dials = new Dials(dials.paused(), dials.speed(), dials.lossPercent(), dials.delayMs(), dials.cut(), bounded);
+            dials = new Dials(dials.paused(), dials.speed(), bounded);
             nextCrashMs = bounded == 0 ? Long.MAX_VALUE : world.nowMs() + untilNextCrashMs();
         });
     }

@@ -114,9 +114,10 @@ public final class ClusterModel {
         PowerView power = PowerView.from(reports.values());
         List<Banner> banners = sides.banners(nodes, groups, names, power, frame);
         ElectionsView known = new ElectionsView(elections.until(now), tracker.update(Offices.of(nodes), now, nodeNames), ElectionScene.NONE);
-        return new ClusterView(now, connection(nodes), nodes, groups, LeaderView.of(living, names), newest.id(), alive,
+        ClusterView view = new ClusterView(now, connection(nodes), nodes, groups, LeaderView.of(living, names), newest.id(), alive,
             sides.lasting(), banners, List.of(), known, lastEvent, Sentences.of(lastEvent, names),
             heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power);
+        return InjectedFaults.of(view).partition().fromEachSide(view);
     }
 
     /** Dead for long, and no member of the ring any more. While nobody at all is heard, everyone stays. */

@@ -28,7 +28,15 @@ public final class Dialogs {
 
     /** Shows it, of something that cannot be taken back; a stray Enter or Escape changes nothing. */
     public static Overlay confirm(Desk desk, Question question, Runnable go) {
-        Form form = Form.of(question, Labels.wrapping(ReadingOrder.leftToRight(question.words())), go);
+        return showDangerous(desk, Form.of(question, Labels.wrapping(ReadingOrder.leftToRight(question.words())), go));
+    }
+
+    /** Asks the same way, with controls of the caller's below the question. */
+    public static void confirm(Desk desk, Question question, Node controls, Runnable go) {
+        showDangerous(desk, Form.of(question, new VBox(12, Labels.wrapping(ReadingOrder.leftToRight(question.words())), controls), go));
+    }
+
+    private static Overlay showDangerous(Desk desk, Form form) {
         form.yes().getStyleClass().add("danger");
         form.overlay().setDefault(form.no());
         form.overlay().setInitialFocus(form.no());
@@ -36,11 +44,12 @@ public final class Dialogs {
         return form.overlay();
     }
 
-    /** Asks with controls of the caller's below the question. Enter agrees only while the button has the focus. */
-    public static void ask(Desk desk, Question question, Node controls, Runnable go) {
+    /** Asks with controls of the caller's below the question. Enter agrees only while the button has the focus, and that button is returned. */
+    public static Button ask(Desk desk, Question question, Node controls, Runnable go) {
         Form form = Form.of(question, new VBox(12, Labels.wrapping(question.words()), controls), go);
         form.yes().getStyleClass().add("accent");
         desk.overlays().show(form.overlay());
+        return form.yes();
     }
 
     /**

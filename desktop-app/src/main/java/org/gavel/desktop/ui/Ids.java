@@ -31,11 +31,7 @@ public final class Ids {
     public static final String SIMULATION_PAUSE = "simulation-pause";
     public static final String SIMULATION_STEP = "simulation-step";
     public static final String SIMULATION_SPEED = "simulation-speed";
-    public static final String SIMULATION_LOSS = "simulation-loss";
-    public static final String SIMULATION_DELAY = "simulation-delay";
     public static final String SIMULATION_CRASHES = "simulation-crashes";
-    public static final String SIMULATION_CUT = "simulation-cut";
-    public static final String SIMULATION_HEAL = "simulation-heal";
 
     public static final String LEAVING = "leaving";
     public static final String NAME_QUESTION = "name-question";

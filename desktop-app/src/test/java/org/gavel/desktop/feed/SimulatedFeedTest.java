@@ -19,7 +19,9 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -135,9 +137,10 @@ class SimulatedFeedTest {
         ClusterView view = settled();
         Uid manager = manager(view).uid();
         Set<Uid> minority = Set.of(view.nodes().stream().map(NodeView::uid).filter(uid -> !uid.equals(manager)).findFirst().orElseThrow(), manager);
-        feed.cut(minority);
+        List<Uid> rest = view.nodes().stream().map(NodeView::uid).filter(uid -> !minority.contains(uid)).toList();
+        feed.nodes().inject(FaultPlans.partition(List.of(List.copyOf(minority), rest), InjectedFault.DURATION_MS_MAX));
         await("two sides", v -> v.sides().size() == 2);
-        feed.heal();
+        feed.nodes().healAll();
         await("one ring", v -> v.sides().isEmpty() && v.leaders().agreed() && v.alive() == 5);
     }
 

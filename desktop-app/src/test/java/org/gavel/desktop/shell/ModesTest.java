@@ -59,14 +59,8 @@ class ModesTest {
             assertThat(text(window, Ids.MODE_CHIP)).isEqualTo("Simulation");
             turn(window, Ids.SIMULATION_SPEED, Math.log10(SimulatedFeed.SPEED_MAX));
             TestWindow.await("one INM", () -> window.window().view().get().leaders().agreed());
-            turn(window, Ids.SIMULATION_LOSS, 3);
-            turn(window, Ids.SIMULATION_DELAY, 40);
             turn(window, Ids.SIMULATION_CRASHES, 2);
-            TestWindow.await("all dials have turned", () -> feed.dials().equals(new Dials(false, SimulatedFeed.SPEED_MAX, 3, 40, false, 2)));
-            robot.clickOn("#" + Ids.SIMULATION_CUT);
-            TestWindow.await("cut", () -> feed.dials().cut() && !window.find(Ids.SIMULATION_HEAL, Button.class).isDisabled());
-            robot.clickOn("#" + Ids.SIMULATION_HEAL);
-            TestWindow.await("whole again", () -> !feed.dials().cut());
+            TestWindow.await("all dials have turned", () -> feed.dials().equals(new Dials(false, SimulatedFeed.SPEED_MAX, 2)));
             robot.clickOn("#" + Ids.SIMULATION_PAUSE);
             TestWindow.await("it stands still", () -> feed.dials().paused() && window.find(Ids.SIMULATION_PAUSE, Button.class).getText().equals("Play"));
             long still = window.window().view().get().nowMs();

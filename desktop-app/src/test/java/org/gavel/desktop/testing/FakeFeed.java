@@ -2,6 +2,7 @@ package org.gavel.desktop.testing;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -16,6 +17,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.InjectedFault;
 
 /** A feed that says what a test tells it, on a clock that the test sets. */
 public final class FakeFeed implements ClusterFeed, NodeCommands {
@@ -214,13 +216,14 @@ public final class FakeFeed implements ClusterFeed, NodeCommands {
     }
 
     @Override
-    public CompletableFuture<Void> pause(Uid node, long forMs) {
-        return ask("pause " + node.shortForm() + " " + forMs);
+    public CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan) {
+        plan.forEach((node, fault) -> ask(fault.kind().word() + " " + node.shortForm() + " " + fault.forMs()));
+        return answer;
     }
 
     @Override
-    public CompletableFuture<Void> isolate(Uid node, long forMs) {
-        return ask("isolate " + node.shortForm() + " " + forMs);
+    public CompletableFuture<Void> healAll() {
+        return ask("heal");
     }
 
     @Override

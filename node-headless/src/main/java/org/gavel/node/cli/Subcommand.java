@@ -27,6 +27,11 @@ import org.gavel.node.cli.bidding.ListCommand;
 import org.gavel.node.cli.bidding.StartCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.event.EventCommands;
+import org.gavel.node.cli.faults.DegradeCommand;
+import org.gavel.node.cli.faults.HealCommand;
+import org.gavel.node.cli.faults.PartitionCommand;
+import org.gavel.node.cli.faults.RestartCommand;
+import org.gavel.node.cli.faults.UnplugCommand;
 import org.gavel.node.cli.item.ItemCommands;
 import org.gavel.node.cli.ledger.CancelCommand;
 import org.gavel.node.cli.ledger.CardsCommand;
@@ -85,6 +90,11 @@ enum Subcommand {
     KILL(Topic.TEACHING, Place.ALSO_IN_SHELL, "Crash a node"),
     PAUSE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Freeze a node for a while"),
     ISOLATE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Cut a node off from the network for a while"),
+    UNPLUG(Topic.TEACHING, Place.ALSO_IN_SHELL, "Fail a whole machine for a while"),
+    PARTITION(Topic.TEACHING, Place.ALSO_IN_SHELL, "Split the network for a while"),
+    DEGRADE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Lose or delay a share of the datagrams"),
+    RESTART(Topic.TEACHING, Place.ALSO_IN_SHELL, "Restart a node that is kept down"),
+    HEAL(Topic.TEACHING, Place.ALSO_IN_SHELL, "End all injected faults"),
     EXPLAIN(Topic.TEACHING, Place.ALSO_IN_SHELL, "Explain how each leader was elected"),
     SIMULATE(Topic.TEACHING, Place.PROGRAM, "Test whole clusters on a simulated network"),
     BREAK_RULE(Topic.TEACHING, Place.PROGRAM, "Remove a protocol rule and see what fails"),
@@ -189,6 +199,11 @@ enum Subcommand {
             case KILL -> new KillCommand();
             case PAUSE -> new PauseCommand();
             case ISOLATE -> new IsolateCommand();
+            case UNPLUG -> new UnplugCommand();
+            case PARTITION -> new PartitionCommand();
+            case DEGRADE -> new DegradeCommand();
+            case RESTART -> new RestartCommand();
+            case HEAL -> new HealCommand();
             case FORGET -> new ForgetCommand();
             case RECOVER -> new RecoverCommand();
             case RELEASE -> new ReleaseCommand();

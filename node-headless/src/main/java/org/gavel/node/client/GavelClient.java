@@ -7,12 +7,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.seal.Admission;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * An {@link AuctionClient} with a thread of its own. Calls from other threads are gathered in the host's one queue: however many come while
@@ -24,11 +26,14 @@ public final class GavelClient extends ConfinedClient {
     private static final long FLUSH_MS = 1_000;
 
     private final UdpHost host;
+    private final LinkLayer links;
     private volatile Thread clientThread;
+    private Host.Cancellable isolationEnd = () -> { };
 
-    private GavelClient(UdpHost host, AuctionClient client) {
+    private GavelClient(UdpHost host, AuctionClient client, LinkLayer links) {
         super(host, client, "this client is closed, or too many calls are waiting for its thread");
         this.host = host;
+        this.links = links;
     }
 
     /**
@@ -66,7 +71,7 @@ public final class GavelClient extends ConfinedClient {
             return links[0];
         });
         client.onWarning(news);
-        GavelClient opened = new GavelClient(udp, client);
+        GavelClient opened = new GavelClient(udp, client, links[0]);
         itself[0] = opened;
         udp.start(links[0]);
         opened.submit(() -> opened.clientThread = Thread.currentThread());
@@ -80,7 +85,11 @@ public final class GavelClient extends ConfinedClient {
 
     /** Drops all of this client's datagrams for the given time, together with those of the node that it belongs to. */
     public void isolateFor(long ms) {
-        host.isolateFor(ms);
+        submit(() -> {
+            isolationEnd.cancel();
+            links.impair(List.of(InjectedFault.of(InjectedFault.Kind.ISOLATE, ms)));
+            isolationEnd = host.schedule(ms, () -> links.impair(List.of()));
+        });
     }
 
     /** Returns whether the client's thread has ended, because it was closed or has failed. */

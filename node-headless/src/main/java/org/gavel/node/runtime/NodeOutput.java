@@ -16,4 +16,12 @@ public interface NodeOutput {
 
     /** Receives the code of a problem that a notice describes, and {@link NodeProblem#NONE} when it has passed. */
     default void onProblem(NodeProblem problem) {}
+
+    /** Returns whether a supervisor reads this output, and restarts the node after a crash. */
+    default boolean isSupervised() {
+        return false;
+    }
+
+    /** Tells the supervisor that the node is about to be killed, and is to stay down for this time. */
+    default void onKeptDown(Uid uid, String name, long forMs) {}
 }

@@ -35,6 +35,7 @@ import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.InjectedFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -399,10 +400,20 @@ public final class NodeProcess {
         }
 
         @Override
-        public void isolate(long ms) {
-            host.isolateFor(ms);
+        public boolean isSupervised() {
+            return output.isSupervised();
+        }
+
+        @Override
+        public void killAndKeepDown(long ms) {
+            output.onKeptDown(node.self().uid(), node.self().name(), ms);
+            kill();
+        }
+
+        @Override
+        public void onIsolated(boolean isolated) {
             if (web != null) {
-                web.isolateFor(ms);
+                web.isolateFor(isolated ? InjectedFault.DURATION_MS_MAX : 0);
             }
         }
 

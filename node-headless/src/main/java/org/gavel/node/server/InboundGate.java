@@ -75,7 +75,7 @@ final class InboundGate implements DatagramReceiver {
 
     @Override
     public Optional<ClusterListing> listing() {
-        return open ? Optional.of(listing.get()) : Optional.empty();
+        return open && !links.isIsolated() ? Optional.of(listing.get()) : Optional.empty();
     }
 
     @Override

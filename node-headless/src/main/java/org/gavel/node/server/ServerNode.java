@@ -37,6 +37,7 @@ import org.gavel.protocol.link.LinkSettings;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -128,6 +129,11 @@ public final class ServerNode {
                 }
             }
         }
+    }
+
+    /** Injects a fault as if a console had asked for it. */
+    public void inject(InjectedFault fault) {
+        api.faults().inject(fault);
     }
 
     /** Records a trace event and sends it to the monitors. */

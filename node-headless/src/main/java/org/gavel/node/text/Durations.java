@@ -35,6 +35,11 @@ public final class Durations {
         return untilMs.isPresent() ? untilMs.getAsLong() : parse(text, 1);
     }
 
+    /** Writes a duration in the largest unit that divides it, such as {@code 90 s} or {@code 2 min}. */
+    public static String brief(long ms) {
+        return ms % 60_000 == 0 ? ms / 60_000 + " min" : ms % 1_000 == 0 ? ms / 1_000 + " s" : ms + " ms";
+    }
+
     /** {@code 90000} as {@code 1:30}, {@code 3600000} as {@code 1:00:00}. */
     public static String clock(long ms) {
         long seconds = Math.max(0, ms) / 1_000;

@@ -119,6 +119,7 @@ class HelpTest {
             example.opener = HOUSE::open;
         }
 
+        example.console = () -> new SimulatedHouse(5).console();
         int exitCode = example.run(words.toArray(String[]::new));
 
         assertThat(exitCode).as("%s: %s", arguments, example.err).isIn(0, ExitCode.REFUSED);

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.ConsoleAccess;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
@@ -18,7 +20,10 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.faults.FaultConsole;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.LinkLayer;
 
 /** Runs a cluster of production nodes on the test's thread. Simulated time advances only while a command waits. */
 public final class SimulatedHouse {
@@ -77,6 +82,30 @@ public final class SimulatedHouse {
         };
         return (AuctionHouse)
                 Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class}, waiting);
+    }
+
+    /** Opens a fault console, as a separate process would. */
+    public ConsoleAccess console() {
+        SimulatedHost host = world.newHost("console");
+        FaultConsole console = new FaultConsole(host, ClientSettings.TIMEOUT_MS, (self, listener) -> {
+            LinkLayer links = new LinkLayer(host, self, world.settings().cluster(), listener);
+            host.start(links);
+            return links;
+        });
+        return new ConsoleAccess() {
+            @Override
+            public <T> CompletableFuture<T> call(Function<FaultConsole, CompletableFuture<T>> work) {
+                CompletableFuture<T> answer =
+                        CompletableFuture.completedFuture(console).thenComposeAsync(work, host);
+                runUntil(answer::isDone);
+                return answer;
+            }
+
+            @Override
+            public void close() {
+                host.crash();
+            }
+        };
     }
 
     /** Notes the end of the event stream, which {@code join} waits for in a terminal. */

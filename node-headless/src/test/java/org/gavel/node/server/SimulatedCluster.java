@@ -57,11 +57,6 @@ final class SimulatedCluster {
                 }
 
                 @Override
-                public void isolate(long ms) {
-                    host.isolate(ms);
-                }
-
-                @Override
                 public boolean servesPhones() {
                     return servesPhones;
                 }

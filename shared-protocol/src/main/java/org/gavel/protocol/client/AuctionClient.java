@@ -81,7 +81,7 @@ public final class AuctionClient {
         Links links = factory.create(here, new Dispatcher());
         context = new ClientContext(host, links, settings);
         calls = new ServerCalls(host, links, settings);
-        faults = new FaultCalls(host, links, settings);
+        faults = new FaultCalls(host, links, settings.timeoutMs());
         items = new ItemCalls(calls);
         name = new NameClaim(host, calls, settings.name());
         webDirectory = new WebDirectoryReader(calls, host.joinCode());
@@ -282,7 +282,8 @@ public final class AuctionClient {
      * @return which node obeyed
      */
     public CompletableFuture<NodeInfo> fault(String node, String fault, long forMs) {
-        return status().thenCompose(status -> faults.send(status.resolve(node), fault, forMs));
+        return status().thenApply(status -> status.resolve(node))
+            .thenCompose(found -> faults.send(found.ref(), id -> new Message.Fault(id, found.ref().peer(), fault, forMs)).thenApply(accepted -> found));
     }
 
     /** The operator's word that a node has ended for good (protocol.md sections 5 and 8); what it may lose was asked before. */

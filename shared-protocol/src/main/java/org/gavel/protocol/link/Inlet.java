@@ -1,5 +1,6 @@
 package org.gavel.protocol.link;
 
+import java.util.Arrays;
 import java.util.Map;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
@@ -32,9 +33,10 @@ final class Inlet {
     private final MessageCodec codec = new MessageCodec();
     private final Map<PeerId, FragmentJoiner> joiners = BoundedCollections.map(UNNUMBERED_JOINERS_MAX);
     private long nextRefusalMs = Long.MIN_VALUE;
-    /** The relay through which the current datagram came, and the sender's key as it reported it. Both are null if it came directly. */
+    /** The relay through which the current datagram came, or null if it came directly. */
     private Address relay;
-    private String relayedKey;
+    /** The sender's key if the current datagram was relayed or delayed, so that the host does not know it. Otherwise it is null. */
+    private String knownKey;
 
     Inlet(LinkLayer layer, Host host, PeerId self, long cluster, LinkListener listener, LinkSettings settings, Tally tally, Outlet outlet,
           Detours detours) {
@@ -69,7 +71,7 @@ final class Inlet {
                 try {
                     DatagramHeader header = DatagramCodec.header(bytes, length);
                     DatagramCodec.checkFraming(header, bytes, length);
-                    onOurs(from, header, bytes, length);
+                    throughFaults(from, header, bytes, length);
                 } catch (MalformedException e) {
                     tally.malformed++;
                     traceDrop(from, e.getMessage());
@@ -86,6 +88,27 @@ final class Inlet {
             nextRefusalMs = now + settings.refusalEveryMs();
             outlet.refusal(from, Release.refusal(version));
         }
+    }
+
+    private void throughFaults(Address from, DatagramHeader header, byte[] bytes, int length) {
+        Impairment impairment = layer.impairment();
+        if (impairment.dropsFrom(header.sender())) {
+            return;
+        }
+        if (relay != null || !impairment.delays(header.sender())) {
+            onOurs(from, header, bytes, length);
+            return;
+        }
+        byte[] kept = Arrays.copyOf(bytes, length);
+        String key = host.senderKey();
+        impairment.delay(() -> {
+            knownKey = key;
+            try {
+                onOurs(from, header, kept, length);
+            } finally {
+                knownKey = null;
+            }
+        });
     }
 
     private void onOurs(Address from, DatagramHeader header, byte[] bytes, int length) {
@@ -282,7 +305,7 @@ final class Inlet {
         } else if (message instanceof Message.Relay request) {
             // A relay serves only its own cluster's nodes, and a datagram takes at most one detour.
             if (relay == null && (detours.isRelay(from) || detours.isRelay(request.target())) && !detours.isUnanswered(request.target())) {
-                outlet.along(request.target(), null, new Message.Relayed(from, host.senderKey(), request.bytes()));
+                outlet.along(request.target(), null, new Message.Relayed(from, senderKey(), request.bytes()));
             }
         } else if (message instanceof Message.Relayed relayed) {
             if (relay == null && !layer.isIgnoringRelays() && detours.accepts(relayed.source(), from)) {
@@ -302,18 +325,19 @@ final class Inlet {
     }
 
     private void onRelayed(Address from, Message.Relayed relayed) {
+        String relaysKey = knownKey;
         relay = from;
-        relayedKey = relayed.senderKey();
+        knownKey = relayed.senderKey();
         try {
             onDatagram(relayed.source(), relayed.bytes(), relayed.bytes().length);
         } finally {
             relay = null;
-            relayedKey = null;
+            knownKey = relaysKey;
         }
     }
 
     private String senderKey() {
-        return relay == null ? host.senderKey() : relayedKey;
+        return knownKey == null ? host.senderKey() : knownKey;
     }
 
     private void traceDrop(Address from, String reason) {

@@ -23,8 +23,9 @@ package org.gavel.protocol.link;
  * @param tooLarge         messages not taken because of their size
  * @param linksRefused     links not opened because the table was full
  * @param linksEvicted     idle links forgotten
+ * @param faulted          dropped by an injected fault, in either direction
  * @param links            links there are now
  */
 public record LinkCounters(long sent, long data, long resent, long acksAlone, long received, long delivered, long duplicates, long foreign,
                            long otherCluster, long otherVersion, long otherReceiver, long malformed, long stale, long beyondWindow,
-                           long refusals, long resets, long windowFull, long tooLarge, long linksRefused, long linksEvicted, int links) { }
+                           long refusals, long resets, long windowFull, long tooLarge, long linksRefused, long linksEvicted, long faulted, int links) { }

@@ -2,6 +2,7 @@ package org.gavel.protocol.link;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
@@ -9,6 +10,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.DatagramCodec;
+import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 
@@ -28,6 +30,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     private final Outlet outlet;
     private final Inlet inlet;
     private final Detours detours;
+    private final Impairment impairment;
     private final MessageCodec codec = new MessageCodec();
     private final PeerAddresses whereabouts;
     private final CrashWatch crashWatch;
@@ -57,7 +60,8 @@ public final class LinkLayer implements Links, DatagramReceiver {
         linkNumbers = host.firstNumber();
         long cluster = DatagramCodec.clusterId(clusterName);
         detours = new Detours(host, () -> relays.stream().map(relay -> current(relay).address()).toList(), this::sendPathCheck);
-        outlet = new Outlet(host, self.peer(), cluster, tally, codec, detours);
+        impairment = new Impairment(host, tally);
+        outlet = new Outlet(host, self.peer(), cluster, tally, codec, detours, impairment);
         whereabouts = new PeerAddresses(host, (at, peer, question) -> sendUnreliable(at, peer, LINK_GROUP, question));
         links = new LinkTable(host, settings, tally, whereabouts, this::onTimer);
         crashWatch = new CrashWatch(host, settings.linksMax());
@@ -71,6 +75,21 @@ public final class LinkLayer implements Links, DatagramReceiver {
 
     public LinkCounters counters() {
         return tally.counters(links.size());
+    }
+
+    // ---------------------------------------------------------------- injected faults
+
+    /** Applies these faults to all datagrams from now on, in place of the earlier ones. */
+    public void impair(Collection<InjectedFault> faults) {
+        impairment.set(faults);
+    }
+
+    public boolean isIsolated() {
+        return impairment.isIsolated();
+    }
+
+    Impairment impairment() {
+        return impairment;
     }
 
     // ---------------------------------------------------------------- sending
@@ -421,7 +440,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     @Override
     public void onCrashHint(Address address) {
         PeerId peer = crashWatch.at(address);
-        if (peer != null) {
+        if (peer != null && !impairment.hidesCrashOf(peer)) {
             listener.onCrashHint(peer);
         }
     }

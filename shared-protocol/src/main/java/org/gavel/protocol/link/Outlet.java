@@ -18,9 +18,13 @@ final class Outlet {
     private final byte[] buffer = new byte[DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX];
     private final MessageCodec codec;
     private final Detours detours;
+    private final Impairment impairment;
     private int fragmented;
+    /** The receiver that the header in the buffer names. */
+    private PeerId addressee;
 
-    Outlet(Host host, PeerId self, long cluster, Tally tally, MessageCodec codec, Detours detours) {
+    Outlet(Host host, PeerId self, long cluster, Tally tally, MessageCodec codec, Detours detours, Impairment impairment) {
+        this.impairment = impairment;
         this.codec = codec;
         this.detours = detours;
         this.host = host;
@@ -69,6 +73,7 @@ final class Outlet {
     void reset(Address to, PeerId receiver, long number) {
         Address relay = relayTo(to);
         new DatagramHeader(DatagramHeader.RESET, cluster, self, receiver, 0, 0, number, 0, 0).write(buffer);
+        addressee = receiver;
         tally.resets++;
         send(to, relay, DatagramHeader.BYTES);
     }
@@ -115,6 +120,7 @@ final class Outlet {
     }
 
     private void header(Link link, PeerId receiver, int flags, long number, long sequence) {
+        addressee = receiver;
         ReceiveHalf receive = link == null ? null : link.receive;
         if (receive == null || receive.number == 0) {
             new DatagramHeader(flags, cluster, self, receiver, number, sequence, 0, 0, 0).write(buffer);
@@ -128,6 +134,9 @@ final class Outlet {
     }
 
     private void send(Address to, Address relay, int length) {
+        if (impairment.dropsTo(addressee)) {
+            return;
+        }
         if (!host.isSealed()) {
             DatagramCodec.protect(buffer, length);
         }

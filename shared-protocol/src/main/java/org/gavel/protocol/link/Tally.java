@@ -22,9 +22,10 @@ final class Tally {
     long tooLarge;
     long linksRefused;
     long linksEvicted;
+    long faulted;
 
     LinkCounters counters(int links) {
         return new LinkCounters(sent, data, resent, acksAlone, received, delivered, duplicates, foreign, otherCluster, otherVersion,
-                otherReceiver, malformed, stale, beyondWindow, refusals, resets, windowFull, tooLarge, linksRefused, linksEvicted, links);
+                otherReceiver, malformed, stale, beyondWindow, refusals, resets, windowFull, tooLarge, linksRefused, linksEvicted, faulted, links);
     }
 }

@@ -1,6 +1,11 @@
 package org.gavel.protocol.monitor;
 
 import java.util.List;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.ProcessIdentity;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * What a node says of itself to whoever watches: at each heartbeat, and at once on change. JSON on the wire; a field may be added, none is
@@ -44,7 +49,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
     /**
      * The inside of each protocol.
      *
-     * @param allowFaults   it obeys kill, pause and isolate
+     * @param allowFaults   it accepts injected faults
      * @param heartbeatMs   period of its heartbeats
      * @param elections     of the ring and, where it serves one, of its auction
      * @param link          its link layer
@@ -52,9 +57,28 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param auctionLog    null while it serves no auction
      * @param participants  clients that hear its auction's total order from it; -1 unless it is an active
      * @param suspicionWhys why it suspects whom
+     * @param supervised    true if it is restarted after a kill, and can be kept down; otherwise null
+     * @param faults        the injected faults with their remaining times; null if there are none
      */
     public record Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-                          int participants, List<Doubt> suspicionWhys) { }
+                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults) {
+        /** Describes a node without a supervisor and without faults. */
+        public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
+                       int participants, List<Doubt> suspicionWhys) {
+            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, null, null);
+        }
+    }
+
+    /** Returns this incarnation of the node. */
+    public NodeRef ref() {
+        return new NodeRef(Uid.parseHex(uid), incarnation, Address.parse(address), name, ProcessIdentity.UNKNOWN);
+    }
+
+    /** Returns the injected faults that are still due this long after the status was sent, with their remaining times. */
+    public List<InjectedFault> faultsAfter(long ageMs) {
+        return details == null || details.faults() == null ? List.of() : details.faults().stream()
+            .filter(fault -> fault != null && fault.kind() != null && fault.forMs() > ageMs).map(fault -> fault.lasting(fault.forMs() - ageMs)).toList();
+    }
 
     /** One election as {@code protocol.election.ElectionStatus} describes it; uids as 16 hex digits, empty for nobody. */
     public record ElectionReport(long group, String state, String view, long epoch, boolean candidate, String best, String leader, int passed,

@@ -108,6 +108,10 @@ public enum TraceKind implements Worded {
     SEND_FAILED,
     UNREADABLE,
 
+    // Injected faults.
+    FAULT_INJECTED,
+    FAULT_ENDED,
+
     // The desktop app concludes these, and no node traces them.
     SILENT,
     CRASHED,

@@ -305,8 +305,18 @@ public sealed interface Message {
     /** One piece of it: {@code events} as in {@link Traces}, in their order. {@code next}: ask so for the piece before this one; 0: it was the last. */
     record Recalled(long before, long next, String events) implements Message { }
 
-    /** {@code fault}: kill, pause, isolate. Names the very start that it is meant for. */
-    record Fault(long requestId, PeerId target, String fault, long forMs) implements Message { }
+    /** Asks one incarnation of a node for an {@link InjectedFault}. {@code fault} is the word of its kind. */
+    record Fault(long requestId, PeerId target, String fault, long forMs, List<Uid> peers, int percent, long delayMs) implements Message {
+        public Fault(long requestId, PeerId target, String fault, long forMs) {
+            this(requestId, target, fault, forMs, List.of(), 0, 0);
+        }
+    }
+
+    /** Asks every node that hears it for a {@link FaultSurveyReply}. */
+    record FaultSurvey(long nonce) implements Message { }
+
+    /** {@code members} are the addresses in the node's view, for a console whose broadcasts do not reach them. */
+    record FaultSurveyReply(long nonce, NodeRef node, boolean allowFaults, List<InjectedFault> faults, List<Address> members) implements Message { }
 
     record FaultReply(long requestId, boolean accepted, String sentence) implements Message { }
 

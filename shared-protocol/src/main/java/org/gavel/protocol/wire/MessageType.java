@@ -66,7 +66,9 @@ public enum MessageType {
     PATH_CHECK(64, Message.PathCheck.class),
     RELAY(65, Message.Relay.class),
     RELAYED(66, Message.Relayed.class),
-    FORGOTTEN(67, Message.Forgotten.class);
+    FORGOTTEN(67, Message.Forgotten.class),
+    FAULT_SURVEY(68, Message.FaultSurvey.class),
+    FAULT_SURVEY_REPLY(69, Message.FaultSurveyReply.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];
     private static final ClassValue<MessageType> BY_RECORD = new ClassValue<>() {

@@ -14,8 +14,21 @@ public final class ClusterIds {
     public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";
     public static final String CLOSE_INSPECTOR = "close-inspector";
+    public static final String FAULTS = "faults";
+    public static final String FAULT_LINES = "fault-lines";
+    public static final String HEAL_ALL = "heal-all";
+    public static final String KEEP_DOWN = "keep-down";
+    public static final String FAULT_MACHINE = "fault-machine";
+    public static final String FAULT_DIRECTION = "fault-direction";
+    public static final String FAULT_PERCENT = "fault-percent";
+    public static final String FAULT_DELAY = "fault-delay";
 
     private ClusterIds() {}
+
+    /** Returns the ID of a node's check box in the form of a fault. */
+    public static String pick(String nodeName) {
+        return "pick-" + nodeName;
+    }
 
     /** Returns the ID of the button that opens a section of the inspector. */
     public static String section(String name) {

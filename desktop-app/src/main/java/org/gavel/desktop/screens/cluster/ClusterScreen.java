@@ -17,7 +17,6 @@ import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
-import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -249,9 +248,9 @@ public final class ClusterScreen implements Screen {
         return switch (event.getCode()) {
             case RIGHT, DOWN -> when(walks, () -> ring.walk(1));
             case LEFT, UP -> when(walks, () -> ring.walk(-1));
-            case K -> when(true, () -> onSelectedNode(NodeAction.KILL));
-            case R -> when(true, () -> onSelectedNode(NodeAction.RESTART));
-            case SPACE -> when(onFigure, () -> onSelectedNode(NodeAction.PAUSE));
+            case K -> when(true, () -> actions.performOnSelected(NodeAction.KILL));
+            case R -> when(true, () -> actions.performOnSelected(NodeAction.RESTART));
+            case SPACE -> when(onFigure, () -> actions.performOnSelected(NodeAction.PAUSE));
             case ENTER -> when(onFigure, this::enterInspector);
             case ESCAPE -> when(!selected.isNobody(), side::closeInspector);
             case B -> when(takesBids(), bids::focusAmount);
@@ -278,13 +277,5 @@ public final class ClusterScreen implements Screen {
         side.preferInspector();
         side.show(presented);
         side.focusInspector();
-    }
-
-    private void onSelectedNode(NodeAction action) {
-        if (!desk.selectedNode().get().isNobody()) {
-            actions.perform(action, desk.selectedNode().get());
-        } else if (actions.anything()) {
-            desk.notify(Notice.of("No node is selected", "Click a node, or choose one with the arrow keys."));
-        }
     }
 }

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -20,6 +21,8 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.protocol.wire.InjectedFault.Kind;
 
 /** Does to nodes what the person asks for, after asking back where that is due. */
 final class NodeActions {
@@ -57,13 +60,29 @@ final class NodeActions {
         }
         NodeCommands commands = desk.feed().nodes();
         switch (action) {
-            case KILL -> questions.confirm(action, node, () -> kill(node, commands));
+            case KILL -> questions.confirmKill(node, downMs -> kill(node, downMs, commands));
             case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
-            case PAUSE -> questions.seconds(action, node, s -> report(action, node, commands.pause(uid, s * 1_000L)));
-            case ISOLATE -> questions.seconds(action, node, s -> report(action, node, commands.isolate(uid, s * 1_000L)));
+            case PAUSE -> questions.seconds(action, node, s -> report(action, node, inject(uid, Kind.PAUSE, s * 1_000L)));
+            case ISOLATE -> questions.seconds(action, node, s -> report(action, node, inject(uid, Kind.ISOLATE, s * 1_000L)));
             case RESTART -> report(action, node, commands.restart(uid));
             case DISMISS -> desk.feed().dismiss(uid.toString());
         }
+    }
+
+    void performOnSelected(NodeAction action) {
+        if (!desk.selectedNode().get().isNobody()) {
+            perform(action, desk.selectedNode().get());
+        } else if (anything()) {
+            desk.notify(Notice.of("No node is selected", "Click a node, or choose one with the arrow keys."));
+        }
+    }
+
+    void healAll() {
+        desk.notifyFailure(desk.feed().nodes().healAll(), "Not every fault has ended");
+    }
+
+    private CompletableFuture<Void> inject(Uid node, Kind kind, long forMs) {
+        return desk.feed().nodes().inject(Map.of(node, InjectedFault.of(kind, forMs)));
     }
 
     /** Starts one more node, and reports the result. */
@@ -85,7 +104,7 @@ final class NodeActions {
     }
 
     /** Who was killed cannot answer any more, and may be back before its answer is given up: that it was seen to go, however shortly, decides. */
-    private void kill(NodeView node, NodeCommands commands) {
+    private void kill(NodeView node, long downMs, NodeCommands commands) {
         CompletableFuture<Void> killed = new CompletableFuture<>();
         ChangeListener<ClusterView> watch = (property, before, now) -> {
             if (now.node(node.uid()).filter(seen -> seen.health() == Health.ALIVE && seen.status().incarnation() == node.status().incarnation()).isEmpty()) {
@@ -93,7 +112,7 @@ final class NodeActions {
             }
         };
         desk.view().addListener(watch);
-        commands.kill(node.uid()).whenCompleteAsync((nothing, failure) -> {
+        (downMs == 0 ? commands.kill(node.uid()) : inject(node.uid(), Kind.KEEP_DOWN, downMs)).whenCompleteAsync((nothing, failure) -> {
             desk.view().removeListener(watch);
             if (failure == null) {
                 killed.complete(null);

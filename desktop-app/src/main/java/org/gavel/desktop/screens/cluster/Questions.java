@@ -1,25 +1,27 @@
 package org.gavel.desktop.screens.cluster;
 
 import java.util.function.IntConsumer;
-import javafx.geometry.Pos;
-import javafx.scene.control.Label;
-import javafx.scene.control.Spinner;
-import javafx.scene.control.TextFormatter;
-import javafx.scene.layout.HBox;
+import java.util.function.LongConsumer;
+import javafx.scene.control.CheckBox;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.client.prompts.DataLossWarning;
+import org.gavel.node.text.Durations;
+import org.gavel.node.tools.processes.NodeSupervisor;
+import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.text.PlainText;
 
 /** Asks before something is done that cannot be taken back. The default answer is no. */
 final class Questions {
     private static final int SECONDS = 8;
-    private static final int SECONDS_MAX = 120;
+    private static final long DOWN_MS = 600_000;
 
     private final Desk desk;
+    /** The last choice is offered again. */
+    private boolean keepsDown;
 
     Questions(Desk desk) {
         this.desk = desk;
@@ -40,18 +42,23 @@ final class Questions {
     }
 
     void seconds(NodeAction action, NodeView node, IntConsumer yes) {
-        Spinner<Integer> seconds = new Spinner<>(1, SECONDS_MAX, SECONDS);
-        seconds.setId(Ids.Cluster.SECONDS);
-        seconds.setEditable(true);
-        seconds.setPrefWidth(100);
-        seconds.getEditor().setTextFormatter(new TextFormatter<>(change -> change.getControlNewText().matches("[0-9]{0,3}") ? change : null));
-        HBox line = new HBox(8, new Label("for"), seconds, new Label("seconds"));
-        line.setAlignment(Pos.CENTER_LEFT);
-        Dialogs.ask(desk, question(action, node, ""), line, () -> yes.accept(typed(seconds.getEditor().getText())));
+        NumberField seconds = NumberField.seconds(SECONDS);
+        Dialogs.ask(desk, question(action, node, ""), seconds, () -> yes.accept(seconds.value()));
     }
 
-    /** What stands in the field counts, whether or not the field has had the time to take it. */
-    private static int typed(String digits) {
-        return digits.isEmpty() ? SECONDS : Math.max(1, Math.min(SECONDS_MAX, Integer.parseInt(digits)));
+    /** Asks before a kill. {@code yes} receives how long the node is to be kept down, or 0. */
+    void confirmKill(NodeView node, LongConsumer yes) {
+        NodeStatus.Details details = node.status().details();
+        if (details == null || details.supervised() == null) {
+            confirm(NodeAction.KILL, node, () -> yes.accept(0));
+            return;
+        }
+        CheckBox keep = new CheckBox("Keep it down until Restart, for " + Durations.brief(DOWN_MS) + " at most");
+        keep.setId(ClusterIds.KEEP_DOWN);
+        keep.setSelected(keepsDown);
+        Dialogs.confirm(desk, question(NodeAction.KILL, node, "\n\nIts machine restarts it after " + Durations.brief(NodeSupervisor.RESTART_DELAY_MS) + "."), keep, () -> {
+            keepsDown = keep.isSelected();
+            yes.accept(keepsDown ? DOWN_MS : 0);
+        });
     }
 }

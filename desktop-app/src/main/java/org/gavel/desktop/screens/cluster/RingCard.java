@@ -13,6 +13,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.RingLegend;
 import org.gavel.desktop.screens.ring.RingPane;
@@ -30,7 +31,12 @@ final class RingCard {
     private final RingLegend legend;
     private final VBox root;
     private final Tooltip addTip = new Tooltip();
+    private final FaultMenu faultMenu;
+    private final FaultList faults;
     private ContextMenu menu;
+
+    @FXML
+    private VBox corner;
 
     @FXML
     private StackPane stage;
@@ -60,7 +66,11 @@ final class RingCard {
         ring = new RingPane(select);
         ring.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::onMenu);
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
-        ring.keepClear(left, right);
+        faults = new FaultList(actions::healAll);
+        faultMenu = new FaultMenu(desk, actions);
+        corner.getChildren().add(faults);
+        right.getChildren().add(0, faultMenu);
+        ring.keepClear(left, right, faults);
         ring.showMachines();
         stage.getChildren().add(0, ring);
         legend = new RingLegend(ring);
@@ -95,10 +105,14 @@ final class RingCard {
      */
     void show(ClusterView presented, String auctionId) {
         String whyNot = desk.feed().nodes().whyNoStart().orElse("");
-        Visibility.show(actions.anything(), addArea);
+        Visibility.show(actions.anything(), addArea, faultMenu);
         add.setDisable(!whyNot.isEmpty());
         add.setAccessibleHelp(whyNot);
         addTip.setText(whyNot.isEmpty() ? "Start one more node" : whyNot);
+        // Faults are shown as they are now, even while an election is played in slow motion.
+        InjectedFaults injected = InjectedFaults.of(desk.view().get());
+        faults.show(injected.lines(), actions.anything());
+        ring.showPartition(injected.partition());
         ring.show(presented, auctionId, desk.board().get());
     }
 

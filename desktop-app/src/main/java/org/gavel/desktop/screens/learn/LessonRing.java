@@ -1,9 +1,6 @@
 package org.gavel.desktop.screens.learn;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -11,6 +8,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.ring.RingLegend;
@@ -25,7 +23,6 @@ final class LessonRing extends VBox {
     private final RingPane ring = new RingPane(this::select);
     private final RingLegend legend = new RingLegend(ring);
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
-    private final PartitionLines cuts = new PartitionLines();
     private final Label split = Labels.untruncated("Network partition", "chip", "bad");
     private int fontPx = Preferences.FONT_PX;
     private Uid selected = Uid.NOBODY;
@@ -36,7 +33,7 @@ final class LessonRing extends VBox {
         getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
         Label simulated = Labels.untruncated("Simulated", "chip");
-        StackPane picture = new StackPane(ring, cuts, simulated, split);
+        StackPane picture = new StackPane(ring, simulated, split);
         picture.getStyleClass().add("lesson-picture");
         picture.setMinSize(0, 0);
         picture.setPrefSize(0, 0);
@@ -68,14 +65,10 @@ final class LessonRing extends VBox {
         Visibility.show(!chosen.getText().isEmpty(), chosen);
     }
 
-    /** Draws a partition over the ring that is on show. */
+    /** Draws a partition with the next view. */
     void showPartition(Partition partition) {
-        Map<Uid, Point2D> places = new HashMap<>();
-        for (NodeView node : view.nodes()) {
-            places.put(node.uid(), cuts.sceneToLocal(ring.figure(node.uid()).localToScene(Point2D.ZERO)));
-        }
-        cuts.show(partition, places);
-        split.setVisible(!cuts.getChildren().isEmpty());
+        ring.showPartition(partition);
+        split.setVisible(partition != Partition.NONE);
     }
 
     /** Hides the legend to leave more room for the ring. */

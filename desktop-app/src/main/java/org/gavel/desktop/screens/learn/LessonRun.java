@@ -8,6 +8,7 @@ import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
@@ -90,7 +91,7 @@ final class LessonRun implements AutoCloseable {
     }
 
     Partition partition() {
-        return new Partition(player.cutOff());
+        return Partition.around(player.cutOff());
     }
 
     List<Prediction> predictions() {

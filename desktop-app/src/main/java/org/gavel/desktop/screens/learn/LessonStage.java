@@ -7,6 +7,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.election.ElectionPanel;
@@ -70,8 +71,8 @@ final class LessonStage extends BorderPane {
                         one.bids(),
                         MoneyFormat.of(tick.view(), one.auctionId())))
                 .toList();
-        ring.show(tick, partition.fromEachSide(election.present(tick.view())), board);
         ring.showPartition(partition);
+        ring.show(tick, partition.fromEachSide(election.present(tick.view())), board);
     }
 
     boolean isPresentingElection() {

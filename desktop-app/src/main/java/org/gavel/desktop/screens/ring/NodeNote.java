@@ -4,6 +4,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -24,7 +25,8 @@ record NodeNote(String state, String detail) {
             return new NodeNote(state, "no quorum");
         }
         String told = view.elections().scene().note(node.uid());
-        return new NodeNote(state, told.isEmpty() ? detail(node, kind, view, auction) : told);
+        String fault = told.isEmpty() ? InjectedFaults.of(view).note(node.uid()) : told;
+        return new NodeNote(state, fault.isEmpty() ? detail(node, kind, view, auction) : fault);
     }
 
     /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */

@@ -26,6 +26,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.BoardLine;
@@ -63,9 +64,10 @@ public final class RingPane extends Pane {
     private final Consumer<Uid> select;
     private final BandLayer bands = new BandLayer();
     private final ArrowLayer links = new ArrowLayer();
+    private final PartitionLayer cuts = new PartitionLayer();
     private final Group figureLayer = new Group();
     private final PulseLayer pulses = new PulseLayer();
-    private final Group backdrop = new Group(bands, pulses.lines(), links, figureLayer);
+    private final Group backdrop = new Group(bands, pulses.lines(), links, cuts, figureLayer);
     private final RingCentre centre = new RingCentre();
     private final BidLayer bids = new BidLayer();
     private final TokenLayer tokens = new TokenLayer();
@@ -84,6 +86,7 @@ public final class RingPane extends Pane {
     };
     private ClusterView view = ClusterView.EMPTY;
     private List<BoardLine> board = List.of();
+    private Partition partition = Partition.NONE;
     private String chosen = "";
     private Uid selected = Uid.NOBODY;
     private Predicate<Uid> restartable = uid -> false;
@@ -108,7 +111,7 @@ public final class RingPane extends Pane {
         setPrefSize(0, 0);
         getChildren().addAll(backdrop, pulses, centre, bids, tokens);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of(bands, pulses.lines(), links, pulses, bids, tokens).forEach(layer -> layer.setMouseTransparent(true));
+        List.of(bands, pulses.lines(), links, cuts, pulses, bids, tokens).forEach(layer -> layer.setMouseTransparent(true));
     }
 
     /** Returns the ID of the Restart button beside a node. */
@@ -142,6 +145,11 @@ public final class RingPane extends Pane {
     /** Names each node's machine beside it, if there are several machines. */
     public void showMachines() {
         machines = true;
+    }
+
+    /** Draws this partition with the next view. */
+    public void showPartition(Partition newPartition) {
+        partition = newPartition;
     }
 
     /** Keeps the ring clear of controls that lie over its upper corners. */
@@ -280,6 +288,7 @@ public final class RingPane extends Pane {
         placeCentre();
         bands.show(view, chosen, seating, marks);
         links.show(view, seating, marks);
+        cuts.show(partition, seating);
         pulses.show(view, seating, still, clockMs(), marks);
         tokens.show(view, seating, centre.getBoundsInParent(), still, marks);
         bids.show(view, board, seating, still, marks);

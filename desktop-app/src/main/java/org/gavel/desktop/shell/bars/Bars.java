@@ -39,7 +39,7 @@ public final class Bars extends VBox {
         this.top = top;
         this.replay = replay;
         banners = new BannerBar(desk);
-        simulation = new SimulationBar(desk);
+        simulation = new SimulationBar();
         controls = new VBox(top.root(), simulation, replay);
         controls.getStyleClass().add("dials");
         getChildren().add(controls);
@@ -95,7 +95,7 @@ public final class Bars extends VBox {
             top.show(front, view);
             banners.show(view.banners());
         }
-        simulation.show(desk.feed(), view);
+        simulation.show(desk.feed());
         replay.show(desk.feed());
     }
 }

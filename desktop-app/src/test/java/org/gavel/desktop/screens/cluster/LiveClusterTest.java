@@ -6,6 +6,7 @@ import static org.gavel.desktop.testing.LiveWindow.leading;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import javafx.scene.control.Label;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
@@ -18,6 +19,7 @@ import org.gavel.desktop.ui.RoleMark;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,11 +64,11 @@ class LiveClusterTest {
     private static void pauseOneAndIsolateAnother(LiveWindow live) {
         List<NodeView> idle = idle(live.see("two idle nodes", view -> idle(view).size() >= 2));
         NodeView paused = idle.get(0);
-        live.feed().nodes().pause(paused.uid(), FAULT_MS).join();
+        live.feed().nodes().inject(Map.of(paused.uid(), InjectedFault.of(InjectedFault.Kind.PAUSE, FAULT_MS))).join();
         live.see("the paused one drawn as suspected", v -> v.node(paused.uid()).map(node -> RoleMark.Kind.of(node, v)).orElse(null) == RoleMark.Kind.SUSPECTED);
         live.see("and cleared", v -> health(v, paused) == Health.ALIVE);
         NodeView isolated = idle.get(1);
-        live.feed().nodes().isolate(isolated.uid(), FAULT_MS).join();
+        live.feed().nodes().inject(Map.of(isolated.uid(), InjectedFault.of(InjectedFault.Kind.ISOLATE, FAULT_MS))).join();
         live.see("the isolated one suspected or late", v -> health(v, isolated) != Health.ALIVE);
         live.see("and cleared", v -> health(v, isolated) == Health.ALIVE);
     }

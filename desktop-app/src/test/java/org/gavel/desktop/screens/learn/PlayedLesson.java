@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.LessonPlayer;
@@ -65,7 +66,7 @@ final class PlayedLesson implements LessonPlayer.Simulator {
             }
         }
         watched.run(1, tick -> {});
-        Partition partition = new Partition(player.cutOff());
+        Partition partition = Partition.around(player.cutOff());
         pages.add(new Page(player.view(), partition.fromEachSide(watched.view()), partition));
     }
 

@@ -24,6 +24,7 @@ import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.NodeProcess;
 import org.gavel.node.runtime.NodeStartException;
 import org.gavel.node.text.BoundedCommand;
+import org.gavel.node.tools.processes.Downtime;
 import org.gavel.node.tools.processes.JvmFlags;
 import org.gavel.node.tools.processes.NodeSupervisor;
 import org.gavel.node.tools.processes.RepeatedCommand;
@@ -122,7 +123,7 @@ public final class NodeCommand extends BoundedCommand {
             description = "soft close: a bid accepted within this time of the end extends the auction; 0s turns this off (default: ${DEFAULT-VALUE})")
     long extendWindowMs;
 
-    @Option(names = "--allow-faults", negatable = true, description = "accept the commands kill, pause and isolate (default: only with --bind loopback)")
+    @Option(names = "--allow-faults", negatable = true, description = "accept faults, such as kill, pause and partition (default: only with --bind loopback)")
     Boolean allowFaults;
 
     @Option(names = "--no-crash-hints", description = "detect crashes by silence only, and ignore reports that a peer's port is unreachable")
@@ -161,7 +162,7 @@ public final class NodeCommand extends BoundedCommand {
             SmallHeap.keep();
         }
         try {
-            return switch (new NodeProcess(config(database), new Printer(context.lines(), eventTitle != null)).run()) {
+            return switch (new NodeProcess(config(database), new Printer(context.lines(), eventTitle != null, nodeNumber != null)).run()) {
                 case STOPPED -> ExitCode.DONE;
                 case REFUSED -> ExitCode.REFUSED;
                 case STORAGE_FAILED -> ExitCode.USAGE;
@@ -177,6 +178,7 @@ public final class NodeCommand extends BoundedCommand {
         String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
         NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, web == null ? List.of() : JvmFlags.WEB_NODE),
                 NodeSupervisor.RESTART_DELAY_MS, context.lines()::out, context.lines()::err);
+        supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
         Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
         if (exitWithParent) {
             supervisor.stopAtEndOf(context.in());
@@ -236,7 +238,12 @@ public final class NodeCommand extends BoundedCommand {
     }
 
     /** Only an event's service reads the codes of problems. */
-    private record Printer(Lines lines, boolean printsCodes) implements NodeOutput {
+    private record Printer(Lines lines, boolean printsCodes, boolean isSupervised) implements NodeOutput {
+        @Override
+        public void onKeptDown(Uid uid, String name, long forMs) {
+            lines.out(new Downtime(uid, name, forMs).line());
+        }
+
         @Override
         public void onProblem(NodeProblem problem) {
             if (printsCodes) {

@@ -1,12 +1,15 @@
 package org.gavel.node.cli.command;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.cli.options.ClientOptions;
+import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.output.ClippedErrors;
 import org.gavel.node.cli.output.Lines;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ConsoleAccess;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ScopeType;
 
@@ -32,6 +35,11 @@ public record CommandContext(Lines lines, InputStream in, boolean interactive, M
     /** Opens a connection to the auction house. */
     public interface Opener {
         AuctionHouse open(ClientOptions options);
+
+        /** Opens a console for the faults of that cluster. */
+        default ConsoleAccess console(ClusterOptions where, InputStream in, long timeoutMs) throws IOException {
+            return ConsoleAccess.open(Surroundings.bind(where), where.port(), where.peers(), where.cluster(), where.admission(in), timeoutMs);
+        }
     }
 
     public CommandContext within(ShellSession itsShell, Lines itsLines, Opener itsOpener) {

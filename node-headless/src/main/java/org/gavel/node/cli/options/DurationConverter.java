@@ -1,6 +1,7 @@
 package org.gavel.node.cli.options;
 
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.wire.InjectedFault;
 import picocli.CommandLine.TypeConversionException;
 
 /** Reads a duration as people write it, {@code 500ms}, {@code 60s}, {@code 2 min}, {@code 1h30}, as ms. */
@@ -14,12 +15,10 @@ public class DurationConverter extends SpacedValue {
 
     /** The same for a fault: a node would refuse a longer one, but what is wrong input is not to be sent at all. */
     public static final class OfFault extends DurationConverter {
-        private static final long FAULT_MS_MAX = 3_600_000;
-
         @Override
         public Long convert(String text) {
             long ms = super.convert(text);
-            if (ms > FAULT_MS_MAX) {
+            if (ms > InjectedFault.DURATION_MS_MAX) {
                 throw new TypeConversionException("'" + text + "' is too long; a fault can last at most 1h");
             }
             return ms;

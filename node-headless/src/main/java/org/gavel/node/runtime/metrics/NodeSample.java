@@ -122,7 +122,7 @@ final class NodeSample {
                 "foreign",
                 links.foreign() + datagrams.foreign(),
                 "isolated",
-                datagrams.isolated(),
+                links.faulted(),
                 "malformed",
                 links.malformed(),
                 "other_cluster",

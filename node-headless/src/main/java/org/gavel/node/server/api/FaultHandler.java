@@ -1,73 +1,156 @@
 package org.gavel.node.server.api;
 
-import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.protocol.wire.InjectedFault.Kind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Worded;
 
-/** Kills, freezes or isolates this node on request, if it was started with {@code --allow-faults}. */
+/** Injects faults into this node on request, if it was started with {@code --allow-faults}, and ends them on time. */
 public final class FaultHandler {
-    private static final long MAX_DURATION_MS = 3_600_000;
-    /** A fault starts after this delay, so that its acknowledgement is sent first. */
-    private static final long DELAY_MS = 20;
+    /** A fault starts after this delay, so that its acknowledgement and the next batch of trace events leave first. */
+    private static final long START_DELAY_MS = 60;
 
-    private enum Kind implements Worded {
-        KILL,
-        PAUSE,
-        ISOLATE
-    }
+    private record Running(InjectedFault fault, long untilMs) {}
 
     private final NodeContext context;
+    private final Host host;
+    private final CurrentRing current;
+    private final LinkLayer links;
     private final NodeControl control;
+    private final Runnable onChange;
+    private final Map<Kind, Running> running = new EnumMap<>(Kind.class);
 
-    FaultHandler(NodeContext context, NodeControl control) {
+    FaultHandler(NodeContext context, CurrentRing current, LinkLayer links, NodeControl control, Runnable onChange) {
         this.context = context;
+        this.host = context.host();
+        this.current = current;
+        this.links = links;
         this.control = control;
+        this.onChange = onChange;
     }
 
-    public void onFault(NodeRef client, Message.Fault fault) {
-        Optional<Kind> kind = Arrays.stream(Kind.values())
-                .filter(known -> known.word().equals(fault.fault()))
-                .findFirst();
-        Optional<String> refusal = refusal(fault, kind);
-        context.links()
-                .send(
-                        client,
-                        Links.NODE_GROUP,
-                        new Message.FaultReply(fault.requestId(), refusal.isEmpty(), refusal.orElse("")));
+    /** Returns the faults that have not ended, with their remaining times. */
+    List<InjectedFault> faults() {
+        return running.values().stream()
+                .map(each -> each.fault().lasting(Math.max(1, each.untilMs() - host.nowMs())))
+                .toList();
+    }
+
+    boolean isSupervised() {
+        return control.isSupervised();
+    }
+
+    public void onSurvey(NodeRef console, Message.FaultSurvey survey) {
+        List<Address> members = current.view() == null
+                ? List.of()
+                : current.view().nodes().stream()
+                        .map(node -> links.current(node).address())
+                        .toList();
+        links.sendUnreliable(
+                console,
+                Links.NODE_GROUP,
+                new Message.FaultSurveyReply(
+                        survey.nonce(),
+                        links.current(context.self()),
+                        context.settings().allowFaults(),
+                        faults(),
+                        members));
+    }
+
+    public void onFault(NodeRef client, Message.Fault command) {
+        Optional<InjectedFault> fault = Worded.find(Kind.class, command.fault())
+                .map(kind ->
+                        new InjectedFault(kind, command.forMs(), command.peers(), command.percent(), command.delayMs()));
+        String refusal = refusal(command, fault);
+        links.send(client, Links.NODE_GROUP, new Message.FaultReply(command.requestId(), refusal.isEmpty(), refusal));
         if (refusal.isEmpty()) {
-            // The delay counts from the end of this event-loop iteration: the reply is sent only then, and an iteration
-            // can take longer than the delay.
-            context.host().atEndOfPass(() -> context.host()
-                    .schedule(DELAY_MS, () -> inject(kind.orElseThrow(), fault.forMs())));
+            inject(fault.orElseThrow());
         }
     }
 
-    private Optional<String> refusal(Message.Fault fault, Optional<Kind> kind) {
-        if (!fault.target().equals(context.self().peer())) {
-            return Optional.of("the node has been restarted since it was looked up; try again");
+    private String refusal(Message.Fault command, Optional<InjectedFault> fault) {
+        if (!command.target().equals(context.self().peer())) {
+            return "the node has been restarted since it was looked up; try again";
         }
         if (!context.settings().allowFaults()) {
-            return Optional.of("this node was started without --allow-faults");
+            return "this node was started without --allow-faults";
         }
-        if (kind.isEmpty()) {
-            return Optional.of("unknown fault '" + fault.fault() + "'; use kill, pause or isolate");
-        }
-        if (kind.get() != Kind.KILL && (fault.forMs() <= 0 || fault.forMs() > MAX_DURATION_MS)) {
-            return Optional.of("a fault must last between 1 ms and 1 h");
-        }
-        return Optional.empty();
+        return fault.map(this::refusal).orElse("unknown fault '" + command.fault() + "'; use kill, pause or isolate");
     }
 
-    private void inject(Kind kind, long durationMs) {
-        switch (kind) {
-            case KILL -> control.kill();
-            case PAUSE -> control.pause(durationMs);
-            case ISOLATE -> control.isolate(durationMs);
+    private String refusal(InjectedFault fault) {
+        if (fault.kind() == Kind.KEEP_DOWN && !control.isSupervised()) {
+            return "this node was started without --nodes, so nothing restarts it and a plain kill keeps it down";
         }
+        boolean lasts = fault.kind() != Kind.KILL && fault.kind() != Kind.HEAL;
+        if (lasts && (fault.forMs() <= 0 || fault.forMs() > InjectedFault.DURATION_MS_MAX)) {
+            return "a fault must last between 1 ms and 1 h";
+        }
+        boolean isShare = fault.percent() >= 0 && fault.percent() <= 100;
+        return isShare && fault.delayMs() >= 0 && fault.delayMs() <= InjectedFault.DELAY_MS_MAX
+                ? ""
+                : "a share must be 0 to 100%, and a delay at most 10 s";
+    }
+
+    /** Announces a valid fault to the monitors, and starts it shortly afterwards. */
+    public void inject(InjectedFault fault) {
+        if (fault.kind() == Kind.HEAL) {
+            List.copyOf(running.values()).forEach(this::end);
+            return;
+        }
+        Running added = new Running(fault, host.nowMs() + START_DELAY_MS + fault.forMs());
+        running.keySet().removeIf(kind -> kind.separates() && fault.kind().separates());
+        running.put(fault.kind(), added);
+        trace(TraceKind.FAULT_INJECTED, fault.phrase() + " on request");
+        // The delay counts from the end of this event-loop iteration, because nothing is sent before that.
+        host.atEndOfPass(() -> host.schedule(START_DELAY_MS, () -> start(added)));
+    }
+
+    private void start(Running added) {
+        InjectedFault fault = added.fault();
+        if (running.get(fault.kind()) != added) {
+            return;
+        }
+        host.schedule(fault.forMs(), () -> end(added));
+        links.impair(faults());
+        switch (fault.kind()) {
+            case KILL -> control.kill();
+            case KEEP_DOWN -> control.killAndKeepDown(fault.forMs());
+            case PAUSE -> control.pause(fault.forMs());
+            case ISOLATE -> control.onIsolated(true);
+            default -> {
+                // The link layer does the rest.
+            }
+        }
+    }
+
+    private void end(Running ended) {
+        Kind kind = ended.fault().kind();
+        if (running.get(kind) != ended) {
+            return;
+        }
+        running.remove(kind);
+        links.impair(faults());
+        if (kind == Kind.ISOLATE) {
+            control.onIsolated(false);
+        }
+        trace(TraceKind.FAULT_ENDED, "is rid of the fault '" + kind.word() + "'");
+    }
+
+    private void trace(TraceKind kind, String sentence) {
+        context.trace("fault", kind, Links.NODE_GROUP, context.self().uid(), sentence);
+        onChange.run();
     }
 }

@@ -39,13 +39,15 @@ public record NodeApi(
         ClusterReporter reporter = new ClusterReporter(context, current, health, replicas, lostMachines);
         DiskEraser eraser = new DiskEraser(context, current, auctions, watchers);
         QueryQueue queries = new QueryQueue(context.host());
+        StatusPublisher status =
+                new StatusPublisher(context, current, auctions, health, watchers, detector, links, control);
         return new NodeApi(
                 new LookupHandler(context, current, auctions, health, replicas),
                 new RequestHandler(context, current, auctions, health, reporter, eraser, queries),
                 queries,
-                new FaultHandler(context, control),
+                status.faults(),
                 new OperatorAudit(context, current),
-                new StatusPublisher(context, current, auctions, health, watchers, detector, links),
+                status,
                 watchers,
                 health,
                 replicas,

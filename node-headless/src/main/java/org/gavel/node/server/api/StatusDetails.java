@@ -19,7 +19,7 @@ import org.gavel.protocol.ring.RingView;
 final class StatusDetails {
     private StatusDetails() { }
 
-    static NodeStatus.Details of(NodeContext context, CurrentRing current, AuctionGroup auction, FailureDetector detector, LinkCounters counters) {
+    static NodeStatus.Details of(NodeContext context, CurrentRing current, AuctionGroup auction, FailureDetector detector, LinkCounters counters, FaultHandler faults) {
         List<NodeStatus.ElectionReport> elections = new ArrayList<>();
         if (current.ring() != null) {
             elections.add(election(Links.RING_GROUP, current.ring().election().status()));
@@ -30,7 +30,8 @@ final class StatusDetails {
         List<NodeStatus.Doubt> doubts = detector.suspicions().stream().map(s -> new NodeStatus.Doubt(s.peer().uid().toString(), s.why())).toList();
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
             current.ring() == null ? null : log(current.ring().group().status()), auction == null ? null : log(auction.group().status()),
-            auction == null || !auction.isAuctioneer() ? -1 : auction.auctioneerRole().participants(), doubts);
+            auction == null || !auction.isAuctioneer() ? -1 : auction.auctioneerRole().participants(), doubts,
+            faults.isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults());
     }
 
     private static NodeStatus.ElectionReport election(long group, ElectionStatus s) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.GroupStatus;
@@ -31,6 +32,7 @@ public final class StatusPublisher {
     private final Watchers watchers;
     private final FailureDetector detector;
     private final LinkLayer links;
+    private final FaultHandler faults;
     private boolean publishScheduled;
 
     StatusPublisher(
@@ -40,7 +42,8 @@ public final class StatusPublisher {
             RingHealth health,
             Watchers watchers,
             FailureDetector detector,
-            LinkLayer links) {
+            LinkLayer links,
+            NodeControl control) {
         this.context = context;
         this.current = current;
         this.auctions = auctions;
@@ -48,6 +51,11 @@ public final class StatusPublisher {
         this.watchers = watchers;
         this.detector = detector;
         this.links = links;
+        faults = new FaultHandler(context, current, links, control, this::changed);
+    }
+
+    FaultHandler faults() {
+        return faults;
     }
 
     public void onSubscribe(NodeRef monitor, Message.Subscribe subscribe) {
@@ -119,7 +127,7 @@ public final class StatusPublisher {
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(context, current, auction, detector, links.counters()));
+                StatusDetails.of(context, current, auction, detector, links.counters(), faults));
     }
 
     /** Returns a short summary for the terminal in which the node runs. */

@@ -2,7 +2,7 @@ package org.gavel.node.server.context;
 
 /**
  * The node's interface to the program that runs it. The program carries out injected faults, so they are real: the
- * process exits or its network is cut. A program that offers no faults needs to implement only {@link #onRefused}.
+ * process exits or freezes. A program that offers no faults needs to implement only {@link #onRefused}.
  */
 @FunctionalInterface
 public interface NodeControl {
@@ -12,8 +12,18 @@ public interface NodeControl {
     /** Freezes the node for the given time. Datagrams that arrive meanwhile wait in the socket. */
     default void pause(long ms) {}
 
-    /** Drops all incoming and outgoing packets for the given time. */
-    default void isolate(long ms) {}
+    /** Returns whether a supervisor restarts the process after it was killed. */
+    default boolean isSupervised() {
+        return false;
+    }
+
+    /** Terminates the process at once, and asks its supervisor to restart it only on request or after this time. */
+    default void killAndKeepDown(long ms) {
+        kill();
+    }
+
+    /** Reports that an isolation of the node begins or ends, so that the rest of the process can share it. */
+    default void onIsolated(boolean isolated) {}
 
     /** Returns false if the program has no address for phones, so that one from an earlier start must be dropped. */
     default boolean servesPhones() {

@@ -16,7 +16,7 @@ import org.gavel.protocol.identity.Uid;
  * @param minFollowers    2 or 3: fewest followers that an auction may start with, default 2
  * @param founders        members that the ring must have had before auctions start, default 3
  * @param extendWindowMs  soft close; 0 is off
- * @param allowFaults     obey kill, pause, isolate
+ * @param allowFaults     accept injected faults
  * @param crashHints      use port-unreachable as a reason to verify at once
  * @param bootstraps      whether the node may create a ring; if not, it only joins one
  * @param eventTitle      the title under which a hosted event is listed on the network, or null

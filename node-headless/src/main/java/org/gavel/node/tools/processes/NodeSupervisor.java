@@ -1,6 +1,7 @@
 package org.gavel.node.tools.processes;
 
 import java.io.BufferedReader;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -11,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.gavel.node.text.Durations;
 
 /**
  * Runs the nodes of one machine, each in a process of its own, so that the crash of one leaves the others running. It
@@ -37,15 +39,24 @@ public final class NodeSupervisor {
         Process start(int number, boolean restart) throws IOException;
     }
 
-    /** Describes how one process of a node ended. */
-    private record Outcome(int exitCode, boolean wasReady) {}
+    /**
+     * Describes how one process of a node ended.
+     *
+     * @param downtime is null unless the node is to be kept down
+     */
+    private record Outcome(int exitCode, boolean wasReady, Downtime downtime) {
+        Outcome(int exitCode, boolean wasReady) {
+            this(exitCode, wasReady, null);
+        }
+    }
 
     private final Launcher launcher;
     private final long restartDelayMs;
     private final Consumer<String> out;
     private final Consumer<String> err;
     private final Set<Process> running = new HashSet<>();
-    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final CompletableFuture<Void> stopping = new CompletableFuture<>();
+    private Downtime.Listener restarts = (downtime, restart) -> () -> {};
     private volatile int lastExitCode;
 
     /**
@@ -59,6 +70,11 @@ public final class NodeSupervisor {
         this.restartDelayMs = restartDelayMs;
         this.out = out;
         this.err = err;
+    }
+
+    /** Lets users restart a node that is kept down. Call it before {@link #run}. */
+    public void listenForRestarts(Downtime.Listener listener) {
+        restarts = listener;
     }
 
     /**
@@ -90,7 +106,7 @@ public final class NodeSupervisor {
     public void stop() {
         Set<Process> processes;
         synchronized (running) {
-            stopping.countDown();
+            stopping.complete(null);
             processes = Set.copyOf(running);
         }
         GracefulStop.all(processes);
@@ -105,7 +121,7 @@ public final class NodeSupervisor {
     }
 
     private boolean isStopping() {
-        return stopping.getCount() == 0;
+        return stopping.isDone();
     }
 
     private void supervise(int number, CompletableFuture<Outcome> start, CountDownLatch ended) {
@@ -125,9 +141,12 @@ public final class NodeSupervisor {
     }
 
     /** Returns false if the node stays down. A restart that fails is repeated, because the network may return. */
-    private boolean awaitRestart(int number, Outcome outcome) throws InterruptedException {
+    private boolean awaitRestart(int number, Outcome outcome) {
         if (isStopping()) {
             return false;
+        }
+        if (outcome.downtime() != null) {
+            return keepDown(number, outcome.downtime());
         }
         String exited = "node " + number + " exited with code " + outcome.exitCode();
         if (outcome.wasReady() && DELIBERATE_EXITS.contains(outcome.exitCode())) {
@@ -135,7 +154,28 @@ public final class NodeSupervisor {
             return false;
         }
         err.accept(exited + " and restarts in " + TimeUnit.MILLISECONDS.toSeconds(restartDelayMs) + " s");
-        return !stopping.await(restartDelayMs, TimeUnit.MILLISECONDS);
+        return await(new CompletableFuture<>(), restartDelayMs);
+    }
+
+    private boolean keepDown(int number, Downtime downtime) {
+        err.accept("node " + number + " was killed and stays down for " + Durations.brief(downtime.forMs())
+                + ", or until 'restart' or 'heal'");
+        CompletableFuture<Void> requested = new CompletableFuture<>();
+        try {
+            Closeable listening = restarts.listen(downtime, () -> requested.complete(null));
+            await(requested, downtime.forMs());
+            listening.close();
+        } catch (IOException e) {
+            err.accept("node " + number + " cannot be restarted before its time (" + e.getMessage() + ")");
+        }
+        return await(requested, downtime.forMs());
+    }
+
+    /** Waits for the request, but no longer than the given time. Returns false if the supervisor is stopping. */
+    private boolean await(CompletableFuture<Void> requested, long ms) {
+        CompletableFuture.anyOf(stopping, requested.completeOnTimeout(null, ms, TimeUnit.MILLISECONDS))
+                .join();
+        return !isStopping();
     }
 
     private Outcome runOnce(int number, boolean restart, Runnable onReady) throws InterruptedException {
@@ -155,6 +195,7 @@ public final class NodeSupervisor {
         }
         Thread errors = daemon("node-" + number + "-errors", () -> relay(process.getErrorStream(), notices));
         CompletableFuture<Void> ready = new CompletableFuture<>();
+        CompletableFuture<Downtime> downtime = new CompletableFuture<>();
         relay(process.getInputStream(), line -> {
             if (line.startsWith("ready ")) {
                 out.accept(line);
@@ -163,7 +204,8 @@ public final class NodeSupervisor {
             } else if (line.startsWith("web ") || line.startsWith("problem ")) {
                 out.accept(line);
             } else {
-                notices.accept(line); // Java reports on standard output why it does not start
+                // Java reports on standard output why it does not start.
+                Downtime.parse(line).ifPresentOrElse(downtime::complete, () -> notices.accept(line));
             }
         });
         int exitCode = process.waitFor();
@@ -171,7 +213,7 @@ public final class NodeSupervisor {
         synchronized (running) {
             running.remove(process);
         }
-        return new Outcome(exitCode, ready.isDone());
+        return new Outcome(exitCode, ready.isDone(), downtime.getNow(null));
     }
 
     private void relay(InputStream stream, Consumer<String> onLine) {

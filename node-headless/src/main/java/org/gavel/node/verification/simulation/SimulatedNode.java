@@ -10,6 +10,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * One start of one production {@link ServerNode} in a {@link World}. A restart is another object at the same place; see {@link World#restart}.
@@ -118,9 +119,13 @@ public final class SimulatedNode implements NodeControl {
     }
 
     /** Drops every packet from and to it for {@code ms}. */
-    @Override
     public void isolate(long ms) {
         host.isolate(ms);
+    }
+
+    /** Injects a fault as a user's command does, so that the node also reports it. */
+    public void inject(InjectedFault fault) {
+        host.execute(() -> node.inject(fault));
     }
 
     /** As the program does: it says why, and ends. */

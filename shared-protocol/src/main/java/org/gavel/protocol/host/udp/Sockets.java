@@ -24,9 +24,6 @@ final class Sockets {
 
     /** Who gets what the sockets yield. */
     interface Sink {
-        /** Whether datagrams are dropped at present, both ways. */
-        boolean isIsolated();
-
         default Optional<ClusterListing> listing() {
             return Optional.empty();
         }
@@ -56,7 +53,6 @@ final class Sockets {
     private long receivedBytes;
     private long sendFailures;
     private long foreign;
-    private long isolated;
     private long crashHints;
     private long notWatched;
     /** The datagram at hand was for the protocols. */
@@ -117,7 +113,7 @@ final class Sockets {
     }
 
     UdpCounters counters() {
-        return new UdpCounters(sent, sentBytes, received, receivedBytes, sendFailures, foreign, isolated, crashHints, notWatched, door.refused());
+        return new UdpCounters(sent, sentBytes, received, receivedBytes, sendFailures, foreign, crashHints, notWatched, door.refused());
     }
 
     // ---------------------------------------------------------------- sending
@@ -128,9 +124,7 @@ final class Sockets {
     }
 
     private void sendTo(Address to, byte[] datagram, int length) {
-        if (!fill(datagram, length)) {
-            return;
-        }
+        fill(datagram, length);
         Peer peer = peers.to(to);
         try {
             if (peer != null && policy.sharesOwnPort()) {
@@ -148,9 +142,7 @@ final class Sockets {
 
     private void sendToAll(byte[] datagram, int length) {
         for (InetSocketAddress target : ports.broadcastTargets()) {
-            if (!fill(datagram, length)) {
-                return;
-            }
+            fill(datagram, length);
             try {
                 count(ports.unicast().send(out, target), length, true);
             } catch (IOException e) {
@@ -163,16 +155,11 @@ final class Sockets {
         }
     }
 
-    private boolean fill(byte[] datagram, int length) {
+    private void fill(byte[] datagram, int length) {
         if (length > DATAGRAM_BYTES_MAX) {
             throw new IllegalArgumentException("a datagram holds at most " + DATAGRAM_BYTES_MAX + " bytes, not " + length);
         }
-        if (sink.isIsolated()) {
-            isolated++;
-            return false;
-        }
         out.clear().put(datagram, 0, length).flip();
-        return true;
     }
 
     /** A pending 'unreachable' of an earlier datagram is reported in place of sending this one: so it is sent once more. */
@@ -288,7 +275,7 @@ final class Sockets {
         if (letIn && open.isFlooded()) {
             peers.addActive(from, source, ports);
         }
-        return letIn || sink.isIsolated() ? PublicChannel.ReadResult.ACCEPTED : PublicChannel.ReadResult.REJECTED;
+        return letIn ? PublicChannel.ReadResult.ACCEPTED : PublicChannel.ReadResult.REJECTED;
     }
 
     private void noteSender(Address from) {
@@ -298,10 +285,6 @@ final class Sockets {
     }
 
     private void deliver(Address from) {
-        if (sink.isIsolated()) {
-            isolated++;
-            return;
-        }
         int length = in.flip().remaining();
         in.get(inBytes, 0, length);
         received++;
@@ -363,9 +346,6 @@ final class Sockets {
     /** The next peer that a hint came about, or null. */
     Address nextHint() {
         Address peer = peers.nextHint();
-        while (peer != null && sink.isIsolated()) {
-            peer = peers.nextHint();
-        }
         if (peer != null) {
             crashHints++;
             readLastWords(peer);

@@ -9,10 +9,9 @@ package org.gavel.protocol.host.udp;
  * @param receivedBytes their payload
  * @param sendFailures  datagrams that the kernel refused (no buffer, no route, not permitted): lost
  * @param foreign       broadcasts dropped because they came from another network than the one bound to
- * @param isolated      datagrams dropped, both ways, by an isolation
  * @param crashHints    'port unreachable' reports
  * @param notWatched    peers that could not be watched: too many, or without a route
  * @param refused       datagrams that this cluster's seal kept out
  */
-public record UdpCounters(long sent, long sentBytes, long received, long receivedBytes, long sendFailures, long foreign, long isolated,
+public record UdpCounters(long sent, long sentBytes, long received, long receivedBytes, long sendFailures, long foreign,
                           long crashHints, long notWatched, long refused) { }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
@@ -41,7 +40,6 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     private Consumer<TraceEvent> traceSink;
     private boolean tracingMessages = true;
     private DatagramReceiver receiver;
-    private volatile long isolatedUntilNs;
     private long tracedSendFailureNs = -TRACE_SEND_FAILURES_EVERY_NS;
 
     private UdpHost(UdpHostSettings settings, SocketPolicy policy, Selector selector, DurableState lasting)
@@ -127,11 +125,6 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         loop.pauseFor(ms);
     }
 
-    /** Every datagram is dropped, both ways, for so long. From any thread. */
-    public void isolateFor(long ms) {
-        isolatedUntilNs = loop.sinceOrigin() + TimeUnit.MILLISECONDS.toNanos(ms);
-    }
-
     /**
      * Null, as at first, traces nothing. On the host's thread, or before its start.
      *
@@ -153,11 +146,6 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     }
 
     private final class FromSockets implements Sockets.Sink {
-        @Override
-        public boolean isIsolated() {
-            return loop.nowNs() < isolatedUntilNs;
-        }
-
         @Override
         public void onDatagram(Address from, byte[] bytes, int length) {
             loop.refreshNow(); // 25 ns; a pass of 256 datagrams lasts long enough to blur round trips

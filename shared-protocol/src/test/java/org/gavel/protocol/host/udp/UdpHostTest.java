@@ -221,30 +221,6 @@ class UdpHostTest {
     }
 
     @Test
-    void shouldDropBothWaysWhileIsolated() throws Exception {
-        a.isolateFor(TimeUnit.HOURS.toMillis(1));
-        say(b, a.address(), "to");
-        say(a, b.address(), "from");
-        say(a, a.address(), "self");
-        CountDownLatch received = new CountDownLatch(1);
-        a.execute(new Runnable() {
-            @Override
-            public void run() {
-                if (a.counters().isolated() >= 3) {
-                    received.countDown();
-                } else {
-                    a.schedule(1, this);
-                }
-            }
-        });
-        assertThat(received.await(GENEROUS_S, TimeUnit.SECONDS)).isTrue();
-        a.isolateFor(0);
-        say(a, b.address(), "over");
-        assertThat(earB.next().text()).isEqualTo("over");
-        assertThat(earA.heard).isEmpty();
-    }
-
-    @Test
     void shouldHearAfterAPauseWhatArrivedMeanwhileAndKnowItsLateness() throws Exception {
         CountDownLatch paused = new CountDownLatch(1);
         CompletableFuture<Long> late = new CompletableFuture<>();

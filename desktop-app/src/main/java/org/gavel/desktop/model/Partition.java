@@ -1,28 +1,25 @@
-package org.gavel.desktop.screens.learn;
+package org.gavel.desktop.model;
 
 import java.util.List;
 import java.util.Set;
-import org.gavel.desktop.model.ClusterModel;
-import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
-import org.gavel.desktop.model.NodeView;
 import org.gavel.protocol.identity.Uid;
 
-/**
- * The partition that a lesson has made.
- *
- * @param cutOff the nodes on one side; empty while the network is whole
- */
-record Partition(Set<Uid> cutOff) {
-    static final Partition NONE = new Partition(Set.of());
+/** A partition that a lesson or a user has made. */
+@FunctionalInterface
+public interface Partition {
+    Partition NONE = (one, other) -> false;
 
-    boolean separates(Uid one, Uid other) {
-        return cutOff.contains(one) != cutOff.contains(other);
+    /** Returns whether datagrams between the two nodes are dropped, in one direction or in both. */
+    boolean separates(Uid one, Uid other);
+
+    /** Returns the partition between these nodes and all others. */
+    static Partition around(Set<Uid> cutOff) {
+        return cutOff.isEmpty() ? NONE : (one, other) -> cutOff.contains(one) != cutOff.contains(other);
     }
 
     /** Returns the view with each node as its own side sees it. Across a partition, every node looks suspect. */
-    ClusterView fromEachSide(ClusterView view) {
-        if (cutOff.isEmpty()) {
+    default ClusterView fromEachSide(ClusterView view) {
+        if (this == NONE) {
             return view;
         }
         List<NodeView> nodes = view.nodes().stream()

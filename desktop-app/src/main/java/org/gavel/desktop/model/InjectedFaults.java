@@ -1,0 +1,172 @@
+package org.gavel.desktop.model;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.gavel.desktop.feed.NodePower;
+import org.gavel.node.server.context.NodeSummary;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.protocol.wire.InjectedFault.Kind;
+
+/** The faults that users have injected and that still last, as the nodes themselves report them. */
+public final class InjectedFaults {
+    private static final int NAMES_MAX = 3;
+
+    /** One fault as a user has asked for it, which may concern many nodes. */
+    public record Line(String text, long leftMs) {}
+
+    private record Hit(NodeView node, InjectedFault fault) {}
+
+    private final ClusterView view;
+    private final List<Hit> hits = new ArrayList<>();
+
+    private InjectedFaults(ClusterView view) {
+        this.view = view;
+        for (NodeView node : view.nodes()) {
+            node.status().faultsAfter(node.seenMsAgo()).stream()
+                    .filter(fault -> isCurrent(node, fault.kind()))
+                    .forEach(fault -> hits.add(new Hit(node, fault)));
+        }
+        hits.sort(Comparator.comparing(hit -> hit.node().name()));
+    }
+
+    public static InjectedFaults of(ClusterView view) {
+        return new InjectedFaults(view);
+    }
+
+    /** A node that is silenced by its fault cannot renew its report. Any other report ends with the node's silence. */
+    private boolean isCurrent(NodeView node, Kind kind) {
+        return switch (kind) {
+            case KILL, HEAL -> false;
+            case KEEP_DOWN, PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;
+            default -> node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.heartbeatMs(node.status())
+                    && (node.health().isLiving() || node.seenMsAgo() < node.downMs());
+        };
+    }
+
+    public Partition partition() {
+        Map<Uid, List<Uid>> peers = new LinkedHashMap<>();
+        where(Kind::separates).forEach(hit -> peers.put(hit.node().uid(), hit.fault().peers()));
+        return peers.isEmpty()
+                ? Partition.NONE
+                : (one, other) -> peers.getOrDefault(one, List.of()).contains(other)
+                        || peers.getOrDefault(other, List.of()).contains(one);
+    }
+
+    /** Returns a few words for a node's label, or an empty string. Of a partition, only the smaller side gets them. */
+    public String note(Uid node) {
+        return hits.stream()
+                .filter(hit -> hit.node().uid().equals(node))
+                .map(this::note)
+                .filter(note -> !note.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    private String note(Hit hit) {
+        boolean few = 2 * hit.fault().peers().size() >= view.nodes().size();
+        return switch (hit.fault().kind()) {
+            case KEEP_DOWN -> "kept down";
+            case PAUSE -> "paused";
+            case ISOLATE -> isUnplugged(hit.node()) ? "unplugged" : "isolated";
+            case PARTITION -> few ? "cut off" : "";
+            case MUTE -> few ? "cannot send" : "";
+            case DEAF -> few ? "cannot receive" : "";
+            default -> "";
+        };
+    }
+
+    private boolean isUnplugged(NodeView node) {
+        List<NodeView> isolated = nodes(where(Kind.ISOLATE::equals));
+        return wholeMachines(isolated).stream().anyMatch(machine -> machine.nodes().contains(node));
+    }
+
+    /** Describes the faults, one line for each. */
+    public List<Line> lines() {
+        List<Line> lines = new ArrayList<>();
+        List<Hit> split = where(Kind.PARTITION::equals);
+        add(lines, split, "Partition: " + sides(split));
+        List<Hit> mute = where(Kind.MUTE::equals);
+        add(lines, mute, "One way: " + who(nodes(mute)) + " cannot send to " + who(nodes(where(Kind.DEAF::equals))));
+        List<Hit> isolated = where(Kind.ISOLATE::equals);
+        add(lines, isolated, isUnplugged(isolated) ? "Unplugged: " + who(nodes(isolated)) : "Isolated: " + who(nodes(isolated)));
+        List<Hit> paused = where(Kind.PAUSE::equals);
+        add(lines, paused, "Paused: " + who(nodes(paused)));
+        List<Hit> down = where(Kind.KEEP_DOWN::equals);
+        add(lines, down, "Kept down: " + who(nodes(down)));
+        where(kind -> kind == Kind.LOSE || kind == Kind.DELAY).stream()
+                .collect(Collectors.groupingBy(hit -> hit.fault().lasting(0), LinkedHashMap::new, Collectors.toList()))
+                .forEach((fault, same) -> add(lines, same, share(fault) + " to " + who(nodes(same))));
+        return lines;
+    }
+
+    private boolean isUnplugged(List<Hit> isolated) {
+        return isolated.stream().allMatch(hit -> isUnplugged(hit.node()));
+    }
+
+    private static String share(InjectedFault fault) {
+        return (fault.kind() == Kind.LOSE ? "Loss: " : "Delay of " + fault.delayMs() + " ms: ") + fault.percent()
+                + "% of the datagrams";
+    }
+
+    private String sides(List<Hit> split) {
+        return split.stream()
+                .collect(Collectors.groupingBy(hit -> hit.fault().peers(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .sorted(Comparator.comparingInt(List::size))
+                .map(side -> who(nodes(side)))
+                .collect(Collectors.joining(" | "));
+    }
+
+    private static void add(List<Line> lines, List<Hit> hits, String text) {
+        hits.stream()
+                .mapToLong(hit -> hit.fault().forMs())
+                .max()
+                .ifPresent(leftMs -> lines.add(new Line(text, leftMs)));
+    }
+
+    /** Names whole machines as such, and a few nodes by their names. */
+    private String who(List<NodeView> nodes) {
+        List<MachineView> machines = wholeMachines(nodes);
+        if (nodes.size() == view.alive() && nodes.stream().allMatch(node -> node.health().isLiving())) {
+            return "all nodes";
+        }
+        if (machines.size() <= NAMES_MAX
+                && machines.size() < nodes.size()
+                && nodes.stream()
+                        .allMatch(node -> machines.stream()
+                                .anyMatch(machine -> machine.nodes().contains(node)))) {
+            return (machines.size() == 1 ? "machine " : "machines ")
+                    + NodeSummary.joinNames(
+                            machines.stream().map(MachineView::tag).toList());
+        }
+        return nodes.size() > NAMES_MAX || nodes.isEmpty()
+                ? nodes.size() + " nodes"
+                : NodeSummary.joinNames(nodes.stream().map(NodeView::name).toList());
+    }
+
+    /** Returns the machines that have several nodes, if all of those that live are among the given ones. */
+    private List<MachineView> wholeMachines(List<NodeView> nodes) {
+        return MachineView.several(view).stream()
+                .filter(machine -> machine.nodes().size() > 1
+                        && machine.nodes().stream().anyMatch(nodes::contains)
+                        && machine.nodes().stream()
+                                .allMatch(node ->
+                                        nodes.contains(node) || !node.health().isLiving()))
+                .toList();
+    }
+
+    private List<Hit> where(Predicate<Kind> wanted) {
+        return hits.stream().filter(hit -> wanted.test(hit.fault().kind())).toList();
+    }
+
+    private static List<NodeView> nodes(List<Hit> hits) {
+        return hits.stream().map(Hit::node).toList();
+    }
+}

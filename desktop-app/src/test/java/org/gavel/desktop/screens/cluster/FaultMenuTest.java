@@ -1,0 +1,197 @@
+package org.gavel.desktop.screens.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.Spinner;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.screens.ring.RingPane;
+import org.gavel.desktop.testing.LiveWindow;
+import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.node.tools.processes.JvmFlags;
+import org.gavel.node.tools.processes.NodeLaunch;
+import org.gavel.node.tools.processes.NodeProcesses;
+import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.testfx.api.FxRobot;
+
+/** Causes each fault from the menu, and checks that it acts, is drawn, and ends. */
+@Tag("full")
+class FaultMenuTest {
+    private final FxRobot robot = new FxRobot();
+    private TestWindow window;
+
+    @Test
+    void shouldCauseDrawAndEndEachFaultOnThreeSimulatedMachines() {
+        SimulatedFeed feed = SimulatedFeed.open(3, 0, new Uid(7), "mika");
+        feed.stage(world -> {
+            for (int i = 0; i < 6; i++) {
+                world.startNode(new Uid(0x1100_0000_0000_0000L * (i + 1)), "machine-" + i / 2);
+            }
+        });
+        feed.speed(10);
+        try (TestWindow opened = TestWindow.open(feed)) {
+            window = opened;
+            awaitWholeRing(6);
+            unplugAMachine();
+            partitionBothWays();
+            partitionOneWay();
+            loseAndDelay();
+        }
+    }
+
+    private void unplugAMachine() {
+        choose("Unplug a machine…");
+        confirm(900);
+        awaitFault("Unplugged: machine ");
+        see("two dead nodes", view -> view.alive() == 4);
+        heal();
+    }
+
+    private void partitionBothWays() {
+        NodeView manager = view().nodes().stream()
+                .filter(node -> node.role().leads())
+                .findFirst()
+                .orElseThrow();
+        choose("Partition the network…");
+        assertThat(window.find(Ids.yes(Ids.Cluster.QUESTION), Button.class).isDisabled())
+                .as("no side is chosen")
+                .isTrue();
+        robot.clickOn("#" + ClusterIds.pick(manager.name()));
+        confirm(900);
+        awaitFault("Partition: " + manager.name() + " | 5 nodes");
+        see(
+                "two sides whose nodes are all alive",
+                view -> view.sides().size() == 2
+                        && view.nodes().stream().allMatch(node -> node.health() == Health.ALIVE));
+        assertThat(robot.lookup(".partition-line").queryAll()).hasSize(2);
+        heal();
+        assertThat(robot.lookup(".partition-line").queryAll()).isEmpty();
+    }
+
+    private void partitionOneWay() {
+        String name = view().nodes().get(0).name();
+        choose("Partition the network…");
+        robot.clickOn("#" + ClusterIds.pick(name));
+        ChoiceBox<?> direction = window.find(ClusterIds.FAULT_DIRECTION, ChoiceBox.class);
+        TestWindow.run(() -> direction.getSelectionModel().selectLast());
+        confirm(900);
+        awaitFault("One way: 5 nodes cannot send to " + name);
+        heal();
+    }
+
+    private void loseAndDelay() {
+        choose("Delay datagrams…");
+        type(ClusterIds.FAULT_DELAY, 40);
+        confirm(900);
+        awaitFault("Delay of 40 ms: 100% of the datagrams to all nodes");
+        choose("Lose datagrams…");
+        type(ClusterIds.FAULT_PERCENT, 5);
+        confirm(20);
+        awaitFault("Loss: 5% of the datagrams to all nodes");
+        TestWindow.await("the loss ends by itself", () -> faults().size() == 1);
+        heal();
+    }
+
+    @Test
+    void shouldKeepARealNodeDownUntilItIsRestarted() throws IOException {
+        try (LiveWindow live = LiveWindow.open(0);
+                NodeProcesses machine = new NodeProcesses(OwnProgram.current())) {
+            window = live.window();
+            machine.start(new NodeLaunch(
+                    live.settings().cluster(),
+                    live.settings().port(),
+                    null,
+                    "amber",
+                    JvmFlags.SMALL_FOOTPRINT,
+                    List.of("--nodes", "2")));
+            see("two nodes", view -> view.alive() == 2);
+            Uid victim = view().nodes().get(0).uid();
+            String name = view().nodes().get(0).name();
+            TestWindow.run(() -> window.window().selectedNode().set(victim));
+            choose("Kill the selected node…");
+            robot.clickOn("#" + ClusterIds.KEEP_DOWN);
+            robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
+            awaitFault("Kept down: " + name);
+            see("one node", view -> view.alive() == 1);
+            assertThat(machine.living().get(0).errorTail()).doesNotContain("restarts in");
+
+            TestWindow.await("Restart is offered", () -> window.find(RingPane.restartId(victim), Node.class)
+                    .isVisible());
+            robot.clickOn("#" + RingPane.restartId(victim));
+            see("both nodes again", view -> view.alive() == 2 && faults().isEmpty());
+        }
+    }
+
+    private void choose(String item) {
+        MenuButton menu = window.find(ClusterIds.FAULTS, MenuButton.class);
+        TestWindow.run(() -> {
+            menu.getItems().stream()
+                    .filter(each -> item.equals(each.getText()))
+                    .findFirst()
+                    .orElseThrow()
+                    .fire();
+            menu.getScene().getRoot().applyCss();
+            menu.getScene().getRoot().layout();
+        });
+    }
+
+    private void type(String id, int number) {
+        Spinner<?> spinner = window.find(id, Spinner.class);
+        TestWindow.run(() -> spinner.getEditor().setText(Integer.toString(number)));
+    }
+
+    private void confirm(int seconds) {
+        type(Ids.Cluster.SECONDS, seconds);
+        robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
+    }
+
+    private void heal() {
+        robot.clickOn("#" + ClusterIds.HEAL_ALL);
+        TestWindow.await("no fault", () -> faults().isEmpty());
+        awaitWholeRing(6);
+    }
+
+    private void awaitWholeRing(int nodes) {
+        see(
+                "one ring",
+                view -> view.alive() == nodes
+                        && view.leaders().agreed()
+                        && view.nodes().stream()
+                                .allMatch(node -> node.status().phase().equals("member")
+                                        && node.status().view().equals(view.viewId())));
+    }
+
+    private void awaitFault(String beginning) {
+        TestWindow.await(beginning, () -> faults().stream().anyMatch(line -> line.startsWith(beginning)));
+    }
+
+    private List<String> faults() {
+        VBox lines = (VBox) window.window().scene().lookup("#" + ClusterIds.FAULT_LINES);
+        return lines.getChildren().stream()
+                .map(line -> ((Label) line).getText())
+                .toList();
+    }
+
+    private void see(String what, Predicate<ClusterView> condition) {
+        TestWindow.await(what, () -> condition.test(window.window().view().get()));
+    }
+
+    private ClusterView view() {
+        return TestWindow.call(() -> window.window().view().get());
+    }
+}

@@ -1,0 +1,72 @@
+package org.gavel.node.cli.faults;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.options.ClusterOptions;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ConsoleAccess;
+import org.gavel.node.client.Passphrases;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.protocol.wire.Message.FaultSurveyReply;
+
+/** A command that talks to the nodes through a fault console, so that it also works during a fault. */
+abstract class ConsoleCommand extends ClientCommand {
+    static final String NEEDS = "The nodes must run with --allow-faults (the default on loopback).";
+
+    private ConsoleAccess console;
+
+    @Override
+    public final int run(AuctionHouse house) {
+        ClusterOptions where =
+                context.shell() == null ? options.cluster : context.shell().cluster();
+        try (ConsoleAccess opened = context.opener().console(where, context.in(), options.timeoutMs)) {
+            console = opened;
+            run(survey(where));
+            return ExitCode.DONE;
+        } catch (IOException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
+    abstract void run(FoundNodes nodes);
+
+    private FoundNodes survey(ClusterOptions where) {
+        try {
+            return new FoundNodes(await(console.call(each -> each.survey(List.of()))));
+        } catch (NoAnswerException e) {
+            if (where.isClosed()) {
+                throw new RefusedException(Passphrases.refusal(where.cluster(), !where.needsPassphrase()));
+            }
+            throw e;
+        }
+    }
+
+    /** Injects the faults, or none of them if any of their nodes does not allow faults. */
+    final void inject(FoundNodes nodes, Map<Uid, InjectedFault> plan) {
+        Map<NodeRef, InjectedFault> faults = new LinkedHashMap<>();
+        plan.forEach((uid, fault) -> {
+            FaultSurveyReply target = nodes.of(uid);
+            if (!target.allowFaults()) {
+                throw new RefusedException(target.node().name() + " was started without --allow-faults");
+            }
+            faults.put(target.node(), fault);
+        });
+        await(console.call(each -> each.inject(faults)));
+    }
+
+    /** Ends the faults of these nodes, and returns the names of those that had any. */
+    final List<String> heal(List<FaultSurveyReply> nodes) {
+        return await(console.call(each -> each.heal(nodes))).stream()
+                .map(NodeRef::name)
+                .toList();
+    }
+}
