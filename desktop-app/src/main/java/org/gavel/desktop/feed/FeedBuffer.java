@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * Gathers what a feed hears on its own thread until the pump takes it on another: the newest status of each node, and the newest events up to
@@ -47,8 +48,10 @@ public final class FeedBuffer {
         }
         NodeReport known = nodes.get(status.uid());
         if (known == null) {
-            // A node that stores nothing returns under a new ID.
-            nodes.values().removeIf(other -> other.with(NodePower.ON).isKeptDown(nowMs) && other.status().address().equals(status.address()));
+            // A node that was kept down and stores nothing returns under a new ID.
+            nodes.values().stream().filter(other -> other.has(InjectedFault.Kind.KEEP_DOWN, nowMs)
+                    && (other.power() == NodePower.STARTING || other.status().name().equals(status.name())))
+                .findFirst().ifPresent(former -> nodes.remove(former.status().uid()));
         }
         NodePower power = known == null ? NodePower.ON : known.power();
         if (power == NodePower.OFF && nowMs - known.lostMs() < IN_FLIGHT_MS) {

@@ -53,6 +53,9 @@ final class LiveCommands implements NodeCommands {
         List<CompletableFuture<?>> steps = new ArrayList<>();
         known().map(NodeRef::uid).filter(node -> local.whyNoRestart(node).isEmpty()).forEach(node -> steps.add(restart(node)));
         steps.add(heal(reply -> true));
+        // A paused node misses the survey. It finds this command in its socket when it resumes.
+        buffer.reports().stream().filter(report -> report.has(InjectedFault.Kind.PAUSE, System.currentTimeMillis()))
+            .forEach(report -> inject(Map.of(report.status().ref().uid(), InjectedFault.HEAL)));
         return CompletableFuture.allOf(steps.toArray(CompletableFuture[]::new));
     }
 
@@ -60,7 +63,7 @@ final class LiveCommands implements NodeCommands {
     private CompletableFuture<List<NodeRef>> heal(Predicate<Message.FaultSurveyReply> wanted) {
         List<Address> addresses = buffer.reports().stream().filter(report -> !report.isKeptDown(System.currentTimeMillis()))
             .map(report -> report.status().ref().address()).toList();
-        return console.call(each -> each.survey(addresses).thenCompose(found -> each.heal(found.stream().filter(wanted).toList())))
+        return console.call(each -> each.survey(addresses).thenCompose(found -> each.heal(found.replies().stream().filter(wanted).toList())))
             .thenApply(healed -> {
                 healed.stream().map(NodeRef::uid).filter(this::isKeptDown).forEach(node -> buffer.starting(node.toString(), System.currentTimeMillis()));
                 return healed;

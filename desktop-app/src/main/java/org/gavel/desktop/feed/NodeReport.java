@@ -24,9 +24,11 @@ public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lo
 
     /** Returns whether the node was killed, and its supervisor is waiting for a request to restart it. */
     public boolean isKeptDown(long nowMs) {
-        return power == NodePower.ON
-                && status.faultsAfter(nowMs - heardMs).stream()
-                        .anyMatch(fault -> fault.kind() == InjectedFault.Kind.KEEP_DOWN);
+        return power == NodePower.ON && has(InjectedFault.Kind.KEEP_DOWN, nowMs);
+    }
+
+    boolean has(InjectedFault.Kind kind, long nowMs) {
+        return status.faultsAfter(nowMs - heardMs).stream().anyMatch(fault -> fault.kind() == kind);
     }
 
     NodeReport with(NodePower newPower) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
-import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.InjectedFault.Kind;
@@ -18,7 +18,7 @@ public final class InjectedFaults {
     private static final int NAMES_MAX = 3;
 
     /** One fault as a user has asked for it, which may concern many nodes. */
-    public record Line(String text, long leftMs) {}
+    public record Line(String text, long leftMs, boolean canHeal) {}
 
     private record Hit(NodeView node, InjectedFault fault) {}
 
@@ -39,19 +39,22 @@ public final class InjectedFaults {
         return new InjectedFaults(view);
     }
 
-    /** A node that is silenced by its fault cannot renew its report. Any other report ends with the node's silence. */
+    /** A fault may keep a node from renewing its report. A partition does not, so its report ends with silence. */
     private boolean isCurrent(NodeView node, Kind kind) {
         return switch (kind) {
             case KILL, HEAL -> false;
             case KEEP_DOWN, PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;
-            default -> node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.heartbeatMs(node.status())
-                    && (node.health().isLiving() || node.seenMsAgo() < node.downMs());
+            case LOSE, DELAY -> node.health().isLiving() || Failure.of(node.why()) == Failure.SILENT;
+            default ->
+                node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.heartbeatMs(node.status())
+                        && (node.health().isLiving() || node.seenMsAgo() < node.downMs());
         };
     }
 
     public Partition partition() {
         Map<Uid, List<Uid>> peers = new LinkedHashMap<>();
-        where(Kind::separates).forEach(hit -> peers.put(hit.node().uid(), hit.fault().peers()));
+        where(Kind::separates)
+                .forEach(hit -> peers.put(hit.node().uid(), hit.fault().peers()));
         return peers.isEmpty()
                 ? Partition.NONE
                 : (one, other) -> peers.getOrDefault(one, List.of()).contains(other)
@@ -83,25 +86,37 @@ public final class InjectedFaults {
 
     private boolean isUnplugged(NodeView node) {
         List<NodeView> isolated = nodes(where(Kind.ISOLATE::equals));
-        return wholeMachines(isolated).stream().anyMatch(machine -> machine.nodes().contains(node));
+        return wholeMachines(isolated).stream()
+                .anyMatch(machine -> machine.nodes().contains(node));
     }
 
     /** Describes the faults, one line for each. */
     public List<Line> lines() {
         List<Line> lines = new ArrayList<>();
+        if (hits.isEmpty()) {
+            return lines;
+        }
         List<Hit> split = where(Kind.PARTITION::equals);
         add(lines, split, "Partition: " + sides(split));
-        List<Hit> mute = where(Kind.MUTE::equals);
-        add(lines, mute, "One way: " + who(nodes(mute)) + " cannot send to " + who(nodes(where(Kind.DEAF::equals))));
+        add(
+                lines,
+                where(kind -> kind == Kind.MUTE || kind == Kind.DEAF),
+                "One way: " + who(end(Kind.MUTE, Kind.DEAF)) + " cannot send to " + who(end(Kind.DEAF, Kind.MUTE)));
         List<Hit> isolated = where(Kind.ISOLATE::equals);
-        add(lines, isolated, isUnplugged(isolated) ? "Unplugged: " + who(nodes(isolated)) : "Isolated: " + who(nodes(isolated)));
+        add(
+                lines,
+                isolated,
+                isUnplugged(isolated) ? "Unplugged: " + who(nodes(isolated)) : "Isolated: " + who(nodes(isolated)));
         List<Hit> paused = where(Kind.PAUSE::equals);
         add(lines, paused, "Paused: " + who(nodes(paused)));
         List<Hit> down = where(Kind.KEEP_DOWN::equals);
         add(lines, down, "Kept down: " + who(nodes(down)));
         where(kind -> kind == Kind.LOSE || kind == Kind.DELAY).stream()
                 .collect(Collectors.groupingBy(hit -> hit.fault().lasting(0), LinkedHashMap::new, Collectors.toList()))
-                .forEach((fault, same) -> add(lines, same, share(fault) + " to " + who(nodes(same))));
+                .forEach((fault, same) -> add(
+                        lines,
+                        same,
+                        share(fault) + " to " + (same.size() >= view.alive() ? "all nodes" : who(nodes(same)))));
         return lines;
     }
 
@@ -115,40 +130,56 @@ public final class InjectedFaults {
     }
 
     private String sides(List<Hit> split) {
-        return split.stream()
-                .collect(Collectors.groupingBy(hit -> hit.fault().peers(), LinkedHashMap::new, Collectors.toList()))
-                .values()
-                .stream()
+        List<List<NodeView>> sides = new ArrayList<>(split.stream()
+                .collect(Collectors.groupingBy(
+                        hit -> hit.fault().peers(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(Hit::node, Collectors.toList())))
+                .values());
+        if (sides.size() == 1) {
+            sides.add(peers(split).toList()); // No node of the other side reports the partition any more.
+        }
+        return sides.stream()
                 .sorted(Comparator.comparingInt(List::size))
-                .map(side -> who(nodes(side)))
+                .map(this::who)
                 .collect(Collectors.joining(" | "));
+    }
+
+    /** Returns one end of a one-way partition, by its own reports or else by those of the opposite end. */
+    private List<NodeView> end(Kind own, Kind opposite) {
+        List<NodeView> reporting = nodes(where(own::equals));
+        return reporting.isEmpty() ? peers(where(opposite::equals)).toList() : reporting;
+    }
+
+    private Stream<NodeView> peers(List<Hit> ends) {
+        return view.nodes().stream().filter(node -> ends.stream()
+                .anyMatch(hit -> hit.fault().peers().contains(node.uid())));
     }
 
     private static void add(List<Line> lines, List<Hit> hits, String text) {
         hits.stream()
                 .mapToLong(hit -> hit.fault().forMs())
                 .max()
-                .ifPresent(leftMs -> lines.add(new Line(text, leftMs)));
+                .ifPresent(leftMs ->
+                        lines.add(new Line(text, leftMs, hits.get(0).fault().kind() != Kind.PAUSE)));
     }
 
     /** Names whole machines as such, and a few nodes by their names. */
     private String who(List<NodeView> nodes) {
         List<MachineView> machines = wholeMachines(nodes);
-        if (nodes.size() == view.alive() && nodes.stream().allMatch(node -> node.health().isLiving())) {
-            return "all nodes";
-        }
         if (machines.size() <= NAMES_MAX
                 && machines.size() < nodes.size()
-                && nodes.stream()
-                        .allMatch(node -> machines.stream()
-                                .anyMatch(machine -> machine.nodes().contains(node)))) {
+                && nodes.stream().allMatch(node -> machines.stream()
+                        .anyMatch(machine -> machine.nodes().contains(node)))) {
             return (machines.size() == 1 ? "machine " : "machines ")
-                    + NodeSummary.joinNames(
-                            machines.stream().map(MachineView::tag).toList());
+                    + String.join(", ", machines.stream().map(MachineView::tag).toList());
         }
-        return nodes.size() > NAMES_MAX || nodes.isEmpty()
+        if (nodes.isEmpty()) {
+            return "absent nodes";
+        }
+        return nodes.size() > NAMES_MAX
                 ? nodes.size() + " nodes"
-                : NodeSummary.joinNames(nodes.stream().map(NodeView::name).toList());
+                : String.join(", ", nodes.stream().map(NodeView::name).toList());
     }
 
     /** Returns the machines that have several nodes, if all of those that live are among the given ones. */

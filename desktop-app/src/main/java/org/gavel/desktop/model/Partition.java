@@ -2,6 +2,7 @@ package org.gavel.desktop.model;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
 
 /** A partition that a lesson or a user has made. */
@@ -15,6 +16,14 @@ public interface Partition {
     /** Returns the partition between these nodes and all others. */
     static Partition around(Set<Uid> cutOff) {
         return cutOff.isEmpty() ? NONE : (one, other) -> cutOff.contains(one) != cutOff.contains(other);
+    }
+
+    /** Returns the places on a ring whose nodes are separated from the next one. */
+    default List<Integer> gaps(List<Uid> ring) {
+        return IntStream.range(0, ring.size())
+                .filter(seat -> separates(ring.get(seat), ring.get((seat + 1) % ring.size())))
+                .boxed()
+                .toList();
     }
 
     /** Returns the view with each node as its own side sees it. Across a partition, every node looks suspect. */

@@ -79,8 +79,8 @@ class FaultCommandsTest {
     private void awaitSuccessorOf(SimulatedNode former) {
         assertThat(world.runUntil(
                         () -> world.livingNodes().stream()
-                                .anyMatch(node -> node != former
-                                        && node.status().role().equals("active")),
+                                .anyMatch(node ->
+                                        node != former && node.status().role().equals("active")),
                         30_000))
                 .as("another node takes the auction over")
                 .isTrue();
@@ -116,7 +116,8 @@ class FaultCommandsTest {
         assertThat(former.inside().linkCounters().faulted()).isPositive();
         assertThat(former.inside().linkCounters().received()).isEqualTo(received);
         healAndAwaitRing();
-        assertThat(program.out.get(1)).contains(machine.get(0).name(), machine.get(1).name(), "have ended");
+        assertThat(program.out.get(1))
+                .contains(machine.get(0).name(), machine.get(1).name(), "have ended");
     }
 
     @Test
@@ -204,8 +205,24 @@ class FaultCommandsTest {
         house.console()
                 .call(console -> console.survey(List.of(world.manager().host().address())))
                 .join()
+                .replies()
                 .forEach(reply -> found.add(reply.node().name()));
         assertThat(found).hasSize(6);
+    }
+
+    @Test
+    void shouldNameAMemberThatMissedTheHealing() {
+        start();
+        run("degrade 1");
+        SimulatedNode paused = world.nodes().get(0);
+        paused.pause(3_000);
+        run("heal");
+
+        assertThat(program.err)
+                .singleElement()
+                .asString()
+                .contains(paused.host().address() + "; if a node there");
+        assertThat(faults()).hasSize(1);
     }
 
     @Test
@@ -221,7 +238,10 @@ class FaultCommandsTest {
         assertThat(faults()).hasSize(8);
 
         admit(anna, anna);
+        List<String> recorded = new ArrayList<>();
+        world.traces(event -> recorded.add(event.sentence()));
         healAndAwaitRing();
+        assertThat(recorded).anyMatch(sentence -> sentence.startsWith("anna sent the command: heal"));
     }
 
     private void admit(IdentityKey operator, IdentityKey own) {

@@ -28,7 +28,7 @@ final class OperatorAuthenticator {
 
     private static final byte[] PURPOSE = "gavel operator's word ".getBytes(StandardCharsets.UTF_8);
     /** The number of recently sent commands that are kept in case a node asks for a signature. */
-    private static final int SENT_MAX = 64;
+    private static final int SENT_MAX = 256;
     /** The maximum number of outstanding challenges. */
     private static final int CHALLENGES_MAX = 64;
 
@@ -140,8 +140,9 @@ final class OperatorAuthenticator {
         }
         notifyListener(operator, frame);
         if (isChallenged) {
-            layer.broadcast(
-                    Links.LINK_GROUP, command); // Every node records who issued it, because this node may now exit.
+            // Every node records who issued it, because this node may soon exit. If the command ends an isolation, the
+            // broadcast can leave only after it has been executed.
+            host.atEndOfPass(() -> layer.broadcast(Links.LINK_GROUP, command));
         }
         return isChallenged ? frame : null;
     }

@@ -72,6 +72,6 @@ final class SampleMessages {
             }
             return list;
         }
-        return record(type);
+        return type.isEnum() ? type.getEnumConstants()[random.nextInt(type.getEnumConstants().length)] : record(type);
     }
 }

@@ -65,9 +65,11 @@ final class FaultForms {
             List<NodeView> leaders =
                     own(machine).stream().filter(node -> node.role().leads()).toList();
             choice.getItems()
-                    .add("Machine " + machine.tag() + ": " + ClusterPhrases.count(own(machine).size(), "node")
+                    .add("Machine " + machine.tag() + ": "
+                            + ClusterPhrases.count(own(machine).size(), "node")
                             + (leaders.isEmpty() ? "" : ", with the " + roles(leaders)));
-            if (choice.getValue() == null || uids(own(machine)).contains(desk.selectedNode().get())) {
+            if (choice.getValue() == null
+                    || uids(own(machine)).contains(desk.selectedNode().get())) {
                 choice.getSelectionModel().selectLast();
             }
         }
@@ -101,7 +103,7 @@ final class FaultForms {
         direction.setValue(Direction.BOTH);
         Button yes = ask(
                 "Partition the network?",
-                "Tick the nodes of one side. The rest form the other. This app and the bidders still reach both.",
+                "Tick the nodes of one side. The rest form the other. This app, the bidders and new nodes reach both.",
                 "Partition",
                 () -> split(List.copyOf(side.picked()), direction.getValue()),
                 side,
@@ -112,8 +114,9 @@ final class FaultForms {
     }
 
     private Map<Uid, InjectedFault> split(List<Uid> ticked, Direction direction) {
-        List<Uid> others =
-                uids(nodes).stream().filter(node -> !ticked.contains(node)).toList();
+        List<Uid> others = uids(view.nodes()).stream()
+                .filter(node -> !ticked.contains(node))
+                .toList();
         return switch (direction) {
             case BOTH -> FaultPlans.partition(List.of(ticked, others), forMs());
             case MUTE -> FaultPlans.oneWay(ticked, others, forMs());
@@ -170,7 +173,13 @@ final class FaultForms {
                 desk,
                 new Dialogs.Question(Ids.Cluster.QUESTION, heading, text, verb, "Cancel"),
                 form,
-                () -> desk.notifyFailure(desk.feed().nodes().inject(plan.get()), "The fault has not reached every node"));
+                () -> inject(plan.get()));
+    }
+
+    /** A node that does not respond gets no command. If it returns during a partition, the other side ignores it. */
+    private void inject(Map<Uid, InjectedFault> plan) {
+        plan.keySet().retainAll(uids(nodes));
+        desk.notifyFailure(desk.feed().nodes().inject(plan), "The fault has not reached every node");
     }
 
     private long forMs() {

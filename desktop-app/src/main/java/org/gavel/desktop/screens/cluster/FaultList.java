@@ -26,7 +26,7 @@ final class FaultList extends VBox {
 
     void show(List<InjectedFaults.Line> faults, boolean canHeal) {
         Visibility.show(!faults.isEmpty(), this);
-        Visibility.show(canHeal, heal);
+        Visibility.show(canHeal && faults.stream().anyMatch(InjectedFaults.Line::canHeal), heal);
         while (lines.getChildren().size() < faults.size()) {
             lines.getChildren().add(Labels.wrapping("", "fault-line"));
         }

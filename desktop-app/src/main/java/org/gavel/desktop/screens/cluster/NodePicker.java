@@ -24,7 +24,8 @@ final class NodePicker extends VBox {
             return;
         }
         for (MachineView machine : machines) {
-            List<NodeView> own = machine.nodes().stream().filter(nodes::contains).toList();
+            List<NodeView> own =
+                    machine.nodes().stream().filter(nodes::contains).toList();
             if (!own.isEmpty()) {
                 CheckBox whole = box("Machine " + machine.tag(), machine.address(), own);
                 whole.getStyleClass().add("machine-pick");

@@ -25,8 +25,8 @@ final class NumberField extends HBox {
         spinner.setEditable(true);
         spinner.setPrefWidth(100);
         spinner.getEditor()
-                .setTextFormatter(
-                        new TextFormatter<>(change -> change.getControlNewText().matches("[0-9]{0,5}") ? change : null));
+                .setTextFormatter(new TextFormatter<>(
+                        change -> change.getControlNewText().matches("[0-9]{0,5}") ? change : null));
         setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(new Label(before), spinner, new Label(after));
     }

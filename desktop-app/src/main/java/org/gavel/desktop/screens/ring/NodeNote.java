@@ -25,7 +25,9 @@ record NodeNote(String state, String detail) {
             return new NodeNote(state, "no quorum");
         }
         String told = view.elections().scene().note(node.uid());
-        String fault = told.isEmpty() ? InjectedFaults.of(view).note(node.uid()) : told;
+        String fault = told.isEmpty() && !node.status().faultsAfter(0).isEmpty()
+                ? InjectedFaults.of(view).note(node.uid())
+                : told;
         return new NodeNote(state, fault.isEmpty() ? detail(node, kind, view, auction) : fault);
     }
 

@@ -1,11 +1,9 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import javafx.scene.Group;
 import javafx.scene.shape.Line;
 import org.gavel.desktop.model.Partition;
-import org.gavel.protocol.identity.Uid;
 
 /** Draws a partition as a dashed line between every two neighbours that cannot reach each other. */
 final class PartitionLayer extends Group {
@@ -18,16 +16,14 @@ final class PartitionLayer extends Group {
     private List<Integer> shownGaps = List.of();
 
     void show(Partition partition, Seating seating) {
-        List<Uid> order = seating.order();
-        List<Integer> gaps = IntStream.range(0, order.size())
-                .filter(seat -> partition.separates(order.get(seat), order.get((seat + 1) % order.size())))
-                .boxed()
-                .toList();
+        List<Integer> gaps = partition.gaps(seating.order());
         if (seating != shownSeating || !gaps.equals(shownGaps)) {
             shownSeating = seating;
             shownGaps = gaps;
             getChildren()
-                    .setAll(gaps.stream().map(seat -> line(seating.layout(), seat)).toList());
+                    .setAll(gaps.stream()
+                            .map(seat -> line(seating.layout(), seat))
+                            .toList());
         }
     }
 
@@ -35,8 +31,8 @@ final class PartitionLayer extends Group {
         double angle = layout.angle(seat + 0.5);
         double inner = INNER * layout.radius();
         double outer = OUTER * layout.radius();
-        Line line =
-                new Line(layout.x(angle, inner), layout.y(angle, inner), layout.x(angle, outer), layout.y(angle, outer));
+        Line line = new Line(
+                layout.x(angle, inner), layout.y(angle, inner), layout.x(angle, outer), layout.y(angle, outer));
         line.getStyleClass().add("partition-line");
         return line;
     }

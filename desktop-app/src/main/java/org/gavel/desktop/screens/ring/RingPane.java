@@ -111,7 +111,8 @@ public final class RingPane extends Pane {
         setPrefSize(0, 0);
         getChildren().addAll(backdrop, pulses, centre, bids, tokens);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of(bands, pulses.lines(), links, cuts, pulses, bids, tokens).forEach(layer -> layer.setMouseTransparent(true));
+        List.of(bands, pulses.lines(), links, cuts, pulses, bids, tokens)
+                .forEach(layer -> layer.setMouseTransparent(true));
     }
 
     /** Returns the ID of the Restart button beside a node. */

@@ -3,13 +3,11 @@ package org.gavel.desktop.screens.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import javafx.geometry.Point2D;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.learn.PlayedLesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
@@ -20,7 +18,6 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -140,14 +137,9 @@ class LessonClaimsTest {
     }
 
     private static int partitionLines(Page page) {
-        Map<Uid, Point2D> places = new HashMap<>();
-        for (NodeView node : page.ring().nodes()) {
-            double angle = 2 * Math.PI * places.size() / page.ring().nodes().size();
-            places.put(node.uid(), new Point2D(Math.cos(angle), Math.sin(angle)));
-        }
-        PartitionLines lines = new PartitionLines();
-        lines.show(page.partition(), places);
-        return lines.getChildren().size();
+        return page.partition()
+                .gaps(page.ring().nodes().stream().map(NodeView::uid).toList())
+                .size();
     }
 
     private static void oldManagerReturns(PlayedLesson lesson) {

@@ -4,9 +4,9 @@ import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.command.Surroundings;
 import org.gavel.node.cli.options.ClusterOptions;
+import org.gavel.node.cli.output.CliException;
 import org.gavel.node.server.api.DownedNode;
 import org.gavel.node.tools.processes.Downtime;
 import org.gavel.protocol.host.udp.UdpHost;
@@ -23,6 +23,7 @@ record RestartListener(ClusterOptions cluster, String passphrase) implements Dow
         byte[] input = (passphrase + "\n").getBytes(StandardCharsets.ISO_8859_1);
         try {
             UdpHost host = UdpHost.open(UdpHostSettings.of(Surroundings.bind(cluster), cluster.port())
+                    .withSparePort()
                     .withDaemon(true)
                     .withAdmission(cluster.admission(new ByteArrayInputStream(input))));
             DownedNode node =

@@ -4,15 +4,18 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.command.ClientCommand;
-import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.options.ClusterOptions;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConsoleAccess;
 import org.gavel.node.client.Passphrases;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.faults.FaultSurvey;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
@@ -30,7 +33,16 @@ abstract class ConsoleCommand extends ClientCommand {
                 context.shell() == null ? options.cluster : context.shell().cluster();
         try (ConsoleAccess opened = context.opener().console(where, context.in(), options.timeoutMs)) {
             console = opened;
-            run(survey(where));
+            FoundNodes nodes = survey(where);
+            run(nodes);
+            if (!nodes.silent().isEmpty()) {
+                context.lines()
+                        .err("no answer came from "
+                                + NodeSummary.joinNames(nodes.silent().stream()
+                                        .map(Address::toString)
+                                        .toList())
+                                + "; if a node there is only paused, repeat this command when it has resumed");
+            }
             return ExitCode.DONE;
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
@@ -41,7 +53,8 @@ abstract class ConsoleCommand extends ClientCommand {
 
     private FoundNodes survey(ClusterOptions where) {
         try {
-            return new FoundNodes(await(console.call(each -> each.survey(List.of()))));
+            FaultSurvey.Findings found = await(console.call(each -> each.survey(List.of())));
+            return new FoundNodes(found.replies(), found.silent());
         } catch (NoAnswerException e) {
             if (where.isClosed()) {
                 throw new RefusedException(Passphrases.refusal(where.cluster(), !where.needsPassphrase()));
@@ -58,7 +71,9 @@ abstract class ConsoleCommand extends ClientCommand {
             if (!target.allowFaults()) {
                 throw new RefusedException(target.node().name() + " was started without --allow-faults");
             }
-            faults.put(target.node(), fault);
+            if (!FoundNodes.isDown(target)) {
+                faults.put(target.node(), fault);
+            }
         });
         await(console.call(each -> each.inject(faults)));
     }

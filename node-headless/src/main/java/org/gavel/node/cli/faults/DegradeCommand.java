@@ -1,8 +1,8 @@
 package org.gavel.node.cli.faults;
 
 import java.util.List;
-import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.options.DurationConverter;
+import org.gavel.node.cli.output.CliException;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.faults.FaultPlans;
@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Examples:",
-            "  gavel-node degrade 20%%",
+            "  gavel-node degrade 20",
             "  gavel-node degrade 50 --delay 300ms --only amber,birch --for 30s"
         })
 public final class DegradeCommand extends ConsoleCommand {

@@ -5,16 +5,21 @@ import java.util.stream.Stream;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message.FaultSurveyReply;
 
 /** The nodes that have answered a console's survey, and the ways in which a user names them. */
-record FoundNodes(List<FaultSurveyReply> replies) {
+record FoundNodes(List<FaultSurveyReply> replies, List<Address> silent) {
     /** Returns the nodes whose processes run. */
     List<Uid> running() {
         return uids(replies.stream().filter(reply -> !isDown(reply)));
+    }
+
+    List<Uid> all() {
+        return uids(replies.stream());
     }
 
     static boolean isDown(FaultSurveyReply reply) {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "partition",
         description = {
             "Splits the nodes into sides that cannot reach each other. The nodes that you do not name form the last"
-                    + " side. Bidders and the desktop app still reach every side.",
+                    + " side. Bidders, the desktop app and new nodes still reach every side.",
             ConsoleCommand.NEEDS
         },
         footer = {
@@ -41,8 +41,8 @@ public final class PartitionCommand extends ConsoleCommand {
     void run(FoundNodes nodes) {
         List<List<Uid>> sides = sides(nodes);
         if (oneWay && sides.size() > 2) {
-            throw CliException.usage("--one-way needs two sides, not " + sides.size()
-                    + "; join the nodes of one side with commas");
+            throw CliException.usage(
+                    "--one-way needs two sides, not " + sides.size() + "; join the nodes of one side with commas");
         }
         inject(
                 nodes,
@@ -60,7 +60,7 @@ public final class PartitionCommand extends ConsoleCommand {
 
     private List<List<Uid>> sides(FoundNodes nodes) {
         List<List<Uid>> sides = new ArrayList<>();
-        List<Uid> rest = new ArrayList<>(nodes.running());
+        List<Uid> rest = new ArrayList<>(nodes.all());
         for (String list : named) {
             List<Uid> side = nodes.named(list);
             for (Uid node : side) {

@@ -30,8 +30,8 @@ public final class RestartCommand extends ConsoleCommand {
         try {
             return nodes.find(node);
         } catch (RefusedException e) {
-            throw new RefusedException(
-                    e.getMessage() + ". A node that 'kill --for' does not keep down must be started on its own machine");
+            throw new RefusedException(e.getMessage()
+                    + ". A node that 'kill --for' does not keep down must be started on its own machine");
         }
     }
 }

@@ -57,6 +57,7 @@ public final class DownedNode implements LinkListener {
             String refusal = heals ? "" : self.name() + " is down; restart it first";
             links.send(console, Links.NODE_GROUP, new Message.FaultReply(command.requestId(), heals, refusal));
             if (heals) {
+                links.impair(List.of()); // The other nodes must hear which operator has asked.
                 host.atEndOfPass(() -> host.schedule(RESTART_DELAY_MS, restart));
             }
         }

@@ -71,8 +71,8 @@ public final class FaultHandler {
 
     public void onFault(NodeRef client, Message.Fault command) {
         Optional<InjectedFault> fault = Worded.find(Kind.class, command.fault())
-                .map(kind ->
-                        new InjectedFault(kind, command.forMs(), command.peers(), command.percent(), command.delayMs()));
+                .map(kind -> new InjectedFault(
+                        kind, command.forMs(), command.peers(), command.percent(), command.delayMs()));
         String refusal = refusal(command, fault);
         links.send(client, Links.NODE_GROUP, new Message.FaultReply(command.requestId(), refusal.isEmpty(), refusal));
         if (refusal.isEmpty()) {

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
@@ -121,6 +122,7 @@ final class Traffic {
             new Message.CopyReport("lamp-1", 3, List.of(node, node), 7_000, "mika", 1, 60_000, ""), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
             new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true), new Message.Status(1, "{}"), new Message.Traces(0, "[]"),
             new Message.Recall(500), new Message.Recalled(500, 400, "[]"), new Message.WordWanted(7, "signed, please", entry), new Message.Word(7, 64, entry),
+            new Message.FaultSurvey(7), new Message.FaultSurveyReply(7, node, true, List.of(InjectedFault.HEAL), List.of(node.address())),
             new Message.PathCheck(false), new Message.Relay(node.address(), entry), new Message.Relayed(node.address(), "", entry),
             new Message.SnapshotPiece(2, 5, 1, 7, 5, 0, entry.length, entry))) {
             for (long group : new long[] {0, 1, 2}) {

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.gavel.protocol.client.AuctionClient;
+import java.util.function.BiFunction;
 import org.gavel.protocol.client.requests.FaultCalls;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
@@ -30,11 +30,11 @@ public final class FaultConsole {
     private final List<FaultSurvey> surveys = new ArrayList<>();
 
     /** Creates a console whose calls fail if no answer arrives within the timeout. */
-    public FaultConsole(Host host, long timeoutMs, AuctionClient.LinksFactory factory) {
+    public FaultConsole(Host host, long timeoutMs, BiFunction<NodeRef, LinkListener, Links> factory) {
         this.host = host;
         this.timeoutMs = timeoutMs;
         Uid uid = new Uid(host.random() | 1);
-        links = factory.create(
+        links = factory.apply(
                 new NodeRef(uid, PeerId.CONSOLE, host.address(), "console", ProcessIdentity.UNKNOWN), new Incoming());
         calls = new FaultCalls(host, links, timeoutMs);
     }
@@ -44,7 +44,7 @@ public final class FaultConsole {
      *
      * @param known addresses to ask directly, in addition to a broadcast
      */
-    public CompletableFuture<List<Message.FaultSurveyReply>> survey(Collection<Address> known) {
+    public CompletableFuture<FaultSurvey.Findings> survey(Collection<Address> known) {
         FaultSurvey survey = new FaultSurvey(host, links, known, timeoutMs);
         surveys.add(survey);
         return survey.start().whenComplete((found, failure) -> surveys.remove(survey));
@@ -53,7 +53,8 @@ public final class FaultConsole {
     /** Sends each node its fault. The result fails if any of them refuses or does not answer. */
     public CompletableFuture<Void> inject(Map<NodeRef, InjectedFault> faults) {
         return CompletableFuture.allOf(faults.entrySet().stream()
-                .map(each -> calls.send(each.getKey(), id -> each.getValue().command(id, each.getKey().peer())))
+                .map(each -> calls.send(each.getKey(), id -> each.getValue()
+                        .command(id, each.getKey().peer())))
                 .toArray(CompletableFuture[]::new));
     }
 

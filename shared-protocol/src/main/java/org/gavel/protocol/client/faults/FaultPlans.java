@@ -26,7 +26,10 @@ public final class FaultPlans {
     public static Map<Uid, InjectedFault> partition(List<List<Uid>> sides, long forMs) {
         Map<Uid, InjectedFault> plan = new LinkedHashMap<>();
         for (List<Uid> side : sides) {
-            List<Uid> others = sides.stream().flatMap(List::stream).filter(node -> !side.contains(node)).toList();
+            List<Uid> others = sides.stream()
+                    .flatMap(List::stream)
+                    .filter(node -> !side.contains(node))
+                    .toList();
             plan.putAll(each(side, new InjectedFault(Kind.PARTITION, forMs, others, 0, 0)));
         }
         return plan;

@@ -18,7 +18,14 @@ import org.gavel.protocol.wire.Message;
  * One search for the nodes and their faults. It asks the nodes themselves, because a manager knows only its own side of
  * a partition.
  */
-final class FaultSurvey {
+public final class FaultSurvey {
+    /**
+     * The result of a survey.
+     *
+     * @param silent the addresses that were asked directly and did not answer
+     */
+    public record Findings(List<Message.FaultSurveyReply> replies, List<Address> silent) {}
+
     private static final long ROUND_MS = 150;
     /** After the first answer, the survey lasts at least this long, in case broadcasts are lost. */
     private static final long LISTEN_MS_MIN = 450;
@@ -32,7 +39,7 @@ final class FaultSurvey {
     private final Set<Address> expected;
     private final Set<Address> answered = new LinkedHashSet<>();
     private final Map<String, Message.FaultSurveyReply> replies = new TreeMap<>();
-    private final CompletableFuture<List<Message.FaultSurveyReply>> result = new CompletableFuture<>();
+    private final CompletableFuture<Findings> result = new CompletableFuture<>();
     private long firstAnswerMs;
 
     FaultSurvey(Host host, Links links, Collection<Address> known, long timeoutMs) {
@@ -43,7 +50,7 @@ final class FaultSurvey {
         expected = new LinkedHashSet<>(known);
     }
 
-    CompletableFuture<List<Message.FaultSurveyReply>> start() {
+    CompletableFuture<Findings> start() {
         round();
         return result;
     }
@@ -63,7 +70,7 @@ final class FaultSurvey {
             result.completeExceptionally(new NoAnswerException(("no node answered. " + host.outlook()).strip()));
         } else if (!replies.isEmpty()
                 && host.nowMs() - firstAnswerMs >= (expected.isEmpty() ? LISTEN_MS_MIN : LISTEN_MS_MAX)) {
-            result.complete(List.copyOf(replies.values()));
+            result.complete(new Findings(List.copyOf(replies.values()), List.copyOf(expected)));
         } else {
             links.broadcast(Links.NODE_GROUP, question);
             expected.forEach(address -> links.sendUnreliable(address, PeerId.UNKNOWN, Links.NODE_GROUP, question));

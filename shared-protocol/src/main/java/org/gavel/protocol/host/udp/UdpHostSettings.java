@@ -64,6 +64,12 @@ public record UdpHostSettings(BindAddress bind, int discoveryPort, int unicastPo
         return new UdpHostSettings(bind, discoveryPort, LISTEN_PORT, LISTEN_PORT + LISTEN_PORTS - 1, peers, crashHints, listenDiscovery, daemon, admission, news, onFailure);
     }
 
+    /** Takes a port that peers ask and that firewalls admit, but that only a machine with many nodes needs for one. */
+    public UdpHostSettings withSparePort() {
+        return new UdpHostSettings(bind, discoveryPort, LISTEN_PORT + ASKED_PORTS / 2, LISTEN_PORT + LISTEN_PORTS - 1, peers, crashHints, listenDiscovery, daemon, admission, news,
+            onFailure);
+    }
+
     public UdpHostSettings withPeers(List<Address> seeds) {
         return new UdpHostSettings(bind, discoveryPort, unicastPort, lastUnicastPort, seeds, crashHints, listenDiscovery, daemon, admission, news, onFailure);
     }
