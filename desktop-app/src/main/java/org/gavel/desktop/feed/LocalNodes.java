@@ -64,7 +64,7 @@ public final class LocalNodes implements AutoCloseable {
 
     public Optional<String> whyNoStart() {
         if (!loopback) {
-            return Optional.of("The app starts nodes on loopback only. On a LAN, run 'gavel-node node --bind lan' on each machine");
+            return Optional.of("On a LAN, start nodes in a terminal. Run 'gavel-node node --bind lan' on each machine");
         }
         synchronized (this) {
             long living = nodes.values().stream().filter(LocalNode::isAlive).count();

@@ -202,7 +202,8 @@ public final class ClusterModel {
         return now - report.heardMs() > MISSED_BEATS * heartbeatMs(report.status()) + GRACE_MS ? Health.LATE : Health.ALIVE;
     }
 
-    static long heartbeatMs(NodeStatus status) {
+    /** Returns the period of a node's heartbeats. */
+    public static long heartbeatMs(NodeStatus status) {
         return status.details() == null || status.details().heartbeatMs() <= 0 ? HEARTBEAT_MS : status.details().heartbeatMs();
     }
 

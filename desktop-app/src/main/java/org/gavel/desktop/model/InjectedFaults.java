@@ -39,6 +39,17 @@ public final class InjectedFaults {
         return new InjectedFaults(view);
     }
 
+    /** Returns whether a node looks dead only because it is paused or isolated, so that there is nothing to restart. */
+    public static boolean isOnlySilenced(NodeView node, ClusterView view) {
+        List<Kind> kinds = node.status().faultsAfter(node.seenMsAgo()).stream()
+                .map(InjectedFault::kind)
+                .toList();
+        return view.power().of(node.uid()) == NodePower.ON
+                && Failure.of(node.why()) == Failure.SILENT
+                && (kinds.contains(Kind.PAUSE) || kinds.contains(Kind.ISOLATE))
+                && !kinds.contains(Kind.KEEP_DOWN);
+    }
+
     /** A fault may keep a node from renewing its report. A partition does not, so its report ends with silence. */
     private boolean isCurrent(NodeView node, Kind kind) {
         return switch (kind) {

@@ -21,7 +21,7 @@ public final class Sentences {
     /** Everything but routine is news for the bottom bar. A group's single messages are routine; an election's tokens, which are few and teach the algorithm, are not. */
     public static boolean isNews(TraceEvent event) {
         boolean step = !event.protocol().equals("election") && (event.message() != 0 || STEPS.contains(event.type()));
-        return !step && !event.protocol().equals("link") && !event.is(TraceKind.PROLONGED);
+        return !step && !event.protocol().equals("link") && !event.protocol().equals("probe") && !event.is(TraceKind.PROLONGED);
     }
 
     /** A group's leader says that an entry is committed: news for whoever looks at the ring, but one line of it is enough. */

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.protocol.monitor.NodeStatus;
 
@@ -21,13 +22,17 @@ public final class Successors {
      * @param living the nodes whose statuses are current
      */
     Successors(Map<String, NodeStatus> known, Set<String> living) {
+        this(known, living, NodeStatus::successor);
+    }
+
+    private Successors(Map<String, NodeStatus> known, Set<String> living, Function<NodeStatus, String> successor) {
         Set<String> members = new HashSet<>(living);
         members.removeIf(uid -> !"member".equals(known.get(uid).phase()));
         for (String uid : members) {
-            String at = known.get(uid).successor();
+            String at = successor.apply(known.get(uid));
             // A node may still name one that has failed. Its messages will go to the one after that.
             for (int hops = 0; hops < known.size() && at != null && !members.contains(at); hops++) {
-                at = known.containsKey(at) ? known.get(at).successor() : null;
+                at = known.containsKey(at) ? successor.apply(known.get(at)) : null;
             }
             if (members.contains(at) && !uid.equals(at)) {
                 next.put(uid, at);
@@ -37,6 +42,12 @@ public final class Successors {
 
     /** Reads the statuses of these nodes. Those that are absent count as failed, whatever they said last. */
     public static Successors of(List<NodeView> nodes, Predicate<NodeView> absent) {
+        return of(nodes, absent, NodeStatus::successor);
+    }
+
+    /** Reads the statuses in the same way, for another ring than the cluster's. */
+    public static Successors of(
+            List<NodeView> nodes, Predicate<NodeView> absent, Function<NodeStatus, String> successor) {
         Map<String, NodeStatus> known = new HashMap<>();
         Set<String> living = new HashSet<>();
         for (NodeView node : nodes) {
@@ -45,7 +56,7 @@ public final class Successors {
                 living.add(node.status().uid());
             }
         }
-        return new Successors(known, living);
+        return new Successors(known, living, successor);
     }
 
     /** Returns the node and the members that follow it, in order, until one would repeat or names no other. */

@@ -11,6 +11,7 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.feed.SimulationSize;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.EventWatcher;
@@ -239,9 +240,9 @@ final class Connection implements Feeds {
     }
 
     @Override
-    public void startSimulation() {
+    public void startSimulation(SimulationSize size) {
         FeedSettings current = settings;
-        show(() -> source.simulation(current));
+        show(() -> source.simulation(current, size));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.feed.SimulationSize;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;
@@ -46,13 +47,13 @@ public interface FeedSource {
     }
 
     /** A whole cluster inside this window. */
-    default ClusterFeed simulation(FeedSettings settings) {
-        SimulatedFeed feed = SimulatedFeed.open(Math.floorMod(System.nanoTime(), SEEDS), SIMULATED_NODES, settings.bidder(), settings.name());
+    default ClusterFeed simulation(FeedSettings settings, SimulationSize size) {
+        SimulatedFeed feed = SimulatedFeed.open(Math.floorMod(System.nanoTime(), SEEDS), 0, settings.bidder(), settings.name());
+        feed.stage(size::startIn);
         feed.stage(RivalBidder::join);
         return feed;
     }
 
-    int SIMULATED_NODES = 7;
     /** Seeds that can be said aloud. */
     long SEEDS = 10_000;
 }

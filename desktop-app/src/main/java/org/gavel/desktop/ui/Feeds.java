@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.feed.SimulationSize;
 
 /**
  * Changes the cluster that the app shows and the bidder that it acts as. Leaving a cluster ends any replay, and asks
@@ -53,7 +54,7 @@ public interface Feeds {
     void startDemo();
 
     /** Starts a simulated cluster inside the app. */
-    void startSimulation();
+    void startSimulation(SimulationSize size);
 
     /**
      * Replaces the current feed and closes it.

@@ -14,6 +14,7 @@ import javafx.stage.WindowEvent;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.feed.SimulationSize;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
@@ -90,7 +91,7 @@ class LeavingTest {
                     "a demo",
                     desk.feeds()::startDemo,
                     "a simulation",
-                    desk.feeds()::startSimulation,
+                    () -> desk.feeds().startSimulation(SimulationSize.USUAL),
                     "a recording",
                     () -> desk.feeds().show(FakeFeed::new));
             actions.forEach((way, action) -> {

@@ -7,17 +7,21 @@ import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Spinner;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.MachineView;
+import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.SimulationDialog;
 import org.gavel.protocol.client.AuctionList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -135,6 +139,21 @@ class MainWindowTest {
         TestWindow.await("asked", () -> feed.asked.contains("start"));
         feed.whyNoStart("32 nodes run on this machine already");
         TestWindow.await("no more", () -> window.find(Ids.START_NODE, Button.class).isDisabled());
+        assertThat(text(ClusterIds.WHY_NO_START)).isEqualTo("32 nodes run on this machine already");
+        assertThat(TestWindow.call(window.find(ClusterIds.WHY_NO_START, javafx.scene.Node.class)::isVisible)).isTrue();
+    }
+
+    @Test
+    void shouldSimulateAClusterOfTheChosenSize() {
+        TestWindow.run(() -> {
+            SimulationDialog.show(window.window(), () -> { });
+            window.window().scene().getRoot().applyCss();
+            window.find(SimulationDialog.NODES, Spinner.class).getEditor().setText("5");
+            window.find(SimulationDialog.PER_MACHINE, Spinner.class).getEditor().setText("3");
+            window.find(Ids.yes(SimulationDialog.ID), Button.class).fire();
+        });
+        TestWindow.await("three nodes on one machine, and two on another", () -> MachineView.several(window.window().view().get()).stream()
+            .map(machine -> machine.nodes().size()).toList().equals(List.of(3, 2)));
     }
 
     @Test

@@ -25,6 +25,8 @@ public final class FailureDetector {
     /** One INM's 100 members and an active's 10,000 sessions, rounded up; beyond, {@link #monitor} answers false. */
     public static final int WATCHED_MAX = 16_384;
 
+    /** Only the first probes of a suspicion are traced, because a partition of a large ring causes thousands. */
+    public static final int TRACED_PROBES_MAX = 8;
     /** After a long pause of this node, at most so many peers are probed at once; the others have their fresh grace. */
     static final int PROBES_AFTER_LATENESS_MAX = 128;
     /** Verifications that a late verdict timer may prolong before it counts after all: else a busy node would never decide. */
@@ -57,7 +59,7 @@ public final class FailureDetector {
         this.listener = listener;
         this.settings = settings;
         this.responder = new ProbeResponder(self.peer(), host, links);
-        this.prober = new Prober(host, links, this::isDoubtful);
+        this.prober = new Prober(self.uid(), host, links, this::isDoubtful);
         this.tardiness = new Tardiness(host);
         this.beat = new Beat(host, settings, tardiness, this::onBeat, this::checkAll, this::takeAllBack);
         this.steps = new Timers<>(host, this::onStep);

@@ -8,7 +8,10 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /** Sends the probes of verifications and knows which are under way. */
@@ -18,6 +21,7 @@ final class Prober {
 
     private record Call(PeerId target, Runnable onAnswer) { }
 
+    private final Uid self;
     private final Host host;
     private final Links links;
     /** True for one who is itself in doubt and so is no help. */
@@ -28,7 +32,8 @@ final class Prober {
     private final Map<PeerId, Long> probedAgainMs = BoundedCollections.map(CALLS_MAX);
     private List<NodeRef> helpers = List.of();
 
-    Prober(Host host, Links links, Predicate<NodeRef> doubtful) {
+    Prober(Uid self, Host host, Links links, Predicate<NodeRef> doubtful) {
+        this.self = self;
         this.host = host;
         this.links = links;
         this.doubtful = doubtful;
@@ -58,6 +63,14 @@ final class Prober {
             v.indirectSent++;
             links.sendUnreliable(helper, Links.NODE_GROUP, new Message.ProbeRequest(nonce, peer.peer));
         }
+        if (v.reported && host.tracingMessages() && v.probesTraced++ < FailureDetector.TRACED_PROBES_MAX) {
+            trace(direct ? TraceKind.PROBED : TraceKind.PROBE_REQUESTED, peer.peer, direct ? "probes " + peer.peer : "asks " + helper + " to probe " + peer.peer);
+        }
+    }
+
+    /** A probe is not evidence of a failure, so it is not traced under "heartbeat" with the suspicions and verdicts. */
+    private void trace(TraceKind kind, NodeRef suspect, String sentence) {
+        host.trace(new TraceEvent(host.wallClockMs(), self, "probe", kind.word(), Links.NODE_GROUP, suspect.uid(), sentence));
     }
 
     /** Asks the witnesses whether they cannot reach the peer either. */

@@ -20,6 +20,7 @@ final class Verification {
     int nextStep;
     int extraRounds;
     int indirectSent;
+    int probesTraced;
     /** Null unless the peer is overdue. */
     Poll poll;
     /** Whether the listener and the trace know of the suspicion. */

@@ -20,6 +20,8 @@ public enum TraceKind implements Worded {
 
     // The failure detector.
     SUSPECTED,
+    PROBED,
+    PROBE_REQUESTED,
     PROLONGED,
     CLEARED,
     DEAD,

@@ -50,6 +50,17 @@ class FailureDetectorTest {
     }
 
     @Test
+    void shouldTraceEachProbeBetweenTheSuspicionAndTheVerdict() {
+        DetectorPair pair = new DetectorPair(4);
+        pair.watch(2);
+        pair.member(2).party.crash();
+        pair.network.runFor(QUIET);
+        assertThat(pair.network.traces).allMatch(event -> event.node().equals(new Uid(1)) && event.subject().equals(new Uid(2)))
+            .extracting(event -> event.protocol() + " " + event.kind())
+            .containsExactly("heartbeat suspected", "probe probed", "probe probe-requested", "probe probed", "probe probe-requested", "heartbeat dead");
+    }
+
+    @Test
     void shouldAskTwoDifferentHelpers() {
         DetectorPair pair = new DetectorPair(4);
         pair.watch(2);

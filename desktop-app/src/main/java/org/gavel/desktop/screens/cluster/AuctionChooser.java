@@ -14,14 +14,16 @@ final class AuctionChooser extends MenuButton {
     private record Choice(String auctionId, String title) {}
 
     private final Desk desk;
+    private final Runnable onChosen;
     private List<Choice> choices = List.of();
 
-    AuctionChooser(Desk desk) {
+    AuctionChooser(Desk desk, Runnable onChosen) {
+        this.onChosen = onChosen;
         this.desk = desk;
         setId(ClusterIds.AUCTION_CHOOSER);
         setMaxWidth(Double.MAX_VALUE);
         setMnemonicParsing(false);
-        setAccessibleHelp("Chooses the auction beside the ring");
+        setAccessibleHelp("Chooses the auction beside the ring, and shows its nodes");
         Visibility.show(false, this);
     }
 
@@ -48,7 +50,10 @@ final class AuctionChooser extends MenuButton {
     private MenuItem item(Choice choice) {
         RadioMenuItem item = new RadioMenuItem(choice.title() + " (" + choice.auctionId() + ")");
         item.setMnemonicParsing(false);
-        item.setOnAction(event -> desk.selectedAuction().set(choice.auctionId()));
+        item.setOnAction(event -> {
+            desk.selectedAuction().set(choice.auctionId());
+            onChosen.run();
+        });
         return item;
     }
 }

@@ -11,6 +11,8 @@ public final class ClusterIds {
     public static final String SHOW_GUIDE = "show-guide";
     public static final String SIDE = "cluster-side";
     public static final String AUCTION_CHOOSER = "auction-chooser";
+    public static final String RING_SCOPE = "ring-scope";
+    public static final String WHY_NO_START = "why-no-start";
     public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";
     public static final String CLOSE_INSPECTOR = "close-inspector";

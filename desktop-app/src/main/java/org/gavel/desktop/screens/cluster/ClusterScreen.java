@@ -83,9 +83,9 @@ public final class ClusterScreen implements Screen {
         power = new PowerPanel(desk);
         guide = new Guide(desk, bids, actions);
         resting = new RestingCard(desk, this::openGuide);
-        ringCard = new RingCard(desk, actions, power.buttons(), desk.selectedNode()::set);
+        ringCard = new RingCard(desk, actions, power, desk.selectedNode()::set);
         ring = ringCard.ring();
-        side = new SidePanel(desk, bids, election, actions, root);
+        side = new SidePanel(desk, bids, election, actions, root, () -> ringCard.zoom(true));
         empty = new EmptyState(desk, actions);
         main.getChildren().add(ringCard.node());
         content.getChildren().add(side);
@@ -132,6 +132,7 @@ public final class ClusterScreen implements Screen {
         if (tick.reset()) {
             election.reset();
             guide.reset();
+            ringCard.zoom(false);
         }
         power.onTick(tick);
         side.absorb(tick);
@@ -139,6 +140,7 @@ public final class ClusterScreen implements Screen {
             ring.absorb(tick);
             present(tick.view());
         } else {
+            ring.observe(tick);
             election.observe(tick.view());
             guide.update(tick.view());
         }
@@ -252,7 +254,9 @@ public final class ClusterScreen implements Screen {
             case R -> when(true, () -> actions.performOnSelected(NodeAction.RESTART));
             case SPACE -> when(onFigure, () -> actions.performOnSelected(NodeAction.PAUSE));
             case ENTER -> when(onFigure, this::enterInspector);
-            case ESCAPE -> when(!selected.isNobody(), side::closeInspector);
+            case ESCAPE ->
+                when(!selected.isNobody(), side::closeInspector)
+                        || when(ring.showsAuctionOnly(), () -> ringCard.zoom(false));
             case B -> when(takesBids(), bids::focusAmount);
             case G -> when(guide.isPossible(), this::openGuide);
             default -> false;

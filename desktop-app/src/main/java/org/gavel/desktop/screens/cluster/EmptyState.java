@@ -17,6 +17,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.SimulationDialog;
 import org.gavel.desktop.ui.Visibility;
 
 /** Replaces the ring while there is no node, and offers ways to get a cluster. */
@@ -95,7 +96,7 @@ final class EmptyState {
 
     @FXML
     private void simulate() {
-        desk.feeds().startSimulation();
+        SimulationDialog.show(desk, () -> {});
     }
 
     @FXML

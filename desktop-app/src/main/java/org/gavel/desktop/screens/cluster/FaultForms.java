@@ -14,6 +14,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.NumberField;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;

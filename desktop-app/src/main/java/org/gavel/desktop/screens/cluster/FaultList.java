@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
 import java.util.List;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.InjectedFaults;
@@ -9,32 +8,24 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.text.Durations;
 
-/** Lists the injected faults beside the ring while they last, each with its remaining time. */
+/** Lists the injected faults while they last, each with its remaining time. */
 final class FaultList extends VBox {
-    private final VBox lines = new VBox();
-    private final Button heal = new Button("Heal all");
-
-    FaultList(Runnable healAll) {
+    FaultList() {
         getStyleClass().add("fault-list");
-        lines.setId(ClusterIds.FAULT_LINES);
-        lines.getStyleClass().add("fault-lines");
-        heal.setId(ClusterIds.HEAL_ALL);
-        heal.setOnAction(event -> healAll.run());
-        getChildren().addAll(lines, heal);
         Visibility.show(false, this);
     }
 
-    void show(List<InjectedFaults.Line> faults, boolean canHeal) {
+    void show(List<InjectedFaults.Line> faults) {
         Visibility.show(!faults.isEmpty(), this);
-        Visibility.show(canHeal && faults.stream().anyMatch(InjectedFaults.Line::canHeal), heal);
-        while (lines.getChildren().size() < faults.size()) {
-            lines.getChildren().add(Labels.wrapping("", "fault-line"));
+        while (getChildren().size() < faults.size()) {
+            getChildren().add(Labels.wrapping("", "fault-line"));
         }
-        lines.getChildren().remove(faults.size(), lines.getChildren().size());
+        getChildren().remove(faults.size(), getChildren().size());
         for (int i = 0; i < faults.size(); i++) {
             InjectedFaults.Line fault = faults.get(i);
-            ((Label) lines.getChildren().get(i))
-                    .setText(fault.text() + "\nends in " + Durations.clock(fault.leftMs() + 500));
+            // A line does not break between the time and its word.
+            ((Label) getChildren().get(i))
+                    .setText(fault.text() + " (" + Durations.clock(fault.leftMs() + 500) + "\u00A0left)");
         }
     }
 }

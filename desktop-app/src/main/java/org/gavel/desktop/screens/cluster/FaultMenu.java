@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
+import javafx.scene.control.Tooltip;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.MachineView;
@@ -26,6 +27,7 @@ final class FaultMenu extends MenuButton {
         this.actions = actions;
         setId(ClusterIds.FAULTS);
         setMinWidth(USE_PREF_SIZE);
+        setTooltip(new Tooltip("Cause a fault"));
         for (NodeAction action : List.of(NodeAction.KILL, NodeAction.PAUSE, NodeAction.ISOLATE)) {
             add(action.word() + " the selected node…", () -> actions.performOnSelected(action));
         }

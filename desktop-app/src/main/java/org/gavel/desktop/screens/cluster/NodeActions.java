@@ -17,6 +17,7 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -39,7 +40,9 @@ final class NodeActions {
 
     Optional<String> whyNot(NodeAction action, NodeView node) {
         return action.whyNot(node, desk.feed().nodes(), desk.feed().mode(), desk.readOnly())
-            .or(() -> action.whyNot(node, desk.view().get().power().of(node.uid())));
+            .or(() -> action.whyNot(node, desk.view().get().power().of(node.uid())))
+            .or(() -> action == NodeAction.RESTART && InjectedFaults.isOnlySilenced(node, desk.view().get())
+                ? Optional.of(node.name() + " is still running. It responds again when its fault ends.") : Optional.empty());
     }
 
     /** Whether anything can be done to nodes from here at all. */

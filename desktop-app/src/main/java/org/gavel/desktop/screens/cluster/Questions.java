@@ -8,6 +8,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.NumberField;
 import org.gavel.node.client.prompts.DataLossWarning;
 import org.gavel.node.text.Durations;
 import org.gavel.node.tools.processes.NodeSupervisor;

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.power;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import org.gavel.desktop.feed.FeedMode;
@@ -33,6 +34,8 @@ public final class PowerPanel {
         power = new PowerSwitch(desk);
         cut.setId(Ids.Cluster.POWER_CUT);
         cut.setOnAction(event -> power.askAndCut());
+        cut.setTooltip(new Tooltip("Cut the power to all nodes"));
+        restart.setTooltip(new Tooltip("Restart all stopped nodes"));
         restart.setId(Ids.Cluster.SWITCH_ON);
         restart.setAccessibleText("Restart all stopped nodes");
         restart.setOnAction(event -> power.startStoppedNodes());
@@ -72,6 +75,11 @@ public final class PowerPanel {
     /** Returns whether the card has something to show. */
     public boolean isWanted() {
         return model.report().isPresent();
+    }
+
+    /** Returns whether the buttons include Restart all. */
+    public boolean offersRestart() {
+        return restart.isVisible();
     }
 
     /** Returns the buttons for the ring's heading. They hide themselves where the app cannot control the nodes. */

@@ -6,6 +6,7 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
@@ -39,7 +40,7 @@ public final class PowerSwitch {
 
     List<NodeView> stoppedNodes(ClusterView view) {
         return view.nodes().stream()
-                .filter(node -> !node.health().isLiving())
+                .filter(node -> !node.health().isLiving() && !InjectedFaults.isOnlySilenced(node, view))
                 .filter(node -> List.of(NodePower.ON, NodePower.OFF)
                         .contains(view.power().of(node.uid())))
                 .filter(node -> commands().whyNoRestart(node.uid()).isEmpty())

@@ -21,8 +21,7 @@ final class ArrowLayer extends Group {
     private Set<Arrow> links = Set.of();
     private Seating seating;
 
-    void show(ClusterView view, Seating newSeating, Set<Mark> marks) {
-        Set<Arrow> now = Arrows.of(view);
+    void show(Set<Arrow> now, ClusterView view, Seating newSeating, Set<Mark> marks) {
         if (!now.isEmpty()) {
             marks.add(Mark.SUCCESSOR);
         }
@@ -53,7 +52,8 @@ final class ArrowLayer extends Group {
         }
     }
 
-    private static Polygon head(Route route, double size) {
+    /** Returns the head of an arrow at the end of a route. */
+    static Polygon head(Route route, double size) {
         Route shaft = route.trimmed(0, size);
         double acrossX = (route.y(1) - shaft.y(1)) / 2;
         double acrossY = (shaft.x(1) - route.x(1)) / 2;

@@ -5,12 +5,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Successors;
 import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.NodeStatus;
 
 /** Decides which nodes are on the drawn circle, and which arrows join them. */
 public final class Arrows {
@@ -40,12 +43,32 @@ public final class Arrows {
      * would pass a member of its own ring is left out.
      */
     public static Set<Arrow> of(ClusterView view) {
+        return of(view, NodeStatus::successor);
+    }
+
+    /** Returns the arrows of a view that holds only the nodes of one auction: the way that its tokens take. */
+    static Set<Arrow> ofAuction(ClusterView view) {
+        return of(view, Arrows::auctionSuccessor);
+    }
+
+    private static String auctionSuccessor(NodeStatus status) {
+        if (status.details() == null || status.details().elections() == null) {
+            return null;
+        }
+        return status.details().elections().stream()
+                .filter(election -> election.group() != Links.RING_GROUP && election.successor() != null)
+                .map(NodeStatus.ElectionReport::successor)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static Set<Arrow> of(ClusterView view, Function<NodeStatus, String> successor) {
         List<NodeView> nodes = view.nodes();
         Map<String, Integer> seats = new HashMap<>();
         nodes.forEach(node -> seats.put(node.status().uid(), seats.size()));
         Set<Integer> outside = outside(view);
         Successors successors = Successors.of(
-                nodes, node -> outside.contains(seats.get(node.status().uid())));
+                nodes, node -> outside.contains(seats.get(node.status().uid())), successor);
         Set<Arrow> arrows = new LinkedHashSet<>();
         for (int seat = 0; seat < nodes.size(); seat++) {
             int from = seat;

@@ -5,8 +5,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.Group;
-import javafx.scene.shape.Arc;
 import javafx.scene.shape.Circle;
+import javafx.scene.shape.Polyline;
 import javafx.scene.shape.Shape;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
@@ -80,7 +80,7 @@ final class BandLayer extends Group {
         for (Run run : runs(band.seats(), layout.count())) {
             Shape shape = run.length() == 1
                     ? new Circle(layout.seatX(run.first()), layout.seatY(run.first()), layout.haloRadius() / 2)
-                    : arc(layout.radius(), run.first(), run.length() - (run.length() == layout.count() ? 0 : 1));
+                    : line(0, run.first(), run.length() - (run.length() == layout.count() ? 0 : 1));
             shape.setStrokeWidth(layout.haloRadius() * (run.length() == 1 ? 1 : 2));
             shape.getStyleClass().addAll("band", "colour-" + number % COLOURS);
             if (band.chosen()) {
@@ -98,23 +98,17 @@ final class BandLayer extends Group {
         List<Integer> seats =
                 members.stream().filter(seating::has).map(seating::seat).toList();
         for (Run run : runs(seats, layout.count())) {
-            Arc line = arc(
-                    layout.radius() + layout.haloRadius() - 2,
-                    run.first() - SIDE_REACH,
-                    run.length() - 1 + 2 * SIDE_REACH);
+            Shape line = line(layout.haloRadius() - 2, run.first() - SIDE_REACH, run.length() - 1 + 2 * SIDE_REACH);
             line.getStyleClass().addAll("side", (number == 0 ? Mark.SIDE_A : Mark.SIDE_B).styleClass());
             getChildren().add(line);
         }
     }
 
-    private Arc arc(double radius, double fromSeat, double seats) {
-        RingLayout layout = seating.layout();
-        return new Arc(
-                layout.centreX(),
-                layout.centreY(),
-                radius,
-                radius,
-                -Math.toDegrees(layout.angle(fromSeat)),
-                -360 * seats / layout.count());
+    private Shape line(double outside, double fromSeat, double seats) {
+        Polyline line = new Polyline();
+        line.getPoints()
+                .setAll(Route.alongside(seating.layout(), fromSeat, seats, outside)
+                        .points());
+        return line;
     }
 }

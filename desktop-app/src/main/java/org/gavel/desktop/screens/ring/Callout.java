@@ -79,8 +79,7 @@ final class Callout extends Group {
         }
         double area = box.getWidth() * box.getHeight();
         cost += 10 * (area - overlap(box, new BoundingBox(0, 0, layout.width(), layout.height())));
-        double distance = Math.hypot(box.getCenterX() - layout.centreX(), box.getCenterY() - layout.centreY());
-        return Math.rint(cost + (distance > layout.radius() ? area / 3 : 0));
+        return Math.rint(cost + (layout.surrounds(box.getCenterX(), box.getCenterY()) ? 0 : area / 3));
     }
 
     private static double overlap(Bounds one, Bounds other) {

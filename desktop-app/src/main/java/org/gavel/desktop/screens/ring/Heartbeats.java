@@ -9,59 +9,82 @@ import java.util.Set;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
- * Finds the heartbeats that have arrived. Each node reports when it last heard from each peer that it monitors, and any
- * message counts as a heartbeat. A report can be up to one period late, so every heartbeat is released exactly one
- * period after its arrival. That keeps the true rhythm of each link, and a link that loses its heartbeats shows none.
+ * Finds the heartbeats that are being sent. A node publishes its status together with its heartbeats, so the app learns
+ * of each beat at once. Their receivers report later when they last heard from each peer. A beat is shown only on the
+ * links whose receivers, as far as they have reported, got the previous one.
  */
 final class Heartbeats {
+    /** A heartbeat that was due this long before its receiver's report has not arrived. */
+    private static final long JITTER_MS = 50;
+
     /** The direction in which heartbeats travel between two nodes. */
     record Link(Uid from, Uid to) {}
 
     private static final class State {
         /** When the receiver last heard the sender, by the receiver's clock. */
         private long heardAtMs;
-        /** When the next pulse is due, by the feed's clock. */
-        private final List<Long> dueMs = new ArrayList<>(2);
+        /** The same by the feed's clock. */
+        private long arrivedMs;
+        /** Since when a known partition lies between the two, by the feed's clock; otherwise MIN_VALUE. */
+        private long separatedMs = Long.MIN_VALUE;
 
         private boolean carrying;
+        private boolean punctual;
     }
 
     private final Map<Uid, NodeStatus> reports = new HashMap<>();
+    /** The time of each node's last beat, by its own clock. */
+    private final Map<Uid, Long> beatsMs = new HashMap<>();
     /** The state of each link, by receiver and sender. */
     private final Map<Uid, Map<Uid, State>> states = new HashMap<>();
 
     private Set<Link> links = Set.of();
 
-    /** Takes the next view, and returns the links on which a pulse starts. */
-    List<Link> advance(ClusterView view) {
+    /** Takes the next view, and returns the links on which a heartbeat has just been sent. */
+    List<Link> advance(ClusterView view, Partition partition) {
         Set<Uid> living = new HashSet<>();
+        Set<Uid> beating = new HashSet<>();
+        Set<Uid> silent = new HashSet<>();
         for (NodeView node : view.nodes()) {
             if (node.health().isLiving() && !view.isStale()) {
                 living.add(node.uid());
+                if (Detections.isSilent(node)) {
+                    silent.add(node.uid());
+                }
                 if (reports.put(node.uid(), node.status()) != node.status()) {
                     read(node, view.nowMs());
+                    if (beats(node)) {
+                        beating.add(node.uid());
+                    }
                 }
             }
         }
         reports.keySet().retainAll(living);
+        beatsMs.keySet().retainAll(living);
         states.keySet().retainAll(living);
-        List<Link> due = new ArrayList<>();
+        List<Link> sent = new ArrayList<>();
         Set<Link> carrying = new HashSet<>();
         states.forEach((to, senders) -> senders.forEach((from, state) -> {
-            boolean isDue = state.dueMs.removeIf(atMs -> atMs <= view.nowMs());
-            if (state.carrying && living.contains(from)) {
-                carrying.add(new Link(from, to));
+            if (!partition.separates(from, to)) {
+                state.separatedMs = Long.MIN_VALUE;
+            } else if (state.separatedMs == Long.MIN_VALUE) {
+                state.separatedMs = view.nowMs();
             }
-            if (isDue && living.contains(from)) {
-                due.add(new Link(from, to));
+            // A partition may work one way only, which the next arrival shows.
+            if (state.carrying && state.arrivedMs > state.separatedMs && living.contains(from)) {
+                carrying.add(new Link(from, to));
+                if (state.punctual && beating.contains(from) && !silent.contains(to)) {
+                    sent.add(new Link(from, to));
+                }
             }
         }));
         links = carrying;
-        return due;
+        return sent;
     }
 
     /** Returns the links that carry heartbeats. */
@@ -71,15 +94,32 @@ final class Heartbeats {
 
     void clear() {
         reports.clear();
+        beatsMs.clear();
         states.clear();
         links = Set.of();
     }
 
+    /**
+     * Returns whether a node's new status comes with a beat. Statuses are also sent on every change, but only those of
+     * the beats keep arriving one period apart.
+     */
+    private boolean beats(NodeView node) {
+        long periodMs = ClusterModel.heartbeatMs(node.status());
+        long sentMs = node.status().sentAtMs();
+        Long lastMs = beatsMs.get(node.uid());
+        if (lastMs == null || sentMs < lastMs - periodMs) {
+            beatsMs.put(node.uid(), sentMs);
+            return false;
+        } else if (sentMs - lastMs < periodMs * 9 / 10) {
+            return false;
+        }
+        beatsMs.put(node.uid(), Math.max(sentMs, lastMs + periodMs));
+        return node.seenMsAgo() < periodMs / 2;
+    }
+
     private void read(NodeView node, long nowMs) {
         NodeStatus status = node.status();
-        long periodMs = status.details() == null || status.details().heartbeatMs() <= 0
-                ? ClusterModel.HEARTBEAT_MS
-                : status.details().heartbeatMs();
+        long periodMs = ClusterModel.heartbeatMs(status);
         Map<Uid, State> before = states.getOrDefault(node.uid(), Map.of());
         Map<Uid, State> after = new HashMap<>();
         for (NodeStatus.Heard heard :
@@ -98,9 +138,10 @@ final class Heartbeats {
                 state.carrying = false;
             } else if (heardAtMs - state.heardAtMs > periodMs / 2) {
                 state.heardAtMs = heardAtMs;
+                state.arrivedMs = nowMs - node.seenMsAgo() - heard.ageMs();
                 state.carrying = true;
-                state.dueMs.add(nowMs - node.seenMsAgo() - heard.ageMs() + periodMs);
             }
+            state.punctual = heard.ageMs() <= periodMs + JITTER_MS;
             after.put(from, state);
         }
         states.put(node.uid(), after);

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ring;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.HPos;
@@ -30,11 +31,15 @@ final class LabelPlacer {
      * @param labels in the order of their seats
      */
     List<Bounds> place(List<NodeLabel> labels) {
-        if (!layout.levelLabels()) {
+        if (layout.rayLabels()) {
             for (int seat = 0; seat < labels.size(); seat++) {
                 placeRay(labels.get(seat), seat);
             }
             return List.of();
+        } else if (!layout.levelLabels()) {
+            return IntStream.range(0, labels.size())
+                    .mapToObj(seat -> placeName(labels.get(seat), seat))
+                    .toList();
         }
         // Every name gets its room first, so that no note can take it. Labels with a button choose next.
         List<Bounds> boxes = new ArrayList<>();
@@ -120,8 +125,10 @@ final class LabelPlacer {
 
     private boolean fits(int seat, List<Bounds> boxes) {
         Bounds box = boxes.get(seat);
+        Bounds spaced =
+                new BoundingBox(box.getMinX() - EDGE, box.getMinY(), box.getWidth() + 2 * EDGE, box.getHeight());
         if (!new BoundingBox(MARGIN, 0, layout.width() - 2 * MARGIN, layout.height()).contains(box)
-                || obstacles.stream().anyMatch(box::intersects)) {
+                || obstacles.stream().anyMatch(spaced::intersects)) {
             return false;
         }
         for (int other = 0; other < boxes.size(); other++) {
@@ -134,15 +141,27 @@ final class LabelPlacer {
         return true;
     }
 
-    /** Points a name outwards. On the left half it is turned around, so that it is never upside down. */
+    /** Puts a name just outside its node on an oval. In the straight rows, it has the width of one seat. */
+    private Bounds placeName(NodeLabel label, int seat) {
+        double cos = Math.cos(layout.angle(seat));
+        double sin = Math.sin(layout.angle(seat));
+        double gap = layout.isOutside(seat) ? layout.nodeRadius(seat) + 1 : layout.haloRadius();
+        double toEdge = layout.centreX() - Math.abs(layout.seatX(seat) + cos * gap - layout.centreX());
+        label.shape(Form.NAME, HPos.CENTER, Math.abs(cos) < 0.5 ? layout.spacing() - 2 : toEdge - 2 * EDGE);
+        double left = cos * (gap + EDGE) + label.getWidth() / 2 * (Math.max(-1, Math.min(1, 2 * cos)) - 1);
+        double top = sin * gap + label.getHeight() / 2 * (sin - 1);
+        label.getTransforms().clear();
+        label.relocate(Math.rint(left), Math.rint(top));
+        return new BoundingBox(
+                layout.seatX(seat) + left, layout.seatY(seat) + top, label.getWidth(), label.getHeight());
+    }
+
+    /** Points an ID outwards. On the left half it is turned around, so that it is never upside down. */
     private void placeRay(NodeLabel label, int seat) {
         double angle = layout.angle(seat);
         boolean left = Math.cos(angle) < -0.001;
-        double gap = layout.haloRadius() + EDGE;
-        double upOrDown = Math.sin(angle) < 0 ? layout.centreY() : layout.height() - layout.centreY();
-        double toEdge = Math.min(layout.centreX() / Math.abs(Math.cos(angle)), upOrDown / Math.abs(Math.sin(angle)));
-        double room = Math.min(NAME_MAX_EM * layout.em(), toEdge - layout.distance(seat) - gap - layout.em());
-        label.shape(Form.NAME, left ? HPos.RIGHT : HPos.LEFT, Math.max(layout.em(), room));
+        double gap = (layout.isOutside(seat) ? layout.nodeRadius(seat) : layout.haloRadius()) + EDGE;
+        label.shape(Form.NAME, left ? HPos.RIGHT : HPos.LEFT, NAME_MAX_EM * layout.em());
         label.relocate(left ? -gap - label.getWidth() : gap, -label.getHeight() / 2);
         double pivotX = left ? gap + label.getWidth() : -gap;
         label.getTransforms()

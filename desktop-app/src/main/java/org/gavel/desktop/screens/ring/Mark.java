@@ -9,6 +9,10 @@ enum Mark {
     MACHINE("Machine", ""),
     HEARTBEAT("Heartbeat", "heartbeat"),
 
+    MISSED("Missed heartbeat", "heartbeat"),
+    SUSPICION("Suspects", "suspected"),
+    PROBE("Probe", ""),
+    INDIRECT_PROBE("Probe through another node", ""),
     SIDE_A("Side A of the partition", "network partition"),
     SIDE_B("Other side", "network partition"),
     COMMITTED("Committed entry", "committed"),

@@ -20,6 +20,7 @@ public final class NodeFigure extends Group {
     private static final PseudoClass SELECTED = PseudoClass.getPseudoClass("selected");
     private static final PseudoClass BYSTANDER = PseudoClass.getPseudoClass("bystander");
     private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
+    private static final PseudoClass DETECTED = PseudoClass.getPseudoClass("detected");
     private static final NodeNote NO_NOTE = new NodeNote("", "");
 
     private final NodeShape shape;
@@ -29,6 +30,7 @@ public final class NodeFigure extends Group {
     private NodeView shown;
     private Kind kind;
     private boolean level;
+    private boolean rays;
 
     NodeFigure(Uid uid, Consumer<Uid> select, Consumer<Uid> restart) {
         shape = new NodeShape(uid.shortForm());
@@ -84,6 +86,7 @@ public final class NodeFigure extends Group {
         }
         shape.setRadius(layout.nodeRadius(), layout.nodeRadius(seat) / layout.nodeRadius());
         level = layout.levelLabels();
+        rays = layout.rayLabels();
     }
 
     /** Ends a glide at its destination. */
@@ -107,7 +110,8 @@ public final class NodeFigure extends Group {
             String auction,
             List<LogCell.State> cells,
             boolean restartable,
-            MachineTag.Content machine) {
+            MachineTag.Content machine,
+            Detection detection) {
         Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
             setAccessibleText(NodeWords.spoken(node, now, view));
@@ -122,17 +126,26 @@ public final class NodeFigure extends Group {
         }
         shape.setSuspected(kind != Kind.SUSPECTED
                 && node.uid().equals(view.elections().scene().suspect()));
+        shape.setMissed(detection.missed());
+        // An election has its own notes, and a node beyond a partition keeps those of its own side.
+        boolean detected = !detection.isEmpty()
+                && (detection.silent() || kind == Kind.SUSPECTED)
+                && !view.elections().scene().isShown();
+        if (detected != getPseudoClassStates().contains(DETECTED)) {
+            pseudoClassStateChanged(DETECTED, detected);
+            restyled = true;
+        }
         pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
         String name = level && compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
+        NodeNote note = !level
+                ? NO_NOTE
+                : detected ? DetectionWords.note(detection, view) : NodeNote.of(node, kind, view, auction);
         boolean reworded = label.show(
-                level
-                        ? new NodeLabel.Content(
-                                name, NodeNote.of(node, kind, view, auction), cells, restartable, machine)
-                        : new NodeLabel.Content(name, NO_NOTE, List.of(), false, MachineTag.Content.NONE));
+                new NodeLabel.Content(rays ? node.shortUid() : name, note, cells, level && restartable, machine));
         return reworded || restyled;
     }
 }

@@ -1,9 +1,11 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.Group;
 import javafx.scene.Node;
+import javafx.scene.shape.Arc;
 import javafx.scene.shape.Circle;
 import javafx.scene.shape.SVGPath;
 import javafx.scene.text.Text;
@@ -11,6 +13,7 @@ import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Scale;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 
 /** The shape of a node, with its sign and its ID. It is drawn around the origin at a fixed size, and then scaled. */
 final class NodeShape extends Group {
@@ -20,15 +23,22 @@ final class NodeShape extends Group {
     /** Below this radius in pixels, the ID takes more of the shape. */
     private static final double SNUG_BELOW = 36;
     /** From this radius in pixels, a shape holds its ID. Smaller shapes hold only their sign. */
-    private static final double ID_FROM = 18;
+    static final double ID_FROM = 15;
 
     /** Below this radius in pixels, a node that is not idle is enlarged, so that it can be found among many. */
     private static final double ENLARGED_BELOW = 10;
 
     private static final double ENLARGEMENT = 1.4;
     private static final double FOCUS_SCALE = 1.16;
+    /** The arcs around a silent node: one for each heartbeat that it may miss before it is suspected. */
+    private static final int ARCS = HeartbeatSettings.DEFAULT.missedMax();
+
+    private static final double ARC_RADIUS = 52;
+    private static final double ARC_GAP_DEGREES = 14;
+    private static final PseudoClass MISSED = PseudoClass.getPseudoClass("missed");
     private static final String CIRCLE = "M -44 0 A 44 44 0 1 0 44 0 A 44 44 0 1 0 -44 0 Z";
     private static final String SMALL_CIRCLE = "M -34 0 A 34 34 0 1 0 34 0 A 34 34 0 1 0 -34 0 Z";
+    private static final String SNUG_CIRCLE = "M -41 0 A 41 41 0 1 0 41 0 A 41 41 0 1 0 -41 0 Z";
     private static final String HEXAGON = "M -7 -46 Q 0 -50 7 -46 L 36.3 -29 Q 43.3 -25 43.3 -17 V 17 Q 43.3 25 36.3 29"
             + " L 7 46 Q 0 50 -7 46 L -36.3 29 Q -43.3 25 -43.3 17 V -17 Q -43.3 -25 -36.3 -29 Z";
     private static final String SQUARE =
@@ -42,6 +52,7 @@ final class NodeShape extends Group {
     private final Circle doubt = new Circle(15);
     private final Text id;
     private final Scale scale = new Scale();
+    private final Group arcs = new Group();
     private Group badge;
     private Kind kind = Kind.IDLE;
     private double radius = RADIUS;
@@ -57,22 +68,12 @@ final class NodeShape extends Group {
         doubt.getStyleClass().add("doubt");
         focus.setScaleX(FOCUS_SCALE);
         focus.setScaleY(FOCUS_SCALE);
-        getChildren().addAll(focus, core, doubt, sign, id);
+        getChildren().addAll(arcs, focus, core, doubt, sign, id);
         getTransforms().add(scale);
     }
 
     void setKind(Kind newKind) {
         kind = newKind;
-        String outline =
-                switch (kind) {
-                    case MANAGER -> HEXAGON;
-                    case AUCTIONEER -> SQUARE;
-                    case CANDIDATE -> DIAMOND;
-                    case IDLE -> SMALL_CIRCLE;
-                    default -> CIRCLE;
-                };
-        core.setContent(outline);
-        focus.setContent(outline);
         sign.setContent(
                 switch (kind) {
                     case MANAGER -> Glyphs.CROWN_OUTLINE;
@@ -110,6 +111,21 @@ final class NodeShape extends Group {
         }
     }
 
+    /** Surrounds the shape with arcs, of which this many are filled. With 0, there are none. */
+    void setMissed(int missed) {
+        for (int i = arcs.getChildren().size(); missed > 0 && i < ARCS; i++) {
+            double step = 360.0 / ARCS;
+            Arc arc =
+                    new Arc(0, 0, ARC_RADIUS, ARC_RADIUS, 90 - i * step - ARC_GAP_DEGREES / 2, ARC_GAP_DEGREES - step);
+            arc.getStyleClass().add("beat-arc");
+            arcs.getChildren().add(arc);
+        }
+        arcs.setVisible(missed > 0);
+        for (int i = 0; i < arcs.getChildren().size(); i++) {
+            arcs.getChildren().get(i).pseudoClassStateChanged(MISSED, i < missed);
+        }
+    }
+
     boolean showsId() {
         return id.isVisible();
     }
@@ -119,6 +135,16 @@ final class NodeShape extends Group {
         scale.setX(factor);
         scale.setY(factor);
         boolean both = radius >= BOTH_FROM;
+        String outline =
+                switch (kind) {
+                    case MANAGER -> HEXAGON;
+                    case AUCTIONEER -> SQUARE;
+                    case CANDIDATE -> DIAMOND;
+                    case IDLE -> both || radius < ID_FROM ? SMALL_CIRCLE : SNUG_CIRCLE;
+                    default -> CIRCLE;
+                };
+        core.setContent(outline);
+        focus.setContent(outline);
         // A sign that says that the node is out of service matters more than the ID.
         boolean troubled =
                 switch (kind) {

@@ -7,10 +7,8 @@ import org.gavel.desktop.model.Partition;
 
 /** Draws a partition as a dashed line between every two neighbours that cannot reach each other. */
 final class PartitionLayer extends Group {
-    /** A line starts clear of the text in the centre, and ends outside the ring. Both are shares of the radius. */
+    /** A line starts clear of the text in the centre, at this share of the radius, and ends short of the labels. */
     private static final double INNER = 0.62;
-
-    private static final double OUTER = 1.2;
 
     private Seating shownSeating;
     private List<Integer> shownGaps = List.of();
@@ -28,11 +26,10 @@ final class PartitionLayer extends Group {
     }
 
     private static Line line(RingLayout layout, int seat) {
-        double angle = layout.angle(seat + 0.5);
-        double inner = INNER * layout.radius();
-        double outer = OUTER * layout.radius();
-        Line line = new Line(
-                layout.x(angle, inner), layout.y(angle, inner), layout.x(angle, outer), layout.y(angle, outer));
+        double gap = seat + 0.5;
+        double inner = Math.max(INNER * layout.radius(), layout.radius() - 2 * layout.haloRadius());
+        double outer = layout.radius() + layout.haloRadius();
+        Line line = new Line(layout.x(gap, inner), layout.y(gap, inner), layout.x(gap, outer), layout.y(gap, outer));
         line.getStyleClass().add("partition-line");
         return line;
     }

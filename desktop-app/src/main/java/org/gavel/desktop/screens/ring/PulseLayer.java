@@ -1,29 +1,56 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.scene.Group;
-import javafx.scene.shape.Circle;
+import javafx.scene.Node;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Partition;
+import org.gavel.desktop.ui.Glyphs;
 
-/** Draws heartbeats as dots that travel along faint lines. The dots are reused, so a frame only moves them. */
+/** Draws heartbeats as hearts that travel along thin lines. The hearts are reused, so a frame only moves them. */
 final class PulseLayer extends Group {
-    private static final long TRAVEL_MS = 600;
+    private static final String HEART = "M 0 9 C -15 -1 -8 -14 0 -5.5 C 8 -14 15 -1 0 9 Z";
+    private static final double HEART_WIDTH = 18;
+    /** The width of a heart, in node radii, and its limits in pixels. */
+    private static final double HEART_SIZE = 0.75;
+
+    private static final double HEART_MIN = 7;
+    private static final double HEART_MAX = 34;
+    private static final long TRAVEL_MS = 1_000;
+    /** With reduced motion, a heart rests at this share of its way, nearer to its sender. */
+    private static final double RESTING = 0.35;
     /** A ring of 100 nodes with a manager has 200 links. Without one, all nodes monitor each other. */
     private static final int LINKS_MAX = 256;
 
-    private record Pulse(Circle dot, Route route, long startMs) {}
+    private record Pulse(Node heart, Route route, long startMs) {}
 
     private final Heartbeats heartbeats = new Heartbeats();
     private final Group lines = new Group();
-    private final List<Pulse> pulses = new ArrayList<>();
-    private final Deque<Circle> spare = new ArrayDeque<>();
+    private final Map<Heartbeats.Link, Pulse> pulses = new HashMap<>();
+    private final Deque<Node> spare = new ArrayDeque<>();
     private Set<Heartbeats.Link> drawn = Set.of();
     private Seating seating;
+    private boolean still;
+    private long feedMs;
+
+    /** Returns a heart of this width, centred on the origin. */
+    static Node heart(double width) {
+        Node heart = Glyphs.shape(HEART, "pulse");
+        resize(heart, width);
+        return heart;
+    }
+
+    private static void resize(Node heart, double width) {
+        heart.setScaleX(width / HEART_WIDTH);
+        heart.setScaleY(width / HEART_WIDTH);
+    }
 
     /** Returns the lines, which belong to the part of the picture that does not move. */
     Group lines() {
@@ -31,13 +58,17 @@ final class PulseLayer extends Group {
     }
 
     /** Shows the heartbeats of a view. They give way to an election, which is played slower than they happen. */
-    void show(ClusterView view, Seating newSeating, boolean still, long clockMs, Set<Mark> marks) {
-        List<Heartbeats.Link> due = heartbeats.advance(view);
+    void show(ClusterView view, Partition partition, Seating newSeating, boolean calm, long clockMs, Set<Mark> marks) {
+        List<Heartbeats.Link> sent = heartbeats.advance(view, partition);
         boolean hidden = view.elections().scene().isShown();
-        Set<Heartbeats.Link> links = hidden ? Set.of() : heartbeats.links();
-        if (newSeating != seating || hidden || still) {
+        Set<Heartbeats.Link> links = heartbeats.links().stream()
+                .filter(link -> !hidden && newSeating.has(link.from()) && newSeating.has(link.to()))
+                .collect(Collectors.toSet());
+        if (newSeating != seating || hidden || calm != still) {
             endPulses();
         }
+        still = calm;
+        feedMs = view.nowMs();
         if (newSeating != seating || !links.equals(drawn)) {
             seating = newSeating;
             drawn = links;
@@ -46,9 +77,16 @@ final class PulseLayer extends Group {
         if (!links.isEmpty()) {
             marks.add(Mark.HEARTBEAT);
         }
-        for (int i = 0; i < due.size() && !hidden && !still && pulses.size() < LINKS_MAX; i++) {
-            start(due.get(i), clockMs);
+        for (Heartbeats.Link link : sent) {
+            if (links.contains(link) && pulses.size() < LINKS_MAX) {
+                pulses.computeIfAbsent(link, key -> start(key, now(clockMs)));
+            }
         }
+    }
+
+    /** A resting heart follows the feed's clock, so that it stays while a simulation is paused. */
+    private long now(long clockMs) {
+        return still ? feedMs : clockMs;
     }
 
     private void drawLines() {
@@ -64,32 +102,35 @@ final class PulseLayer extends Group {
                     line.getStyleClass().add("heartbeat-line");
                     lines.getChildren().add(line);
                 });
-        lines.setOpacity(seating.layout().levelLabels() ? 1 : 0.5);
+        lines.setOpacity(seating.layout().levelLabels() ? 1 : 0.4);
     }
 
-    private void start(Heartbeats.Link link, long clockMs) {
-        Circle dot = spare.poll();
-        if (dot == null) {
-            dot = new Circle();
-            dot.getStyleClass().add("pulse");
-            dot.setManaged(false);
-            getChildren().add(dot);
+    private Pulse start(Heartbeats.Link link, long startMs) {
+        Node heart = spare.poll();
+        if (heart == null) {
+            heart = heart(HEART_WIDTH);
+            heart.setManaged(false);
+            getChildren().add(heart);
         }
-        dot.setRadius(Math.max(2, seating.layout().nodeRadius() / 13));
-        dot.setVisible(true);
-        pulses.add(new Pulse(dot, seating.direct(link.from(), link.to()), clockMs));
+        resize(
+                heart,
+                Math.max(
+                        HEART_MIN,
+                        Math.min(HEART_MAX, HEART_SIZE * seating.layout().nodeRadius())));
+        heart.setVisible(true);
+        return new Pulse(heart, seating.direct(link.from(), link.to()), startMs);
     }
 
-    /** Moves the pulses, and returns whether any is still travelling. */
+    /** Moves the hearts, and returns whether any is still travelling. */
     boolean move(long clockMs) {
-        pulses.removeIf(pulse -> {
-            double progress = (clockMs - pulse.startMs()) / (double) TRAVEL_MS;
-            if (progress >= 1) {
+        pulses.values().removeIf(pulse -> {
+            double progress = (now(clockMs) - pulse.startMs()) / (double) TRAVEL_MS;
+            if (progress < 0 || progress >= 1) {
                 retire(pulse);
                 return true;
             }
-            pulse.dot().setTranslateX(pulse.route().x(progress));
-            pulse.dot().setTranslateY(pulse.route().y(progress));
+            pulse.heart().setTranslateX(pulse.route().x(still ? RESTING : progress));
+            pulse.heart().setTranslateY(pulse.route().y(still ? RESTING : progress));
             return false;
         });
         return !pulses.isEmpty();
@@ -101,12 +142,12 @@ final class PulseLayer extends Group {
     }
 
     private void endPulses() {
-        pulses.forEach(this::retire);
+        pulses.values().forEach(this::retire);
         pulses.clear();
     }
 
     private void retire(Pulse pulse) {
-        pulse.dot().setVisible(false);
-        spare.add(pulse.dot());
+        pulse.heart().setVisible(false);
+        spare.add(pulse.heart());
     }
 }

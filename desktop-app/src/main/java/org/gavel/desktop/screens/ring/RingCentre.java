@@ -10,10 +10,12 @@ import org.gavel.desktop.ui.Visibility;
 /** Shows the auction in the middle of the ring. Its text is sized to the room there. */
 final class RingCentre extends VBox {
     private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
+    private static final PseudoClass SILENCE = PseudoClass.getPseudoClass("silence");
     private static final double FONT_MIN = 10.5;
     /** The free radius, in font sizes, that the text needs. */
     private static final double RADIUS_EM = 6.6;
 
+    private static final double HALF_HEIGHT_EM = 5;
     private static final double PRICE_EM = 2.86;
     /** The width of a character of the price, in its font size. */
     private static final double DIGIT_WIDTH = 0.66;
@@ -42,6 +44,7 @@ final class RingCentre extends VBox {
         if (text == null || !now.tone().equals(text.tone())) {
             state.getStyleClass().setAll("label", "auction-state", now.tone());
         }
+        pseudoClassStateChanged(SILENCE, now.tone().equals(DetectionWords.TONE));
         text = now;
         title.setText(now.title());
         price.setText(now.price());
@@ -54,8 +57,9 @@ final class RingCentre extends VBox {
 
     void place(RingLayout layout) {
         double radius = layout.freeRadius();
-        double font = Math.max(FONT_MIN, Math.min(Math.max(14, layout.em()), Math.rint(radius / RADIUS_EM)));
-        double width = 2 * radius;
+        double width = layout.freeWidth();
+        double fitting = Math.min(width / 2 / RADIUS_EM, radius / HALF_HEIGHT_EM);
+        double font = Math.max(FONT_MIN, Math.min(Math.max(14, layout.em()), Math.rint(fitting)));
         double digits = Math.max(1, price.getText().length()) * DIGIT_WIDTH;
         setStyle("-fx-font-size: " + font + "px;");
         price.setStyle("-fx-font-size: " + Math.floor(Math.min(PRICE_EM * font, 0.9 * width / digits)) + "px;");

@@ -5,10 +5,11 @@ import java.util.stream.IntStream;
 
 /**
  * The geometry of the ring, in pixels. The first seat is at the top, and the others follow clockwise. The circle
- * depends only on the room and on the number of seats. The seat of a failed node is outside it.
+ * depends only on the room and on the number of seats. The seat of a failed node is outside it. A large ring is an oval
+ * that fills the pane: two half circles, joined by straight rows at the top and the bottom.
  */
 public final class RingLayout {
-    /** Up to this many nodes have horizontal labels. More have names that point outwards like rays. */
+    /** Up to this many nodes sit on a circle, with full labels. More sit on an oval, with one word each. */
     public static final int LEVEL_LABELS_MAX = 14;
 
     /** The radius of the band behind a node, in node radii. */
@@ -28,7 +29,13 @@ public final class RingLayout {
     private static final double LABEL_HEIGHT_EM = 2.55;
     private static final double LINE_HEIGHT_EM = 1.3;
     private static final double LOG_HEIGHT_EM = 1;
-    private static final double RAY_LABEL_EM = 5.2;
+    /** A node's radius is at most this share of the distance between two seats. */
+    private static final double SEAT_SHARE = 0.34;
+
+    private static final double RAY_SEAT_SHARE = 0.3;
+    private static final double NAME_WIDTH_EM = 4.6;
+    private static final double NAME_LINES = 30;
+    private static final double RAY_LABEL_EM = 3.4;
     private static final double RAY_LINES = 36;
     private static final double RAY_FONT_MIN = 8;
     private static final double MESSAGE_FONT_MIN = 11;
@@ -48,6 +55,9 @@ public final class RingLayout {
 
     private static final double OUTSIDE_SIZE = 0.88;
 
+    /** The measures that differ between the forms of the ring. */
+    private record Fit(double em, double radius, double nodeRadius, double centreY, double stretch) {}
+
     private final Set<Integer> outside;
     private final int count;
     private final double width;
@@ -56,6 +66,8 @@ public final class RingLayout {
     private final double radius;
     private final double nodeRadius;
     private final double centreY;
+    /** Half the length of an oval's straight rows; 0 for a circle. */
+    private final double stretch;
 
     /**
      * Fits a ring into a pane.
@@ -76,30 +88,61 @@ public final class RingLayout {
         this.height = height;
         double room = Math.min(width, height - top);
         double wanted = Math.min(fontPx, Math.max(UNLIMITED_FONT_MAX, room / LINES_MIN));
+        Fit fit = levelLabels() ? circle(top, room, wanted, fontPx, logs) : oval(top, room, wanted);
+        em = fit.em();
+        radius = fit.radius();
+        nodeRadius = fit.nodeRadius();
+        centreY = fit.centreY();
+        stretch = fit.stretch();
+    }
+
+    private Fit circle(double top, double room, double wanted, double fontPx, boolean logs) {
         boolean low = height < LOW_BELOW_EM * wanted;
         double wantedShare = fontPx > AUDIENCE_FONT_FROM ? AUDIENCE_NODE_SHARE : low ? LOW_NODE_SHARE : NODE_SHARE;
-        double share = Math.min(wantedShare, Math.PI / this.count * 0.6);
-        double outer = 1 + share * HALO;
-        double above;
-        double below;
-        double beside;
-        if (levelLabels()) {
-            double growth = Math.max(1, Math.min(GROWTH_MAX, room / (GROWTH_FROM_EM * wanted)));
-            em = Math.rint(wanted * (low ? LOW_FONT_SHARE : growth));
-            above = (LABEL_HEIGHT_EM + (logs && !low ? LOG_HEIGHT_EM : 0)) * em + MARGIN;
-            // With an odd number of seats, none is at the bottom, and the lowest labels fit beside their nodes.
-            below = this.count % 2 != 0 ? MARGIN : low ? LINE_HEIGHT_EM * em + MARGIN : above;
-            beside = SIDE_LABEL_EM * em + MARGIN;
-        } else {
-            em = Math.floor(Math.max(RAY_FONT_MIN, Math.min(wanted, room / Math.max(RAY_LINES, this.count / 2.1))));
-            above = RAY_LABEL_EM * em + MARGIN;
-            below = above;
-            beside = above;
-        }
+        double share = Math.min(wantedShare, 2 * Math.PI / count * SEAT_SHARE);
+        double growth = Math.max(1, Math.min(GROWTH_MAX, room / (GROWTH_FROM_EM * wanted)));
+        double font = Math.rint(wanted * (low ? LOW_FONT_SHARE : growth));
+        double above = (LABEL_HEIGHT_EM + (logs && !low ? LOG_HEIGHT_EM : 0)) * font + MARGIN;
+        // With an odd number of seats, none is at the bottom, and the lowest labels fit beside their nodes.
+        double below = count % 2 != 0 ? MARGIN : low ? LINE_HEIGHT_EM * font + MARGIN : above;
+        double beside = SIDE_LABEL_EM * font + MARGIN;
         double free = height - top - above - below;
-        radius = Math.max(RADIUS_MIN, Math.min(free / 2, width / 2 - beside) / outer);
-        nodeRadius = radius * share;
-        centreY = top + above + free / 2;
+        double fitting = Math.max(RADIUS_MIN, Math.min(free / 2, width / 2 - beside) / (1 + share * HALO));
+        return new Fit(font, fitting, fitting * share, top + above + free / 2, 0);
+    }
+
+    /** Nodes that are large enough to hold their IDs get names. Smaller ones get their IDs as rays. */
+    private Fit oval(double top, double room, double wanted) {
+        double font = Math.floor(Math.min(wanted, Math.max(MESSAGE_FONT_MIN, room / NAME_LINES)));
+        double reach = OUTSIDE_STEP + OUTSIDE_SIZE;
+        Fit named =
+                oval(top, font, LINE_HEIGHT_EM * font + MARGIN / 2, NAME_WIDTH_EM * font + MARGIN, reach, SEAT_SHARE);
+        if (named.nodeRadius() >= NodeShape.ID_FROM) {
+            double fitting = Math.floor(named.nodeRadius() / SEAT_SHARE / NAME_WIDTH_EM);
+            return new Fit(
+                    Math.min(font, fitting), named.radius(), named.nodeRadius(), named.centreY(), named.stretch());
+        }
+        font = Math.floor(Math.max(RAY_FONT_MIN, Math.min(wanted, room / Math.max(RAY_LINES, count / 2.6))));
+        double ray = RAY_LABEL_EM * font + MARGIN;
+        Fit rays = oval(top, font, ray, ray, reach, RAY_SEAT_SHARE);
+        double small = Math.min(rays.nodeRadius(), NodeShape.ID_FROM - 1);
+        return new Fit(font, rays.radius(), small, rays.centreY(), rays.stretch());
+    }
+
+    /**
+     * Fits an oval between margins for its labels.
+     *
+     * @param reach how far a node may extend beyond the oval, in node radii
+     */
+    private Fit oval(double top, double font, double above, double beside, double reach, double seatShare) {
+        double half = Math.min((height - top) / 2 - above, width / 2 - beside);
+        double straight = Math.max(0, width / 2 - beside - half);
+        // The nodes take their reach from the oval, whose length in turn decides their size.
+        double node = Math.min(
+                seatShare * (4 * straight + 2 * Math.PI * half) / (count + 2 * Math.PI * reach * seatShare),
+                NODE_SHARE * half / (1 + NODE_SHARE * reach));
+        double fitting = Math.max(RADIUS_MIN, half - reach * node);
+        return new Fit(font, fitting, Math.max(1, node), (top + height) / 2, straight);
     }
 
     int count() {
@@ -147,6 +190,11 @@ public final class RingLayout {
         return Math.min(radius * 0.52, radius - laneDepth() - em / 2);
     }
 
+    /** Returns the width of the middle, which in an oval is more than its height. */
+    double freeWidth() {
+        return 2 * freeRadius() * (1 + stretch / radius);
+    }
+
     double centreX() {
         return width / 2;
     }
@@ -159,17 +207,59 @@ public final class RingLayout {
         return count <= LEVEL_LABELS_MAX;
     }
 
-    /** Returns the angle of a seat in radians, clockwise from the right. */
+    /** Returns whether the nodes are too small for their IDs, which therefore point outwards like rays. */
+    boolean rayLabels() {
+        return !levelLabels() && nodeRadius < NodeShape.ID_FROM;
+    }
+
+    /** Returns the distance between two seats, along the ring. */
+    double spacing() {
+        return 2 * halfLength() / count;
+    }
+
+    private double halfLength() {
+        return 2 * stretch + Math.PI * radius;
+    }
+
+    /** Returns the way along the ring to a seat, from the left end of the upper row. */
+    private double along(double seat) {
+        double way = (seat * spacing() + stretch) % (2 * halfLength());
+        return way < 0 ? way + 2 * halfLength() : way;
+    }
+
+    /** Returns the direction that points outwards at a seat, in radians clockwise from the right. */
     double angle(double seat) {
-        return -Math.PI / 2 + 2 * Math.PI * seat / count;
+        double way = along(seat);
+        boolean upper = way < halfLength();
+        double curved = Math.max(0, (upper ? way : way - halfLength()) - 2 * stretch);
+        return (upper ? -Math.PI / 2 : Math.PI / 2) + curved / radius;
     }
 
-    double x(double angle, double atRadius) {
-        return centreX() + atRadius * Math.cos(angle);
+    /** Returns how far to the right of the centre the point is from which a seat's radius is measured. */
+    private double shift(double seat) {
+        double way = along(seat);
+        return way < halfLength()
+                ? Math.min(way, 2 * stretch) - stretch
+                : stretch - Math.min(way - halfLength(), 2 * stretch);
     }
 
-    double y(double angle, double atRadius) {
-        return centreY + atRadius * Math.sin(angle);
+    /** Returns the x of a point that is level with a seat. The seat may lie between two real ones. */
+    double x(double seat, double atRadius) {
+        return centreX() + shift(seat) + atRadius * Math.cos(angle(seat));
+    }
+
+    /** Returns the same for a point inside the ring, so that every radius meets the others in the centre. */
+    double innerX(double seat, double atRadius) {
+        return x(seat, atRadius) - shift(seat) * Math.max(0, 1 - atRadius / radius);
+    }
+
+    double y(double seat, double atRadius) {
+        return centreY + atRadius * Math.sin(angle(seat));
+    }
+
+    /** Returns whether the ring surrounds a point. */
+    boolean surrounds(double x, double y) {
+        return Math.hypot(Math.max(0, Math.abs(x - centreX()) - stretch), y - centreY) <= radius;
     }
 
     boolean isOutside(int seat) {
@@ -187,11 +277,11 @@ public final class RingLayout {
     }
 
     double seatX(int seat) {
-        return x(angle(seat), distance(seat));
+        return x(seat, distance(seat));
     }
 
     double seatY(int seat) {
-        double y = y(angle(seat), distance(seat));
+        double y = y(seat, distance(seat));
         return isOutside(seat) ? Math.min(height - nodeRadius(seat) - 1, y) : y;
     }
 

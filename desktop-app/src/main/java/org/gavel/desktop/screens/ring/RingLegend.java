@@ -9,7 +9,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
-import javafx.scene.shape.Circle;
 import javafx.scene.shape.Line;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.ui.Glyphs;
@@ -20,13 +19,17 @@ import org.gavel.desktop.ui.glossary.GlossaryTerm;
 
 /**
  * Explains every mark that a ring shows. A legend that changed its height would resize the ring, so a narrow one
- * reserves a second row, and none gives a row back until its width changes.
+ * reserves a second row, and none gives a row back until its width changes. For the marks of a failure, the everyday
+ * entries give way instead.
  */
 public final class RingLegend extends FlowPane {
     /** Below this width, in heights of a row, the marks of an election need a second row. */
     private static final double ONE_ROW_FROM = 58;
     /** With a font for an audience, a card lower than this, in font sizes, gives all its room to the ring. */
     private static final double CARD_HEIGHT_MIN_EM = 26;
+
+    private static final List<Mark> TROUBLE = List.of(Mark.MISSED, Mark.SUSPICION, Mark.SIDE_A);
+    private static final List<Mark> EVERYDAY = List.of(Mark.MACHINE, Mark.SUCCESSOR, Mark.BAND);
 
     private final Map<Kind, Label> kinds = new EnumMap<>(Kind.class);
     private final Map<Mark, Label> marks = new EnumMap<>(Mark.class);
@@ -56,6 +59,21 @@ public final class RingLegend extends FlowPane {
             entries.add(marks.computeIfAbsent(mark, key -> entry(key.word(), sample(key), key.term())));
         }
         getChildren().setAll(entries);
+        if (heldHeight > 0
+                && (onShow.kinds().contains(Kind.CRASHED) || TROUBLE.stream().anyMatch(onShow.marks()::contains))) {
+            entries.addAll(0, EVERYDAY.stream().map(marks::get).toList());
+            shorten(entries);
+        }
+    }
+
+    /** Removes entries in this order until the rest fit into the rows that the legend has. */
+    private void shorten(List<Node> expendable) {
+        applyCss();
+        for (Node entry : expendable) {
+            if (getChildren().size() > 1 && super.computePrefHeight(heldWidth) > heldHeight) {
+                getChildren().remove(entry);
+            }
+        }
     }
 
     @Override
@@ -93,8 +111,10 @@ public final class RingLegend extends FlowPane {
         return switch (mark) {
             case SUCCESSOR -> Glyphs.shape("M 0 0 H 12 M 8 -4 L 12 0 L 8 4", "arrow-sample");
             case MACHINE -> MachineTag.sign();
-            case HEARTBEAT ->
-                new Group(styled(new Line(-8, 0, 8, 0), "heartbeat-line"), styled(new Circle(3), "pulse"));
+            case HEARTBEAT -> new Group(PulseLayer.heart(12));
+            case MISSED -> Glyphs.shape("M 0 0 A 10 10 0 0 1 10 10", "missed-sample");
+            case SUSPICION -> Glyphs.shape("M 0 0 H 12 M 8 -4 L 12 0 L 8 4", "suspicion-sample");
+            case PROBE, INDIRECT_PROBE -> ProbeLayer.sign(6.5, mark == Mark.PROBE);
             case SIDE_A, SIDE_B -> styled(new Line(0, 0, 15, 0), "side", mark.styleClass());
             case COMMITTED, HELD, MISSING, LOST -> NodeLabel.cell(LogCell.State.valueOf(mark.name()));
             case BAND -> styled(new Region(), "sample", "band-sample");

@@ -68,6 +68,8 @@ public final class RingPane extends Pane {
     private final Group figureLayer = new Group();
     private final PulseLayer pulses = new PulseLayer();
     private final Group backdrop = new Group(bands, pulses.lines(), links, cuts, figureLayer);
+    private final Detections detections = new Detections();
+    private final ProbeLayer probes = new ProbeLayer();
     private final RingCentre centre = new RingCentre();
     private final BidLayer bids = new BidLayer();
     private final TokenLayer tokens = new TokenLayer();
@@ -88,6 +90,8 @@ public final class RingPane extends Pane {
     private List<BoardLine> board = List.of();
     private Partition partition = Partition.NONE;
     private String chosen = "";
+    private boolean auctionOnly;
+    private boolean narrowed;
     private Uid selected = Uid.NOBODY;
     private Predicate<Uid> restartable = uid -> false;
     private Consumer<Uid> restart = uid -> {};
@@ -109,9 +113,9 @@ public final class RingPane extends Pane {
         getStylesheets().add(STYLE_SHEET);
         setMinSize(0, 0);
         setPrefSize(0, 0);
-        getChildren().addAll(backdrop, pulses, centre, bids, tokens);
+        getChildren().addAll(backdrop, pulses, probes, centre, bids, tokens);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of(bands, pulses.lines(), links, cuts, pulses, bids, tokens)
+        List.of(bands, pulses.lines(), links, cuts, pulses, probes, bids, tokens)
                 .forEach(layer -> layer.setMouseTransparent(true));
     }
 
@@ -123,7 +127,7 @@ public final class RingPane extends Pane {
     /**
      * Applies the user's preferences.
      *
-     * @param reducedMotion whether messages jump from place to place, and heartbeats are drawn as lines only
+     * @param reducedMotion whether messages jump from place to place, and hearts and probes appear without moving
      */
     public void dress(double newFontPx, boolean reducedMotion) {
         fontPx = newFontPx;
@@ -153,6 +157,16 @@ public final class RingPane extends Pane {
         partition = newPartition;
     }
 
+    /** From the next view on, shows only the nodes of the chosen auction where that is possible, or all nodes again. */
+    public void showAuctionOnly(boolean wanted) {
+        auctionOnly = wanted;
+    }
+
+    /** Returns whether the picture holds only the nodes of the chosen auction. */
+    public boolean showsAuctionOnly() {
+        return narrowed;
+    }
+
     /** Keeps the ring clear of controls that lie over its upper corners. */
     public void keepClear(Node... overlaid) {
         controls.addAll(List.of(overlaid));
@@ -160,11 +174,17 @@ public final class RingPane extends Pane {
 
     /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is in flight. */
     public void absorb(Tick tick) {
+        observe(tick);
         if (tick.reset()) {
             rest();
         } else {
             bids.absorb(tick.events(), clockMs());
         }
+    }
+
+    /** Takes the events of a tick while the ring is out of sight, so that it knows of the probes when it returns. */
+    public void observe(Tick tick) {
+        detections.absorb(tick);
     }
 
     /**
@@ -249,8 +269,10 @@ public final class RingPane extends Pane {
     }
 
     private void draw() {
-        List<Uid> order = view.nodes().stream().map(NodeView::uid).toList();
-        Room now = new Room(order, Arrows.outside(view), getWidth(), getHeight(), fontPx, logs, obstacles());
+        ClusterView seated = auctionOnly ? AuctionRing.of(view, chosen).orElse(view) : view;
+        narrowed = seated != view;
+        List<Uid> order = seated.nodes().stream().map(NodeView::uid).toList();
+        Room now = new Room(order, Arrows.outside(seated), getWidth(), getHeight(), fontPx, logs, obstacles());
         if (!now.equals(room)) {
             boolean gliding = room != null
                     && room.width() == now.width()
@@ -269,7 +291,12 @@ public final class RingPane extends Pane {
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
         Map<Uid, MachineTag.Content> tags = tags(marks);
-        for (NodeView node : view.nodes()) {
+        Map<Uid, Detection> detected = detections.at(view);
+        detected.keySet().removeIf(uid -> !seating.has(uid));
+        if (detected.values().stream().anyMatch(detection -> detection.missed() > 0)) {
+            marks.add(Mark.MISSED);
+        }
+        for (NodeView node : seated.nodes()) {
             NodeFigure figure = figures.get(node.uid());
             boolean offered = Kind.of(node, view) == Kind.CRASHED && restartable.test(node.uid());
             labelsStale |= figure.show(
@@ -278,20 +305,22 @@ public final class RingPane extends Pane {
                     title(node),
                     cells(node, marks),
                     offered,
-                    tags.getOrDefault(node.uid(), MachineTag.Content.NONE));
+                    tags.getOrDefault(node.uid(), MachineTag.Content.NONE),
+                    detected.getOrDefault(node.uid(), Detection.NONE));
             kinds.add(figure.kind());
         }
         if (seating.has(view.elections().scene().suspect())) {
             kinds.add(Kind.SUSPECTED);
         }
-        boolean newText = centre.show(CentreText.of(view, chosen, board));
+        boolean newText = centre.show(DetectionWords.centre(detected, view, CentreText.of(view, chosen, board)));
         centreStale |= newText;
         placeCentre();
-        bands.show(view, chosen, seating, marks);
-        links.show(view, seating, marks);
+        bands.show(seated, chosen, seating, marks);
+        links.show(narrowed ? Arrows.ofAuction(seated) : Arrows.of(view), view, seating, marks);
         cuts.show(partition, seating);
-        pulses.show(view, seating, still, clockMs(), marks);
-        tokens.show(view, seating, centre.getBoundsInParent(), still, marks);
+        pulses.show(view, partition, seating, still, clockMs(), marks);
+        probes.show(detected, view, seating, still, marks);
+        tokens.show(seated, seating, centre.getBoundsInParent(), still, marks);
         bids.show(view, board, seating, still, marks);
         move();
         onShow.set(new OnShow(kinds, marks));
@@ -314,7 +343,7 @@ public final class RingPane extends Pane {
 
     /** Returns the title of a node's auction, if there are several auctions to tell apart. */
     private String title(NodeView node) {
-        if (view.groups().size() < 2 || node.auctionId().isEmpty()) {
+        if (narrowed || view.groups().size() < 2 || node.auctionId().isEmpty()) {
             return "";
         }
         return board.stream()
@@ -358,8 +387,9 @@ public final class RingPane extends Pane {
         double top = 0;
         for (Bounds obstacle : room.obstacles()) {
             double awayX = Math.max(obstacle.getMinX() - layout.centreX(), layout.centreX() - obstacle.getMaxX());
-            double reach = layout.levelLabels() ? layout.radius() + layout.haloRadius() : layout.centreY();
-            if (awayX < TOP_LABEL_EM * layout.em()
+            double reach = layout.radius() + layout.haloRadius();
+            if (!layout.levelLabels()
+                    || awayX < TOP_LABEL_EM * layout.em()
                     || Math.hypot(awayX, layout.centreY() - obstacle.getMaxY()) < reach) {
                 top = Math.max(top, obstacle.getMaxY());
             }

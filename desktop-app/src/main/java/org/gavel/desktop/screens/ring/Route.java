@@ -67,7 +67,7 @@ final class Route {
         if (layout.areNeighbours(from, to) || 2 * steps < layout.count()) {
             return link(layout, from, to);
         }
-        double seat = 2 * Math.PI * layout.radius() / layout.count();
+        double seat = layout.spacing();
         double ramp = Math.min(0.5, Math.max(seat, 2 * layout.laneDepth()) / (steps * seat));
         return polar(layout, from, steps, t -> {
             double left = 1 - Math.min(1, Math.min(t, 1 - t) / ramp);
@@ -94,29 +94,39 @@ final class Route {
         double bow = layout.nodeRadius() * (Math.abs(steps) == 1 ? 0.7 : 1.75);
         double apex = Math.max(
                 layout.freeRadius(), Math.min(chord * 0.9, (Math.abs(steps) == 1 ? chord : layout.radius()) - bow));
-        // The control point of the quadratic curve that has its apex at that distance from the centre.
-        double angle = layout.angle(from + steps / 2.0);
-        double controlX = layout.x(angle, 2 * apex - chord);
-        double controlY = layout.y(angle, 2 * apex - chord);
+        // The quadratic curve is laid in a circle, with its apex on the x axis, and then carried over to the ring.
+        double turn = Math.PI * steps / layout.count();
         double[] xs = new double[SAMPLES + 1];
         double[] ys = new double[SAMPLES + 1];
         for (int i = 0; i <= SAMPLES; i++) {
             double t = i / (double) SAMPLES;
-            xs[i] = (1 - t) * (1 - t) * layout.seatX(from) + 2 * t * (1 - t) * controlX + t * t * layout.seatX(to);
-            ys[i] = (1 - t) * (1 - t) * layout.seatY(from) + 2 * t * (1 - t) * controlY + t * t * layout.seatY(to);
+            double x = ((1 - t) * (1 - t) + t * t) * chord + 2 * t * (1 - t) * (2 * apex - chord);
+            double y = (2 * t - 1) * layout.radius() * Math.sin(turn);
+            double seat = from + steps / 2.0 + Math.atan2(y, x) / (2 * Math.PI) * layout.count();
+            xs[i] = layout.innerX(seat, Math.hypot(x, y));
+            ys[i] = layout.y(seat, Math.hypot(x, y));
+            // Only the very end bends outwards to a failed node, so that it passes between that node's neighbours.
+            int end = t < 0.5 ? from : to;
+            double bend = Math.pow(2 * t - 1, 8);
+            xs[i] += bend * (layout.seatX(end) - layout.x(end, layout.radius()));
+            ys[i] += bend * (layout.seatY(end) - layout.y(end, layout.radius()));
         }
         return new Route(xs, ys);
     }
 
-    private static Route polar(RingLayout layout, int from, int steps, DoubleUnaryOperator depth) {
+    /** Returns a route that runs alongside the ring for this many seats, at this distance outside it. */
+    static Route alongside(RingLayout layout, double from, double steps, double distance) {
+        return polar(layout, from, steps, t -> -distance);
+    }
+
+    private static Route polar(RingLayout layout, double from, double steps, DoubleUnaryOperator depth) {
         double[] xs = new double[SAMPLES + 1];
         double[] ys = new double[SAMPLES + 1];
         for (int i = 0; i <= SAMPLES; i++) {
             double t = i / (double) SAMPLES;
-            double angle = layout.angle(from + steps * t);
             double radius = layout.radius() - depth.applyAsDouble(t);
-            xs[i] = layout.x(angle, radius);
-            ys[i] = layout.y(angle, radius);
+            xs[i] = layout.x(from + steps * t, radius);
+            ys[i] = layout.y(from + steps * t, radius);
         }
         return new Route(xs, ys);
     }

@@ -38,6 +38,7 @@ import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.SimulationDialog;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.event.EventNetwork;
@@ -321,8 +322,7 @@ public final class StartScreen {
 
     @FXML
     private void simulate() {
-        desk.feeds().startSimulation();
-        onLeave.run();
+        SimulationDialog.show(desk, onLeave);
     }
 
     @FXML

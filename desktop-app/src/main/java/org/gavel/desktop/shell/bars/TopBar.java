@@ -17,6 +17,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.SimulationDialog;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.desktop.ui.glossary.Glossary;
 import org.kordamp.ikonli.feather.Feather;
@@ -115,7 +116,7 @@ public final class TopBar {
         live.setOnAction(event -> desk.feeds().connect(desk.settings()));
         demo.setOnAction(event -> desk.feeds().startDemo());
         demo.setDisable(desk.readOnly());
-        simulation.setOnAction(event -> desk.feeds().startSimulation());
+        simulation.setOnAction(event -> SimulationDialog.show(desk, () -> {}));
         source.setOnShowing(event -> fillMenu(desk.view().get()));
         Visibility.show(desk.readOnly(), readOnly);
         bidder.setOnAction(event -> desk.open(ScreenId.PREFERENCES));

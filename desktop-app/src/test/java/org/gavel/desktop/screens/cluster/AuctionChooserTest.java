@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -101,6 +102,20 @@ class AuctionChooserTest {
         assertThat(TestWindow.call(() -> window.window().selectedNode().get().isNobody()))
                 .as("the inspector stays closed")
                 .isTrue();
+
+        Button scope = window.find(ClusterIds.RING_SCOPE, Button.class);
+        TestWindow.await(
+                "only the vase's nodes", () -> figures() == 4 && scope.getText().equals("All 9 nodes"));
+        window.find(Ids.Cluster.node(Statuses.uid(5)), Node.class);
+        TestWindow.run(scope::fire);
+        TestWindow.await(
+                "all nodes again", () -> figures() == RING && scope.getText().equals("This auction"));
+    }
+
+    private int figures() {
+        return window.find(Ids.Cluster.RING, Node.class)
+                .lookupAll(".node-figure")
+                .size();
     }
 
     @Test

@@ -59,6 +59,9 @@ class FaultMenuTest {
         confirm(900);
         awaitFault("Unplugged: machine ");
         see("two dead nodes", view -> view.alive() == 4);
+        assertThat(TestWindow.call(window.find(Ids.Cluster.SWITCH_ON, Node.class)::isVisible))
+                .as("unplugged nodes still run, so they cannot be restarted")
+                .isFalse();
         heal();
     }
 

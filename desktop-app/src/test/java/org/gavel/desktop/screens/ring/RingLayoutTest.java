@@ -64,6 +64,19 @@ class RingLayoutTest {
     }
 
     @Test
+    void shouldSpreadThirtyNodesOverALaptopsPaneWithRoomForTheirIds() {
+        RingLayout ring = new RingLayout(30, 890, 420, 48, 14, false);
+        assertThat(ring.seatX(7) - ring.seatX(23)).isGreaterThan(650);
+        assertThat(ring.nodeRadius()).isGreaterThan(NodeShape.ID_FROM);
+        for (int seat = 0; seat < 30; seat++) {
+            int next = (seat + 1) % 30;
+            assertThat(Math.hypot(ring.seatX(seat) - ring.seatX(next), ring.seatY(seat) - ring.seatY(next)))
+                    .isBetween(2 * ring.haloRadius(), ring.spacing() + 0.01);
+            assertThat(ring.seatY(seat) - ring.haloRadius()).isGreaterThan(48);
+        }
+    }
+
+    @Test
     void shouldCoverOnlyTheMembersOfAnAuctionWithItsBand() {
         assertThat(BandLayer.runs(List.of(0, 1, 4, 7), 8)).containsExactly(new Run(4, 1), new Run(7, 3));
         assertThat(BandLayer.runs(List.of(0, 1, 2), 3)).containsExactly(new Run(0, 3));

@@ -125,6 +125,7 @@ class RingPicturesTest {
                             "Idle",
                             "Crashed",
                             "Suspected",
+                            "Suspects",
                             "In this auction",
                             "Next node (successor)",
                             "Committed entry",

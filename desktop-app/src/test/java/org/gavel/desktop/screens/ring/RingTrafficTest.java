@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.ring.BidJourneys.Hop;
 import org.gavel.desktop.screens.ring.BidJourneys.Journey;
@@ -48,7 +50,7 @@ class RingTrafficTest {
     }
 
     private void take(Tick tick) {
-        pulses.addAll(heartbeats.advance(tick.view()));
+        pulses.addAll(heartbeats.advance(tick.view(), Partition.NONE));
         bids.absorb(tick.events(), tick.view().nowMs());
         frames.addAll(bids.at(tick.view().nowMs()));
     }
@@ -82,6 +84,26 @@ class RingTrafficTest {
         assertThat(pulses(auctioneer, world.manager())).isBetween(9L, 11L);
         Set<Uid> leaders = Set.of(auctioneer.uid(), world.manager().uid());
         assertThat(pulses).allMatch(link -> leaders.contains(link.from()) || leaders.contains(link.to()));
+    }
+
+    @Test
+    void shouldShowNoHeartbeatAfterItsSenderFellSilent() {
+        SimulatedNode follower = world.followers(AUCTION).get(0);
+        run(4_000);
+        assertThat(pulses(follower, world.active(AUCTION))).isPositive();
+        follower.pause(60_000);
+        run(50);
+        pulses.clear();
+        run(4_000);
+        assertThat(pulses).isNotEmpty().noneMatch(link -> link.from().equals(follower.uid()));
+    }
+
+    @Test
+    void shouldLinkTheNodesOfAnAuctionInARingOfTheirOwn() {
+        ClusterView own = AuctionRing.of(watched.view(), AUCTION).orElseThrow();
+        assertThat(own.nodes()).hasSize(4).allMatch(node -> node.auctionId().equals(AUCTION));
+        assertThat(Arrows.ofAuction(own)).hasSize(4).allMatch(arrow -> arrow.to() == (arrow.from() + 1) % 4);
+        assertThat(AuctionRing.of(watched.view(), "vase-2")).isEmpty();
     }
 
     @Test

@@ -7,6 +7,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
@@ -110,7 +111,7 @@ class RingWordsTest {
                 0,
                 null));
         assertThat(note(1)).isEqualTo("Starting · waiting for its ring");
-        assertThat(new Heartbeats().advance(view())).isEmpty();
+        assertThat(new Heartbeats().advance(view(), Partition.NONE)).isEmpty();
         assertThat(Arrows.of(view())).noneMatch(link -> link.from() == 1);
     }
 

@@ -1,21 +1,21 @@
-package org.gavel.desktop.screens.cluster;
+package org.gavel.desktop.ui;
 
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TextFormatter;
 import javafx.scene.layout.HBox;
-import org.gavel.desktop.ui.Ids;
 
 /** A line of a form, such as "for 8 seconds", with a whole number from 1 up to a limit. */
-final class NumberField extends HBox {
+public final class NumberField extends HBox {
     private static final int SECONDS_MAX = 900;
 
     private final Spinner<Integer> spinner;
     private final int usual;
     private final int max;
 
-    NumberField(String id, String before, int usual, int max, String after) {
+    /** Creates the line, with words before and after the number. */
+    public NumberField(String id, String before, int usual, int max, String after) {
         super(8);
         this.usual = usual;
         this.max = max;
@@ -28,15 +28,19 @@ final class NumberField extends HBox {
                 .setTextFormatter(new TextFormatter<>(
                         change -> change.getControlNewText().matches("[0-9]{0,5}") ? change : null));
         setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(new Label(before), spinner, new Label(after));
+        Label first = Labels.of(before);
+        // The numbers of a form line up.
+        first.setStyle("-fx-min-width: 2.8em;");
+        getChildren().addAll(first, spinner, new Label(after));
     }
 
-    static NumberField seconds(int usual) {
+    /** Returns the line that asks how long something lasts. */
+    public static NumberField seconds(int usual) {
         return new NumberField(Ids.Cluster.SECONDS, "for", usual, SECONDS_MAX, "seconds");
     }
 
     /** Returns what is typed, whether or not the spinner has committed it. */
-    int value() {
+    public int value() {
         String digits = spinner.getEditor().getText();
         return digits.isEmpty() ? usual : Math.max(1, Math.min(max, Integer.parseInt(digits)));
     }

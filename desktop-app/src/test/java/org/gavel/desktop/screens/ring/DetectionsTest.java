@@ -1,0 +1,133 @@
+package org.gavel.desktop.screens.ring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.gavel.desktop.feed.SimulationSize;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.ring.Detection.Accuser;
+import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Compares what the ring shows of silent nodes with what simulated nodes really do. */
+class DetectionsTest {
+    private record Frame(ClusterView view, Map<Uid, Detection> detected) {
+        CentreText centre() {
+            return DetectionWords.centre(detected, view, CentreText.of(view, "", List.of()));
+        }
+    }
+
+    private final WatchedWorld watched = new WatchedWorld(5);
+    private final World world = watched.world();
+    private final Detections detections = new Detections();
+    private final List<Frame> frames = new ArrayList<>();
+    private final List<TraceEvent> events = new ArrayList<>();
+    /** The nodes of a machine that does not run the manager. */
+    private List<SimulatedNode> machine;
+
+    @BeforeEach
+    void startSixNodesOnThreeMachines() {
+        new SimulationSize(6, 2).startIn(world);
+        run(20_000);
+        String name = world.manager().machine().equals("pc-1") ? "pc-2" : "pc-1";
+        machine = world.nodes().stream()
+                .filter(node -> node.machine().equals(name))
+                .toList();
+        frames.clear();
+        events.clear();
+    }
+
+    private void run(long ms) {
+        watched.run(ms, tick -> {
+            detections.absorb(tick);
+            events.addAll(tick.events());
+            frames.add(new Frame(tick.view(), detections.at(tick.view())));
+        });
+    }
+
+    @Test
+    void shouldShowNothingWhileHeartbeatsArriveOrWhenAProcessCrashes() {
+        run(6_000);
+        machine.get(0).kill();
+        run(8_000);
+        assertThat(frames).allSatisfy(frame -> assertThat(frame.detected()).isEmpty());
+    }
+
+    @Test
+    void shouldCountMissedHeartbeatsAndProbesUpToTheVerdict() {
+        SimulatedNode silent = machine.get(0);
+        silent.pause(60_000);
+        run(16_000);
+        assertThat(frames.stream().map(frame -> frame.centre().price()).distinct())
+                .containsExactly("", "1 missed", "2 missed", "Probe 1", "Probe 2", "Probe 3", "Probe 4", "No answer");
+        String manager = world.manager().name();
+        assertThat(frames.stream().map(frame -> frame.centre().state()))
+                .containsSubsequence(
+                        silent.name() + " is silent",
+                        manager + " suspects " + silent.name(),
+                        manager + " declared " + silent.name() + " dead")
+                .endsWith("No auction is running");
+    }
+
+    @Test
+    void shouldShowEveryNodeOfAnUnpluggedMachineAndOnlyTracedAccusers() {
+        machine.forEach(node -> node.isolate(60_000));
+        run(16_000);
+        List<Uid> unplugged = machine.stream().map(SimulatedNode::uid).toList();
+        assertThat(frames).anyMatch(frame -> frame.centre().state().equals("2 nodes are silent"));
+        assertThat(frames).anyMatch(frame -> unplugged.stream()
+                .allMatch(node ->
+                        frame.detected().getOrDefault(node, Detection.NONE).isDecided()));
+        assertThat(frames)
+                .filteredOn(frame -> frame.view().alive() == 4)
+                .isNotEmpty()
+                .noneMatch(frame -> frame.centre().price().startsWith("Prob"));
+        for (Frame frame : frames) {
+            assertThat(unplugged).containsAll(frame.detected().keySet());
+            frame.detected().forEach((node, detection) -> assertThat(detection.accusers())
+                    .allMatch(accuser -> isTraced(accuser, node, frame.view().nowMs())));
+        }
+    }
+
+    private boolean isTraced(Accuser accuser, Uid node, long nowMs) {
+        return events.stream()
+                .anyMatch(event -> event.is(accuser.decided() ? TraceKind.DEAD : TraceKind.SUSPECTED)
+                        && event.node().equals(accuser.uid())
+                        && event.subject().equals(node)
+                        && event.atMs() <= nowMs);
+    }
+
+    @Test
+    void shouldAnswerForAnEarlierViewUntilTheFeedJumps() {
+        Uid silent = machine.get(0).uid();
+        machine.get(0).pause(60_000);
+        run(16_000);
+        Frame earlier = frames.stream()
+                .filter(frame -> frame.centre().price().equals("Probe 2"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(earlier.detected().get(silent).accusers().get(0).probes()).hasSize(2);
+        assertThat(detections.at(earlier.view())).isEqualTo(earlier.detected());
+        detections.absorb(new Tick(watched.view(), List.of(), List.of(), true));
+        assertThat(detections.at(earlier.view()).get(silent).accusers())
+                .as("the statuses name the accuser, as in a recording without probes")
+                .containsExactly(new Accuser(world.manager().uid(), List.of(), false));
+    }
+
+    @Test
+    void shouldForgetMissedHeartbeatsWhenTheNodeResumes() {
+        machine.get(0).pause(4_500);
+        run(10_000);
+        assertThat(frames).anyMatch(frame -> frame.centre().price().equals("2 missed"));
+        assertThat(frames.get(frames.size() - 1).detected()).isEmpty();
+    }
+}
