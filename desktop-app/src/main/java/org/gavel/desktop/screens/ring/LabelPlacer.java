@@ -120,7 +120,8 @@ final class LabelPlacer {
             label.shape(form, alignment, Math.max(layout.em(), room));
         }
         double left = right ? layout.centreX() + offset : layout.centreX() - offset - label.getWidth();
-        return new BoundingBox(left, top, label.getWidth(), height);
+        // Two labels that are less than a pixel apart would touch once they are placed.
+        return new BoundingBox(Math.rint(left), Math.rint(top), label.getWidth(), height);
     }
 
     private boolean fits(int seat, List<Bounds> boxes) {
