@@ -341,7 +341,10 @@ class FailureDetectorTest {
         pair.network.runFor(60);
         pair.hint(2, HintKind.UNACKNOWLEDGED);
         pair.network.runFor(600);
-        assertThat(pair.network.traces).extracting(event -> event.kind()).containsExactly("suspected", "cleared", "suspected", "dead");
+        assertThat(pair.network.traces).filteredOn(event -> event.protocol().equals("heartbeat")).extracting(event -> event.kind())
+            .containsExactly("suspected", "cleared", "suspected", "dead");
+        assertThat(pair.network.traces).as("probes since a suspicion was reported").filteredOn(event -> event.protocol().equals("probe"))
+            .hasSizeBetween(1, 2 * FailureDetector.TRACED_PROBES_MAX);
         assertThat(pair.network.traces.get(0).sentence()).endsWith("its port is unreachable");
     }
 
