@@ -17,6 +17,7 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.election.ElectionTracker;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.explain.NodeNameIndex;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
@@ -141,10 +142,7 @@ public final class ClusterModel {
     private static Map<Uid, String> names(Map<String, NodeReport> reports) {
         Map<Uid, String> names = new LinkedHashMap<>();
         reports.forEach((uid, report) -> names.put(Uid.parseHex(uid), PlainText.line(report.status().name())));
-        // Nodes draw their names independently, so two may have the same one.
-        Map<String, Long> uses = names.values().stream().collect(Collectors.groupingBy(name -> name, Collectors.counting()));
-        names.replaceAll((uid, name) -> uses.get(name) > 1 ? name + " (" + uid.shortForm() + ")" : name);
-        return names;
+        return NodeNames.distinct(names);
     }
 
     // ---------------------------------------------------------------- health
@@ -171,7 +169,11 @@ public final class ClusterModel {
     }
 
     private static boolean isOverdue(NodeReport report, long now) {
-        return now - report.heardMs() > heartbeatMs(report.status()) + GRACE_MS;
+        return isOverdue(report.status(), now - report.heardMs());
+    }
+
+    static boolean isOverdue(NodeStatus status, long ageMs) {
+        return ageMs > heartbeatMs(status) + GRACE_MS;
     }
 
     private Map<String, Verdicts.Verdict> givenUp(Map<String, NodeReport> reports, List<NodeStatus> members, InstalledView newest, long now) {
@@ -199,7 +201,11 @@ public final class ClusterModel {
         if (report.isLost()) {
             return Health.DEAD;
         }
-        return now - report.heardMs() > MISSED_BEATS * heartbeatMs(report.status()) + GRACE_MS ? Health.LATE : Health.ALIVE;
+        return isLate(report.status(), now - report.heardMs()) ? Health.LATE : Health.ALIVE;
+    }
+
+    static boolean isLate(NodeStatus status, long ageMs) {
+        return ageMs > MISSED_BEATS * heartbeatMs(status) + GRACE_MS;
     }
 
     /** Returns the period of a node's heartbeats. */
@@ -291,7 +297,7 @@ public final class ClusterModel {
 
     private static GroupView group(Served auction, List<NodeView> members, FeedFrame frame) {
         List<NodeView> actives = members.stream().filter(node -> node.role() == Role.ACTIVE && node.health().isLiving()).toList();
-        NodeView active = actives.isEmpty() ? null : actives.get(0);
+        NodeView active = !actives.isEmpty() ? actives.get(0) : members.stream().filter(node -> node.leadsAuction() && node.health().isLiving()).findFirst().orElse(null);
         AuctionInfo info = frame.market().list() == null ? null
             : frame.market().list().auctions().stream().filter(auction::isThatOf).findFirst().orElse(null);
         return new GroupView(auction.auctionId(), members.stream().map(NodeView::uid).toList(), active == null ? Uid.NOBODY : active.uid(), active == null,

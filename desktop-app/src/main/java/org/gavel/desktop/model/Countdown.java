@@ -87,7 +87,7 @@ public final class Countdown {
 
     /** Returns whether the auction's time is paused, as far as the view shows. */
     public static boolean standsStill(AuctionInfo info, ClusterView view) {
-        if (info.standsStill() || view.isStale()) {
+        if (info.standsStill() || view.isStale() || AuctionReach.isOutOfReach(info, view)) {
             return true;
         }
         boolean anyMember = false;
@@ -103,7 +103,7 @@ public final class Countdown {
     }
 
     private static boolean isServing(NodeView node) {
-        return node.role() == Role.ACTIVE
+        return node.leadsAuction()
                 && node.health().isLiving()
                 && node.seenMsAgo() <= ClusterModel.heartbeatMs(node.status()) + LATE_MS;
     }

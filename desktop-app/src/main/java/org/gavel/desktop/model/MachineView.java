@@ -1,19 +1,25 @@
 package org.gavel.desktop.model;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.gavel.protocol.text.PlainText;
 
 /**
- * A computer that runs nodes. It is known only by the IP address that they share.
+ * A computer that runs nodes. The IP address that they share identifies it.
  *
- * @param tag the end of the address that tells it from the other machines, such as ".12"
+ * @param tag its host name. If it has none, or the same as another machine, this is the end of the address that tells
+ *     it from the others, such as ".12"
  * @param nodes its nodes, by name
  */
 public record MachineView(String address, String tag, List<NodeView> nodes) {
+    /** A longer name would crowd the ring. Its end is kept, where a lab's names differ. */
+    private static final int NAME_CHARS_MAX = 12;
+
     /** Returns the machines of a view in the order of their addresses, or none if there is only one. */
     public static List<MachineView> several(ClusterView view) {
         Map<String, List<NodeView>> hosts =
@@ -27,10 +33,26 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
             return List.of();
         }
         int shared = sharedLength(hosts.keySet());
-        return hosts.entrySet().stream()
-                .map(host ->
-                        new MachineView(host.getKey(), host.getKey().substring(shared), List.copyOf(host.getValue())))
-                .toList();
+        List<String> names = hosts.values().stream().map(MachineView::hostName).toList();
+        List<MachineView> machines = new ArrayList<>();
+        hosts.forEach((address, nodes) -> {
+            String name = names.get(machines.size());
+            boolean telling = !name.isEmpty() && Collections.frequency(names, name) == 1;
+            machines.add(new MachineView(address, telling ? name : address.substring(shared), List.copyOf(nodes)));
+        });
+        return machines;
+    }
+
+    /** Returns the host name that the nodes report, without its domain, or an empty string. */
+    private static String hostName(List<NodeView> nodes) {
+        String name = nodes.stream()
+                .map(node -> node.status().details())
+                .filter(details -> details != null && details.hostName() != null)
+                .map(details -> PlainText.line(details.hostName()).split("\\.", 2)[0])
+                .filter(label -> !label.equals("localhost"))
+                .findFirst()
+                .orElse("");
+        return name.length() <= NAME_CHARS_MAX ? name : "…" + name.substring(name.length() - NAME_CHARS_MAX + 1);
     }
 
     /** Returns the node's IP address, or an empty string if it is not known. */

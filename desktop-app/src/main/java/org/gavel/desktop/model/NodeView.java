@@ -33,6 +33,11 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, Health
             newAuctionId.isEmpty() ? List.of() : cells, readOnly && newRole.leads(), status);
     }
 
+    /** Returns whether it leads its auction. A node that is also the manager has that role, and only its log shows the other. */
+    public boolean leadsAuction() {
+        return role == Role.ACTIVE || role == Role.INM && status.auction() != null && "serving".equals(status.auction().role());
+    }
+
     public String shortUid() {
         return uid.shortForm();
     }

@@ -34,7 +34,8 @@ final class Offices {
                 auctionId,
                 uids(members, node -> true),
                 uids(members, node -> Role.of(node.status().role()) == leader),
-                uids(members, node -> node.health().isLiving()));
+                uids(members, node -> node.health().isLiving()),
+                uids(members, node -> ClusterModel.isOverdue(node.status(), node.seenMsAgo())));
     }
 
     private static Set<Uid> uids(List<NodeView> nodes, Predicate<NodeView> wanted) {

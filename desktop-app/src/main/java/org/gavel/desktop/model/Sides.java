@@ -57,7 +57,9 @@ final class Sides {
         // A new manager is read-only until its promises arrive. With a majority running, only a lasting state is news.
         boolean stands = 2 * living.size() <= machines ? readOnly || told.startsWith("read-only") : readOnly && now - readOnlySinceMs >= LASTING_MS;
         if (stands) {
-            banners.add(new Banner(Banner.Kind.NO_QUORUM, standstill(living.size(), machines, groups) + wayOut(frame.market()), details));
+            boolean unknown = frame.market().list() != null
+                && frame.market().list().auctions().stream().anyMatch(auction -> AuctionReach.isOutOfReach(auction, all, power));
+            banners.add(new Banner(Banner.Kind.NO_QUORUM, standstill(living.size(), machines, groups, unknown) + wayOut(frame.market()), details));
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
             banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + sizes + " nodes that cannot reach each other. An auction takes bids only in the group that has a majority of its replicas.", details));
@@ -75,8 +77,11 @@ final class Sides {
     }
 
     /** Too few are left to manage the ring. An auction of which enough machines are left goes on nevertheless. */
-    private static String standstill(int living, int all, List<GroupView> groups) {
+    private static String standstill(int living, int all, List<GroupView> groups, boolean unknown) {
         String answer = living + " of " + all + (living == 1 ? " nodes is" : " nodes are") + " responding" + (2 * living > all ? ", but they have no manager" : "");
+        if (unknown) {
+            return answer + ". Bidding is paused, or continues without this computer.";
+        }
         long still = groups.stream().filter(group -> group.electing() || !group.notice().isEmpty()).count();
         if (still == 0) {
             return answer + ". No auction can be started until " + (2 * living > all ? "they elect one." : "more are back.") + (groups.isEmpty() ? "" : " Running auctions continue.");

@@ -1,17 +1,23 @@
 package org.gavel.desktop.testing;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -21,20 +27,32 @@ import org.gavel.protocol.monitor.WatchListener;
 /** A simulated cluster and the app's model of it, on virtual time and on the test's own thread. */
 public final class WatchedWorld {
     private static final long TICK_MS = 50;
+    private static final long MARKET_MS = 1_000;
 
     private final World world;
     private final SimulatedHost host;
     private final FeedBuffer buffer = new FeedBuffer();
     private final ClusterModel model = new ClusterModel();
     private ClusterView view = ClusterView.EMPTY;
+    private Set<Uid> unheard = Set.of();
+    private int asking;
 
     /** Creates a world without nodes. Its nodes will have disks. */
     public WatchedWorld(long seed) {
+        this(seed, "machine-0");
+    }
+
+    /** Creates a world whose app runs on this machine, which nodes may share. */
+    public WatchedWorld(long seed, String machine) {
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
         world.network().withoutDetours(); // The app's own simulation has none either.
-        world.traces(event -> buffer.events(List.of(event), 0));
+        world.traces(event -> {
+            if (!unheard.contains(event.node())) {
+                buffer.events(List.of(event), 0);
+            }
+        });
         world.traceMessages();
-        host = world.newHost("window");
+        host = world.network().newHost("window", machine);
         ClusterWatcher watcher = new ClusterWatcher(
                 host,
                 (self, listener) -> {
@@ -54,6 +72,36 @@ public final class WatchedWorld {
     /** Returns the view of the last tick. */
     public ClusterView view() {
         return view;
+    }
+
+    public SimulatedHost host() {
+        return host;
+    }
+
+    /** Drops the events of the nodes that cannot reach the app. The network takes care of their statuses. */
+    public void missEventsOf(Set<Uid> nodes) {
+        unheard = nodes;
+    }
+
+    /** Asks for the auctions and the ring once a second, as the app does. */
+    public void pollMarket(AuctionClient client) {
+        if (asking == 0) {
+            asking = 2;
+            client.list()
+                    .whenComplete(
+                            (list, failure) -> answered(list, buffer.market().status(), failure));
+            client.status()
+                    .whenComplete((status, failure) -> answered(buffer.market().list(), status, failure));
+        }
+        host.schedule(MARKET_MS, () -> pollMarket(client));
+    }
+
+    private void answered(AuctionList list, ClusterStatus status, Throwable failure) {
+        asking--;
+        buffer.market(
+                failure == null
+                        ? new Market(list, status, host.wallClockMs(), "")
+                        : buffer.market().withTrouble(failure.getMessage()));
     }
 
     /** Cuts the power of all nodes, as the app's button does. */

@@ -349,6 +349,7 @@ public final class NodeProcess {
 
     /** Lets the node act on its process. Injected faults are real: the process exits, freezes or is cut off. */
     private final class Control implements NodeControl {
+        private final String hostName = HostName.read();
         private final UdpHost host;
         /** Is null if nothing is measured. */
         private final NodeMetrics metrics;
@@ -397,6 +398,11 @@ public final class NodeProcess {
             if (web != null) {
                 web.pauseFor(ms);
             }
+        }
+
+        @Override
+        public String hostName() {
+            return hostName;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package org.gavel.protocol.client;
 
 import java.util.List;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 
@@ -81,7 +82,7 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
     public NodeInfo resolve(String node) {
         String wanted = node.toLowerCase(java.util.Locale.ROOT);
         String hex = wanted.startsWith("0x") ? wanted.substring(2) : wanted;
-        List<NodeInfo> exact = nodes.stream().filter(n -> Names.isSame(n.name(), node) || n.address().equals(node)).toList();
+        List<NodeInfo> exact = nodes.stream().filter(n -> isCalled(n, node) || n.address().equals(node)).toList();
         List<NodeInfo> fitting = exact.isEmpty() ? nodes.stream().filter(n -> !hex.isEmpty() && (n.uid().startsWith(hex) || Uid.parseHex(n.uid()).shortForm().equals(hex))).toList() : exact;
         if (fitting.size() == 1) {
             return fitting.get(0);
@@ -89,6 +90,14 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
         if (fitting.isEmpty()) {
             throw new RefusedException("no node in this cluster is called '" + node + "'; 'status' shows names, node IDs and addresses");
         }
-        throw new RefusedException("'" + node + "' matches " + fitting.size() + " nodes; give more digits of the node ID, or the address");
+        List<String> choices = fitting.stream().map(n -> NodeNames.withId(n.name(), Uid.parseHex(n.uid()))).toList();
+        throw new RefusedException("'" + node + "' matches " + fitting.size() + " nodes; "
+            + (exact.isEmpty() ? "give more digits of the node ID, or the address" : "choose " + String.join(" or ", choices)));
+    }
+
+    /** A name counts with and without the short ID, because a namesake may have come or gone since the user read it. */
+    private static boolean isCalled(NodeInfo node, String name) {
+        Uid uid = Uid.parseHex(node.uid());
+        return Names.isSame(NodeNames.withoutId(node.name(), uid), name) || Names.isSame(NodeNames.withId(node.name(), uid), name);
     }
 }

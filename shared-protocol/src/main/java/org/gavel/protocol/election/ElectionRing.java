@@ -88,6 +88,16 @@ final class ElectionRing {
         return members.stream().map(NodeRef::uid).filter(uid -> !dead.contains(uid) && (all || candidates.contains(uid))).toList();
     }
 
+    /** Returns the living members that are not candidates, and only relay tokens. */
+    List<Uid> livingRelays() {
+        List<Uid> standing = livingCandidates();
+        return members.stream().map(NodeRef::uid).filter(uid -> !dead.contains(uid) && !standing.contains(uid)).toList();
+    }
+
+    List<Uid> deadMembers() {
+        return List.copyOf(dead);
+    }
+
     /** The next member in ring order that is neither dead nor skipped; null when this one is alone. */
     NodeRef successor() {
         for (int step = 1; selfIsMember() && step < members.size(); step++) {

@@ -1,6 +1,5 @@
 package org.gavel.protocol.election;
 
-import java.util.List;
 import java.util.function.LongSupplier;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
@@ -75,14 +74,24 @@ final class ElectionTrace {
     }
 
     void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
-        step(kind, subject, sentence, peer, number, null);
+        if (host.tracing()) {
+            host.trace(event(kind, subject, sentence, peer, number)
+                    .with(ring.view().foundation(), epoch.getAsLong(), 0, null));
+        }
     }
 
-    void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number, List<Uid> candidates) {
+    /** Reports this member's nomination, with the part that each member had in the election. */
+    void nominated(Uid sender, long number) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(
-                            host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number)
-                    .with(ring.view().foundation(), epoch.getAsLong(), 0, candidates));
+            String sentence = "own token returned: nominated for epoch " + epoch.getAsLong();
+            host.trace(event(TraceKind.NOMINATED, self, sentence, sender, number)
+                    .with(ring.view().foundation(), epoch.getAsLong(), 0, ring.livingCandidates())
+                    .withMembers(ring.livingRelays(), ring.deadMembers()));
         }
+    }
+
+    private TraceEvent event(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
+        return new TraceEvent(
+                host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number);
     }
 }

@@ -307,7 +307,7 @@ public final class LcrElection {
         hops.abandonToken();
         timers.cancel(Deadline.RETRY);
         timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
-        trace.step(TraceKind.NOMINATED, self.uid(), "own token returned: nominated for epoch " + epoch, sender, number, ring.livingCandidates());
+        trace.nominated(sender, number);
         sendElected(1, false);
         listener.onNominated(epoch);
     }

@@ -30,6 +30,7 @@ import org.gavel.protocol.link.Links;
  * @param shutDown true if the previous leader announced a graceful shutdown
  * @param trigger what raised the suspicion against a silent leader, or null if no event shows it
  * @param reelection why the previous leader was elected again, or null if it was not or no event shows why
+ * @param higher why the nodes with higher IDs did not win, apart from a previous leader that failed
  */
 public record ElectionAccount(
         long group,
@@ -50,7 +51,8 @@ public record ElectionAccount(
         boolean another,
         boolean shutDown,
         Trigger trigger,
-        Reelection reelection) {
+        Reelection reelection,
+        HigherIds higher) {
     public static final long LOST_UNKNOWN = -1;
 
     /** What happened to the previous leader. */
@@ -66,7 +68,12 @@ public record ElectionAccount(
         /** It is still the leader, in a new epoch. */
         ITSELF,
         /** The events do not show what happened. */
-        UNKNOWN
+        UNKNOWN;
+
+        /** Returns whether the previous leader crashed, shut down or stopped responding. */
+        public boolean isFailure() {
+            return this == ENDED || this == SILENT;
+        }
     }
 
     /** Supplies the names under which users know nodes and auctions. */
@@ -99,7 +106,8 @@ public record ElectionAccount(
                 another,
                 shutDown,
                 trigger,
-                reelection);
+                reelection,
+                higher);
     }
 
     public boolean isOfRing() {
@@ -111,11 +119,15 @@ public record ElectionAccount(
      * (highest ID of 3 candidates, 8 messages). No bids lost."
      */
     public String sentence(Names names) {
-        return formerLeader(names) + withId(leader, names) + " " + change(names) + details(names) + "." + losses();
+        // The details name the higher candidates.
+        String others = higher.except((node, reason) -> reason == HigherIds.Reason.UNRETURNED)
+                .sentence(names::node);
+        return formerLeader(names) + withId(leader, names) + " " + change(names) + details(names) + "." + losses()
+                + (others.isEmpty() ? "" : " " + others);
     }
 
     private String formerLeader(Names names) {
-        String name = names.node(leader).equals(names.node(former)) ? withId(former, names) : names.node(former);
+        String name = names.node(former);
         return switch (cause) {
             case FIRST, UNKNOWN -> "";
             case ITSELF -> reelection == null ? "" : reelection.sentence(leader, names) + " " + delay();
@@ -166,7 +178,7 @@ public record ElectionAccount(
     /** Returns the node's name together with its ID, because the ID decides elections. */
     private static String withId(Uid node, Names names) {
         String name = names.node(node);
-        return name.equals(node.shortForm()) ? name : name + " (" + node.shortForm() + ")";
+        return name.endsWith(node.shortForm()) ? name : name + " (" + node.shortForm() + ")";
     }
 
     /** Returns false if a candidate with a higher ID lost, because its token did not return. */

@@ -85,6 +85,8 @@ public final class ElectionAccounts {
     public void add(TraceEvent event) {
         boolean wanted = event.isOfLeadership()
                 || event.isForgetting()
+                || event.is(TraceKind.START)
+                || event.is(TraceKind.LEFT)
                 || switch (event.protocol()) {
                     case "election" -> true;
                     case "heartbeat" -> VERDICTS.contains(event.type());
@@ -217,6 +219,8 @@ public final class ElectionAccounts {
     private static boolean belongsTo(TraceEvent event, ElectionAccount account) {
         if (event.facts() == null) {
             return !account.former().isNobody()
+                    && !event.is(TraceKind.START)
+                    && !event.is(TraceKind.LEFT)
                     && (event.subject().equals(account.former())
                             || event.group() == account.group() && event.node().equals(account.former()));
         }
@@ -256,8 +260,8 @@ public final class ElectionAccounts {
             election = bootstrapEvents(
                     serving, all); // Nodes that find no ring elect one to bootstrap it, before the group exists.
         }
-        TraceEvent nominated =
-                last(election, e -> e.is(TraceKind.NOMINATED) && e.node().equals(serving.node()));
+        TraceEvent nominated = Nominations.corrected(
+                last(election, e -> e.is(TraceKind.NOMINATED) && e.node().equals(serving.node())), election);
         TraceEvent promised = last(own, e -> e.is(TraceKind.PROMISED) && isOf(e, serving));
         // Each attempt uses the next epoch, so a missing epoch means that its events are lost.
         long tries = election.stream().mapToLong(TraceEvent::epoch).distinct().count();
@@ -267,8 +271,9 @@ public final class ElectionAccounts {
                 .filter(e -> e.atMs() <= serving.atMs() && (before == null || e.atMs() >= before.atMs()))
                 .toList();
         Set<Uid> voters = own.stream().map(TraceEvent::node).collect(Collectors.toSet());
+        Suspicions suspicions = Suspicions.behind(term, former, beganMs(recent, latestStart), voters);
         List<TraceEvent> verdicts =
-                first ? List.of() : Suspicions.behind(term, former, beganMs(recent, latestStart), voters);
+                first || mayHideHandOver(serving, former, own, term, suspicions) ? List.of() : suspicions.events();
         List<TraceEvent> notices = all.stream()
                 .filter(e -> e.is(TraceKind.DRAINING)
                         && e.group() == serving.group()
@@ -330,7 +335,67 @@ public final class ElectionAccounts {
                                         && e.facts().log() != serving.facts().log()),
                 verdicts.stream().anyMatch(TraceEvent::isShutdownNotice),
                 Trigger.of(verdicts).orElse(null),
-                cause == Cause.ITSELF ? reelection(verdicts, group, before) : null);
+                cause == Cause.ITSELF ? reelection(verdicts, group, before) : null,
+                HigherIds.of(nominated, knownNodes(all, serving.atMs()), followers(all, serving, formerEpoch))
+                        .except((node, reason) -> cause.isFailure() && node.equals(former)));
+    }
+
+    /**
+     * Returns true if the previous manager may have stepped down, which only its own events would show. Without them,
+     * suspicions explain the election only if the manager was confirmed dead, or if it took no part and the winner's
+     * side had not withdrawn them.
+     *
+     * @param own the group's events since the previous manager's epoch
+     * @param term all events from the start of its term until its successor serves
+     */
+    private static boolean mayHideHandOver(
+            TraceEvent serving, Uid former, List<TraceEvent> own, List<TraceEvent> term, Suspicions suspicions) {
+        if (serving.group() != Links.RING_GROUP
+                || former.equals(serving.node())
+                || own.stream().anyMatch(e -> e.node().equals(former) && e.atMs() <= serving.atMs())
+                || term.stream().anyMatch(e -> e.node().equals(former) && e.is(TraceKind.START))
+                || suspicions.events().stream().anyMatch(TraceEvent::isProofOfEnd)) {
+            return false;
+        }
+        Set<Uid> side = own.stream()
+                .filter(e -> e.is(TraceKind.ELECTED) || e.is(TraceKind.FOLLOWS))
+                .filter(e -> e.subject().equals(serving.node()))
+                .map(TraceEvent::node)
+                .collect(Collectors.toCollection(HashSet::new));
+        side.add(serving.node());
+        return own.stream()
+                        .anyMatch(e -> e.epoch() == serving.epoch()
+                                && e.isReceipt()
+                                && e.peer().equals(former))
+                || !suspicions.isUpheldByAny(side);
+    }
+
+    /** Returns the nodes that followed the previous leader, and had neither left nor been declared dead since. */
+    private static Set<Uid> followers(List<TraceEvent> all, TraceEvent serving, long formerEpoch) {
+        Set<Uid> nodes = new HashSet<>();
+        all.stream().filter(e -> e.atMs() <= serving.atMs()).forEach(event -> {
+            if (event.group() == serving.group() && event.is(TraceKind.FOLLOWS) && event.epoch() == formerEpoch) {
+                nodes.add(event.node());
+            } else if (event.group() == serving.group() && event.is(TraceKind.LEFT)) {
+                nodes.remove(event.node());
+            } else if (event.is(TraceKind.DEAD)) {
+                nodes.remove(event.subject());
+            }
+        });
+        return nodes;
+    }
+
+    /** Returns the nodes that had started or followed a leader by this time, and were not confirmed dead since. */
+    private static Set<Uid> knownNodes(List<TraceEvent> all, long untilMs) {
+        Set<Uid> nodes = new HashSet<>();
+        for (TraceEvent event : all) {
+            if (event.atMs() <= untilMs && (event.isOfLeadership() || event.is(TraceKind.START))) {
+                nodes.add(event.node());
+            } else if (event.atMs() <= untilMs && event.isProofOfEnd()) {
+                nodes.remove(event.subject());
+            }
+        }
+        return nodes;
     }
 
     /** A leader reports its request for a new epoch under the old one, so that event is selected by its time. */
@@ -437,11 +502,10 @@ public final class ElectionAccounts {
      * member.
      */
     private static List<Uid> candidates(TraceEvent nominated, Cause cause, Uid former) {
-        boolean gone = cause == Cause.ENDED || cause == Cause.SILENT;
         return nominated == null || nominated.facts().parties() == null
                 ? List.of()
                 : nominated.facts().parties().stream()
-                        .filter(uid -> !gone || !uid.equals(former))
+                        .filter(uid -> !cause.isFailure() || !uid.equals(former))
                         .toList();
     }
 

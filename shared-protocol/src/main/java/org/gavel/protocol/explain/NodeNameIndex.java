@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -17,9 +18,12 @@ public final class NodeNameIndex implements ElectionAccount.Names {
     private final Map<Uid, String> nodes = new HashMap<>();
     private final Map<Long, String> auctions = new HashMap<>();
 
+    /** The names as they are shown, or null if a name has changed since they were derived. */
+    private Map<Uid, String> distinct;
+
     public void learn(Uid node, String name) {
-        if (!name.isEmpty()) {
-            nodes.put(node, name);
+        if (!name.isEmpty() && !name.equals(nodes.put(node, name))) {
+            distinct = null;
         }
     }
 
@@ -41,8 +45,8 @@ public final class NodeNameIndex implements ElectionAccount.Names {
 
     /** Learns the name of the node that a suspicion or a failure notice is about. */
     public void learn(TraceEvent event) {
-        if (event.protocol().equals("heartbeat") && !event.peerName().isEmpty()) {
-            nodes.putIfAbsent(event.subject(), event.peerName());
+        if (event.protocol().equals("heartbeat") && !nodes.containsKey(event.subject())) {
+            learn(event.subject(), event.peerName());
         }
     }
 
@@ -52,7 +56,10 @@ public final class NodeNameIndex implements ElectionAccount.Names {
 
     @Override
     public String node(Uid uid) {
-        return nodes.getOrDefault(uid, uid.shortForm());
+        if (distinct == null) {
+            distinct = NodeNames.distinct(nodes);
+        }
+        return distinct.getOrDefault(uid, uid.shortForm());
     }
 
     @Override

@@ -29,7 +29,11 @@ final class Suspicions {
         }
     }
 
-    private Suspicions() {}
+    private final List<Episode> episodes;
+
+    private Suspicions(List<Episode> episodes) {
+        this.episodes = episodes;
+    }
 
     /**
      * Returns the suspicions and failure notices that explain an election. Those that were cleared shortly before it
@@ -38,7 +42,7 @@ final class Suspicions {
      * @param events all events from the start of the former leader's term until its successor serves, in causal order
      * @param voters the nodes that took part in the election
      */
-    static List<TraceEvent> behind(List<TraceEvent> events, Uid former, long beganMs, Set<Uid> voters) {
+    static Suspicions behind(List<TraceEvent> events, Uid former, long beganMs, Set<Uid> voters) {
         Map<Uid, Episode> episodes = new LinkedHashMap<>();
         for (TraceEvent event : events) {
             if (event.subject().equals(former)) {
@@ -49,10 +53,19 @@ final class Suspicions {
                 .filter(episode -> isRecent(episode, beganMs, voters) || hasWaitedForQuorum(episode, voters))
                 .toList();
         boolean anyOpen = current.stream().anyMatch(episode -> !episode.cleared);
-        return current.stream()
-                .filter(episode -> !anyOpen || !episode.cleared)
-                .flatMap(episode -> episode.events.stream())
-                .toList();
+        return new Suspicions(
+                current.stream().filter(episode -> !anyOpen || !episode.cleared).toList());
+    }
+
+    List<TraceEvent> events() {
+        return episodes.stream().flatMap(episode -> episode.events.stream()).toList();
+    }
+
+    /** Returns whether one of these nodes had not withdrawn its suspicion. */
+    boolean isUpheldByAny(Set<Uid> nodes) {
+        return episodes.stream()
+                .anyMatch(episode ->
+                        !episode.cleared && nodes.contains(episode.last().node()));
     }
 
     private static void note(Map<Uid, Episode> episodes, TraceEvent event, long beganMs) {

@@ -1,6 +1,14 @@
 package org.gavel.protocol.identity;
 
-/** A pleasant short name for a node that was given none: the same for the same uid. Two nodes may share one; their uids tell them apart. */
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A pleasant short name for a node that was given none: the same for the same uid. Two nodes may share one, and are then shown with their IDs. */
 public final class NodeNames {
     private static final String[] WORDS = ("acorn adder agate alder aloe amber anise apple arbor aspen aster auburn azure badger bamboo basil bay beech "
             + "birch bison bluet bonsai borage bramble briar brook bryony cactus calla camel canary canyon carob cashew cedar cherry chestnut chive cicely "
@@ -19,6 +27,37 @@ public final class NodeNames {
     /** True if a person chose it; what was drawn belongs to nobody. */
     public static boolean isChosen(String name, Uid uid) {
         return !name.isEmpty() && !name.equals(of(uid));
+    }
+
+    /** Returns the names to show and to type. A name that several nodes share gets the short ID, as in "starling-8128". Nothing stores these. */
+    public static Map<Uid, String> distinct(Map<Uid, String> names) {
+        Map<String, Integer> uses = new HashMap<>();
+        names.forEach((uid, name) -> uses.merge(key(name, uid), 1, Integer::sum));
+        Map<Uid, String> distinct = new LinkedHashMap<>(names);
+        distinct.replaceAll((uid, name) -> uses.get(key(name, uid)) > 1 && !name.isEmpty() ? withId(name, uid) : name);
+        return distinct;
+    }
+
+    /** Returns the distinct names of these nodes, in their order, among themselves and the others. */
+    public static List<String> distinct(Collection<NodeRef> nodes, Collection<NodeRef> others) {
+        Map<Uid, String> names = new HashMap<>();
+        Stream.concat(others.stream(), nodes.stream()).forEach(node -> names.put(node.uid(), node.name().isEmpty() ? node.uid().shortForm() : node.name()));
+        return nodes.stream().map(NodeRef::uid).map(distinct(names)::get).toList();
+    }
+
+    /** Returns the name with the node's short ID, which it may have already. */
+    public static String withId(String name, Uid uid) {
+        return withoutId(name, uid) + "-" + uid.shortForm();
+    }
+
+    /** Returns the name without the short ID that {@link #distinct} may have added. */
+    public static String withoutId(String name, Uid uid) {
+        String suffix = "-" + uid.shortForm();
+        return name.endsWith(suffix) ? name.substring(0, name.length() - suffix.length()) : name;
+    }
+
+    private static String key(String name, Uid uid) {
+        return withoutId(name, uid).toLowerCase(Locale.ROOT);
     }
 
     public static String of(Uid uid) {

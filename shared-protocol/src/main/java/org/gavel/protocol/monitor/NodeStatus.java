@@ -59,13 +59,14 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param suspicionWhys why it suspects whom
      * @param supervised    true if it is restarted after a kill, and can be kept down; otherwise null
      * @param faults        the injected faults with their remaining times; null if there are none
+     * @param hostName      the name of its machine; null if the operating system does not tell
      */
     public record Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults) {
+                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName) {
         /** Describes a node without a supervisor and without faults. */
         public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
                        int participants, List<Doubt> suspicionWhys) {
-            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, null, null);
+            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, null, null, null);
         }
     }
 

@@ -43,8 +43,15 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param epoch   of the election, or of the leadership
      * @param index   how far the log reaches that it speaks of, 0 for none: taken over (promised), known committed (all others)
      * @param parties who could have been elected, by the word of the one who was (nominated), or whose promises it had (promised); null for all others
+     * @param relays  the living members that the nominee did not count as candidates; null for other events, and in recordings of earlier versions
+     * @param dead    the members that the nominee believed dead; null where {@code relays} is
      */
-    public record Facts(long log, long epoch, long index, List<Uid> parties) { }
+    public record Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead) {
+        /** Creates the facts of an event that is no nomination. */
+        public Facts(long log, long epoch, long index, List<Uid> parties) {
+            this(log, epoch, index, parties, null, null);
+        }
+    }
 
     /**
      * The log entry that an event concerns. Only the auctioneer's commit has more than the index.
@@ -105,7 +112,17 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** The same with what it says as numbers. */
     public TraceEvent with(long log, long epoch, long index, List<Uid> parties) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, new Facts(log, epoch, index, parties), entry);
+        return with(new Facts(log, epoch, index, parties));
+    }
+
+    /** Returns this nomination with the members that were not candidates. */
+    public TraceEvent withMembers(List<Uid> relays, List<Uid> dead) {
+        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), relays, dead));
+    }
+
+    /** Returns this event with these facts. */
+    public TraceEvent with(Facts newFacts) {
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, newFacts, entry);
     }
 
     /** Returns this event as a step of the command in this entry. */

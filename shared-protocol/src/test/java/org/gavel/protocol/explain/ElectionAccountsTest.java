@@ -156,7 +156,8 @@ class ElectionAccountsTest {
 
         assertThat(sentences())
                 .containsExactly("amber stepped down. fjord (b04f) took over lamp-1 in 1.5 s"
-                        + " (highest ID of 2 candidates, 3 messages). No bids lost.");
+                        + " (highest ID of 2 candidates, 3 messages). No bids lost."
+                        + " amber has a higher ID but was not a candidate.");
     }
 
     @Test
@@ -241,7 +242,22 @@ class ElectionAccountsTest {
         assertThat(sentences())
                 .singleElement()
                 .asString()
-                .contains(" (highest ID whose token returned, unlike that of fjord (b04f), 2 messages).");
+                .endsWith("(only candidate, 2 messages). No bids lost. fjord has a higher ID but was not a candidate.");
+    }
+
+    @Test
+    void shouldNameAHigherCandidateThatWasSkipped() {
+        amberLeadsFirst();
+        epoch = 2;
+        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        happens(CEDAR, "election", "skipped", FJORD, Uid.NOBODY, 0, 0);
+        happens(CEDAR, "election", "nominated", CEDAR, Uid.NOBODY, 0, 0, CEDAR, FJORD);
+        leads(CEDAR, 12, FJORD);
+
+        assertThat(sentences())
+                .singleElement()
+                .asString()
+                .endsWith(" (highest ID whose token returned, unlike that of fjord (b04f)). No bids lost.");
     }
 
     @Test
@@ -397,5 +413,24 @@ class ElectionAccountsTest {
         assertThat(sentences())
                 .containsExactly(
                         "fjord (b04f) is the first manager.", "amber (c000) is the first manager of another ring.");
+    }
+
+    /** Fjord suspected the manager during a partition, followed it again, and then took over from it. */
+    @Test
+    void shouldNotCallAHandOverASilenceWhenTheFormerManagersEventsAreMissing() {
+        group = Links.RING_GROUP;
+        happens(FJORD, "replication", "led", CEDAR, Uid.NOBODY, 0, 1);
+        verdict(FJORD, CEDAR, "cedar is dead: silent for 6 s");
+        nowMs += 2_000;
+        happens(FJORD, "replication", "follows", CEDAR, Uid.NOBODY, 0, 5);
+        nowMs += 6_000;
+        epoch = 2;
+        happens(FJORD, "election", "token-sent", FJORD, CEDAR, 1, 0);
+        happens(FJORD, "election", "nominated", FJORD, CEDAR, 2, 0, FJORD, CEDAR);
+        leads(FJORD, 5);
+
+        assertThat(sentences())
+                .containsExactly(
+                        "fjord (b04f) took over as manager (highest ID of 2 candidates, at least 2 messages).");
     }
 }

@@ -54,7 +54,12 @@ class EndedProcessTest {
         pair.hint(2, HintKind.PORT_UNREACHABLE);
         pair.network.runFor(100);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
-        assertThat(pair.network.traces.stream().filter(event -> event.protocol().equals("heartbeat")).toList().get(1).isProofOfEnd()).isTrue();
+        assertThat(pair.network.traces.stream()
+                        .filter(event -> event.protocol().equals("heartbeat"))
+                        .toList()
+                        .get(1)
+                        .isProofOfEnd())
+                .isTrue();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.gavel.protocol.explain.MessageKey;
+import org.gavel.protocol.explain.Nominations;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
@@ -99,7 +100,9 @@ final class Attempt {
     Set<Uid> candidates(Uid winner) {
         Set<Uid> candidates = new TreeSet<>();
         hops.values().forEach(hop -> candidates.add(hop.candidate()));
-        nomination(winner).map(event -> event.facts().parties()).ifPresent(candidates::addAll);
+        nomination(winner)
+                .map(event -> Nominations.corrected(event, events).facts().parties())
+                .ifPresent(candidates::addAll);
         candidates.remove(Uid.NOBODY);
         return candidates;
     }

@@ -86,7 +86,9 @@ final class Captions {
                 headline,
                 evidence.former().isNobody()
                         ? "Only the nodes of this auction are candidates."
-                        : "Only this auction's followers are candidates, because they store its bids.");
+                        : relayed
+                                ? "Only the followers that vote are candidates. A spare just relays tokens."
+                                : "Only this auction's followers are candidates, because they store its bids.");
     }
 
     /** Words the arrival of one token, which its receiver compares with the rival ID. */

@@ -1,10 +1,13 @@
 package org.gavel.desktop.model.election;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * The steps of an election as far as they are known. A newer script with the same ID replaces this one.
@@ -18,6 +21,8 @@ import org.gavel.protocol.link.Links;
  * @param nominees the nodes that may already be leading, and must not be shown so before the last step
  * @param candidates the candidates as the winner counted them; empty until one is nominated
  * @param relays the nodes that passed tokens on without being candidates
+ * @param members the living nodes of the group just before the election
+ * @param nomination the winner's nomination, or null if it has not been reported
  * @param endedMs when the new leader began to serve, on the feed's clock
  * @param steps at least one step; those of a finished election end with {@link Stage#LEADER}
  */
@@ -31,6 +36,8 @@ public record ElectionScript(
         Set<Uid> nominees,
         Set<Uid> candidates,
         Set<Uid> relays,
+        Set<Uid> members,
+        TraceEvent nomination,
         long endedMs,
         List<Step> steps) {
     public boolean isFinished() {
@@ -40,6 +47,12 @@ public record ElectionScript(
     /** Returns whether the previous leader has won again. */
     public boolean isReElection() {
         return isFinished() && leader.equals(former);
+    }
+
+    /** Returns why the nodes with higher IDs did not win, apart from a previous leader that failed. */
+    public HigherIds higherIds(Collection<Uid> nodes) {
+        return HigherIds.of(nomination, nodes, members)
+                .except((node, reason) -> cause.isFailure() && node.equals(former));
     }
 
     public boolean isOfRing() {

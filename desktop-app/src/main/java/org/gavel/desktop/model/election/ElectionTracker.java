@@ -133,8 +133,12 @@ public final class ElectionTracker {
     /** Returns the group's unfinished election, which is opened if there is none. */
     private TrackedElection running(long group, long nowMs) {
         return last(group, false).orElseGet(() -> {
-            TrackedElection opened =
-                    new TrackedElection(++lastId, group, leaders.getOrDefault(group, Uid.NOBODY), nowMs);
+            TrackedElection opened = new TrackedElection(
+                    ++lastId,
+                    group,
+                    leaders.getOrDefault(group, Uid.NOBODY),
+                    offices.getOrDefault(group, Office.UNKNOWN).living(),
+                    nowMs);
             verdicts.stream()
                     .filter(event -> isAboutFormer(event, opened) && nowMs - event.atMs() <= VERDICT_AGE_MAX_MS)
                     .forEach(event -> opened.add(event, nowMs));
@@ -175,7 +179,11 @@ public final class ElectionTracker {
         for (Uid node : office.claimants()) {
             boolean risen =
                     before.members().contains(node) && !before.claimants().contains(node);
-            if (risen
+            if (risen && !node.equals(known) && before.overdue().contains(node)) {
+                // It was elected while the app could not hear it. That election is over, and was not the one seen here.
+                last(group, false).ifPresent(elections::remove);
+                leaders.put(group, node);
+            } else if (risen
                     && !node.equals(known)
                     && (!known.isNobody() || last(group, false).isPresent())) {
                 running(group, nowMs).claim(node, nowMs);

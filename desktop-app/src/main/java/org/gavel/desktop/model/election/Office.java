@@ -10,9 +10,10 @@ import org.gavel.protocol.identity.Uid;
  * @param members the nodes of the group, dead ones included
  * @param claimants the members whose last status says that they lead
  * @param living the members that are alive
+ * @param overdue the members whose last status is older than a heartbeat
  */
-public record Office(String auctionId, Set<Uid> members, Set<Uid> claimants, Set<Uid> living) {
-    static final Office UNKNOWN = new Office("", Set.of(), Set.of(), Set.of());
+public record Office(String auctionId, Set<Uid> members, Set<Uid> claimants, Set<Uid> living, Set<Uid> overdue) {
+    static final Office UNKNOWN = new Office("", Set.of(), Set.of(), Set.of(), Set.of());
 
     /** Returns whether the node is alive and says that it leads. */
     boolean isHeldBy(Uid node) {

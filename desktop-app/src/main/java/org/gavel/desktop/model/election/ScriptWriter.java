@@ -15,8 +15,8 @@ import org.gavel.desktop.model.election.Step.Caption;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
 import org.gavel.protocol.explain.CausalOrder;
-import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount.Names;
+import org.gavel.protocol.explain.Nominations;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
@@ -66,7 +66,7 @@ public final class ScriptWriter {
     }
 
     /** Returns the script. The claimant is a node whose status says that it leads, or NOBODY. */
-    ElectionScript script(long id, String auctionId, Uid claimant, long endedMs) {
+    ElectionScript script(long id, String auctionId, Set<Uid> members, Uid claimant, long endedMs) {
         Set<Uid> hidden = new HashSet<>(nominees);
         hidden.add(claimant);
         hidden.add(evidence.leader());
@@ -84,6 +84,8 @@ public final class ScriptWriter {
                         .map(TraceEvent::node)
                         .filter(node -> !counted.contains(node))
                         .collect(Collectors.toUnmodifiableSet()),
+                members,
+                Nominations.corrected(by(evidence.leader(), TraceKind.NOMINATED).orElse(null), events),
                 endedMs,
                 steps());
     }
@@ -153,8 +155,8 @@ public final class ScriptWriter {
 
     private void writeAttempt(Attempt attempt, boolean succeeds) {
         Set<Uid> candidates = attempt.candidates(evidence.leader());
-        boolean failed = evidence.cause() == Cause.ENDED || evidence.cause() == Cause.SILENT;
-        if (failed && attempt.events().stream().noneMatch(event -> event.node().equals(evidence.former()))) {
+        if (evidence.cause().isFailure()
+                && attempt.events().stream().noneMatch(event -> event.node().equals(evidence.former()))) {
             candidates.remove(evidence.former());
         }
         TokenSteps travel = new TokenSteps(attempt, captions, Set.copyOf(candidates));

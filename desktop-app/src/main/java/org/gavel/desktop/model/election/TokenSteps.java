@@ -160,7 +160,10 @@ final class TokenSteps {
         for (Hop hop : due) {
             depart(hop);
             int index = hop.round() - first;
-            flights.add(landing(hop, new Span(index / count, (index + 1) / count), ""));
+            Flight flight = landing(hop, new Span(index / count, (index + 1) / count), "");
+            flights.removeIf(
+                    copy -> isSameToken(hop, copy.candidate()) && copy.time().equals(flight.time()));
+            flights.add(flight);
         }
         List<Uid> discarded = due.stream()
                 .filter(hop -> hop.fate() == Fate.DISCARDED && !hop.candidate().isNobody())
@@ -185,9 +188,37 @@ final class TokenSteps {
                 .toList();
     }
 
+    /**
+     * Returns the waiting hops that are drawn, at most one for each token. A token has several if it was sent again, or
+     * if the receipt of an earlier hop was not reported.
+     */
+    private List<Hop> drawn(Hop arriving) {
+        List<Hop> waiting = waiting();
+        Map<Uid, Hop> chosen = new HashMap<>();
+        for (Hop hop : waiting) {
+            boolean overtaken = !hop.hasEnded()
+                    && hops.subList(hops.indexOf(hop), hops.size()).stream()
+                            .anyMatch(later -> arrived.contains(later) && isSameToken(later, hop.candidate()));
+            if (!overtaken) {
+                chosen.merge(hop.candidate(), hop, (earlier, later) -> earlier.hasEnded() ? earlier : later);
+            }
+        }
+        if (arriving != null) {
+            chosen.put(arriving.candidate(), arriving);
+        }
+        return waiting.stream()
+                .filter(hop -> hop.candidate().isNobody() || chosen.get(hop.candidate()) == hop)
+                .toList();
+    }
+
+    /** Each node that starts an election without being a candidate sends an empty token of its own. */
+    private static boolean isSameToken(Hop hop, Uid candidate) {
+        return !candidate.isNobody() && hop.candidate().equals(candidate);
+    }
+
     /** Moves the waiting tokens, apart from the one that arrives, to their resting places. */
     private List<Flight> rest(Hop arriving) {
-        List<Hop> waiting = waiting();
+        List<Hop> waiting = drawn(arriving);
         Map<Uid, List<Hop>> links = waiting.stream().collect(Collectors.groupingBy(Hop::from));
         List<Flight> flights = new ArrayList<>();
         for (Hop hop : waiting) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.model.election;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Set;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -16,6 +17,7 @@ final class TrackedElection {
     private final long id;
     private final long group;
     private final Uid former;
+    private final Set<Uid> members;
     private final long openedMs;
     private final List<TraceEvent> events = new ArrayList<>();
     private String auctionId = "";
@@ -27,10 +29,11 @@ final class TrackedElection {
     private long activeMs;
     private ElectionScript script;
 
-    TrackedElection(long id, long group, Uid former, long nowMs) {
+    TrackedElection(long id, long group, Uid former, Set<Uid> members, long nowMs) {
         this.id = id;
         this.group = group;
         this.former = former;
+        this.members = members;
         openedMs = nowMs;
         activeMs = nowMs;
     }
@@ -125,7 +128,7 @@ final class TrackedElection {
     ElectionScript script(Names names) {
         if (script == null) {
             script = new ScriptWriter(new ElectionEvidence(group, former, leader, events), names)
-                    .script(id, auctionId, claimant, endedMs);
+                    .script(id, auctionId, members, claimant, endedMs);
         }
         return script;
     }

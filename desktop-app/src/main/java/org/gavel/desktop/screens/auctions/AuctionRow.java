@@ -17,13 +17,14 @@ import org.gavel.node.text.Durations;
  * @param minimumCents what the next bid must reach; -1 if none would be taken
  * @param leftMs       time left; 0 when over, -1 while unknown
  * @param paused    the auction's clock is paused
+ * @param outOfReach   the auction may be running without the app, so that all else is only the last known state
  * @param belowReserve there are bids, and it would not be sold for the highest
  * @param mine         what the person has to do with it
  * @param result       when it is over: 'sold to zed for 70.00'; else empty
  * @param sale         whether it is a sale of many lots
  */
 public record AuctionRow(String auctionId, String title, State state, long priceCents, String leader, long bids, long minimumCents, long leftMs,
-                         boolean paused, boolean belowReserve, Mine mine, String result, MoneyFormat money, boolean sale) {
+                         boolean paused, boolean outOfReach, boolean belowReserve, Mine mine, String result, MoneyFormat money, boolean sale) {
     /** The state that the board shows. */
     public enum State {
         PENDING, ELECTING, PREPARED, RUNNING, PAUSED, NO_QUORUM, CLOSED, FINISHED;
@@ -44,7 +45,7 @@ public record AuctionRow(String auctionId, String title, State state, long price
 
     /** Returns the time left for a table. */
     String remaining() {
-        return isOver() ? "ended" : leftMs < 0 ? "–" : Durations.clock(leftMs);
+        return isOver() ? "ended" : outOfReach ? "unknown" : leftMs < 0 ? "–" : Durations.clock(leftMs);
     }
 
     /** Returns the formatted price. That of a sale is its lowest start price before the first bid, and then the total of its high bids. */

@@ -12,6 +12,7 @@ import org.gavel.desktop.screens.sale.LotText;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.text.PlainText;
 
@@ -20,25 +21,26 @@ final class AuctionViews {
     private AuctionViews() {}
 
     static ItemView item(BoardEntry entry, PublishedPhotos photos) {
+        return item(entry, photos.ofItem(entry.row().sale() ? "" : entry.info().itemId()));
+    }
+
+    static ItemView item(BoardEntry entry, Photo photo) {
         AuctionRow row = entry.row();
         Long buyNowCents = row.isOver() || row.sale() ? null : entry.info().buyNowCents();
         String buyNow = buyNowCents == null ? "" : row.money().format(buyNowCents);
         String caption = row.sale()
                 ? row.isOver() ? "At the hammer" : ""
                 : ItemView.Price.captionOf(row.bids(), row.isOver(), row.belowReserve());
-        return new ItemView(
+        ItemView item = new ItemView(
                 row.auctionId(),
                 new ItemView.About(
-                        row.sale() ? "Sale" : row.auctionId(),
-                        row.title(),
-                        entry.description(),
-                        photos.ofItem(row.sale() ? "" : entry.info().itemId()),
-                        true),
+                        row.sale() ? "Sale" : row.auctionId(), row.title(), entry.description(), photo, true),
                 new ItemView.Price(caption, row.price(), row.bids(), buyNow, ""),
                 clock(row),
                 badge(row),
                 status(row),
                 listing(row));
+        return row.outOfReach() ? item.outOfReach() : item;
     }
 
     /** Returns what a recording knows of an auction, which is only its ID. */
@@ -115,7 +117,7 @@ final class AuctionViews {
                     case SOLD, UNSOLD ->
                         new SaleNotification(
                                 id, "", "Your auction of " + row.title() + " has ended", row.result(), false);
-                    case NOTHING, JOINED, SELLING, LEADING, PARTNER, TOO_LOW, BOUGHT -> null;
+                    case NOTHING, JOINED, SELLING, LEADING, UNKNOWN, PARTNER, TOO_LOW, BOUGHT -> null;
                 });
     }
 
@@ -129,7 +131,7 @@ final class AuctionViews {
                 row.isOver() ? "" : row.money().format(row.minimumCents()),
                 row.remaining(),
                 row.mine().label(),
-                !row.isOver() && (row.mine().isHighBidder() || row.mine() == Mine.OUTBID),
+                !row.isOver() && row.mine().isBidding(),
                 row.isOver(),
                 row.paused(),
                 row.money());
@@ -138,7 +140,9 @@ final class AuctionViews {
     static BidStanding standing(BoardEntry entry, boolean readOnly, ClusterView view) {
         AuctionRow row = entry.row();
         boolean delayed = !row.isOver()
-                && (row.state() != AuctionRow.State.RUNNING || !entry.notice().isEmpty());
+                && (row.state() != AuctionRow.State.RUNNING
+                        || row.outOfReach()
+                        || !entry.notice().isEmpty());
         return new BidStanding(
                 row.priceCents(),
                 row.minimumCents(),
@@ -161,6 +165,7 @@ final class AuctionViews {
                 lot != null && row.mine().isHighBidder() ? lot.maximumCents() : null,
                 lot != null ? lot.buyNowCents() : null,
                 false,
+                0,
                 0);
     }
 
@@ -180,14 +185,26 @@ final class AuctionViews {
         if (!view.isStale()) {
             return "";
         }
-        return view.power().isCut() ? "Bidding is paused until the power is back." : "The auction is not responding.";
+        return view.power().isCut() ? "Bidding is paused until the power is back." : BidStanding.OUT_OF_REACH;
     }
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     static String delayMessage(BoardEntry entry, ClusterView view) {
         AuctionRow.State state = entry.row().state();
+        if (entry.row().outOfReach()) {
+            AuctionInfo.Copies copies = entry.info().copies();
+            return copies == null || copies.missing().isEmpty()
+                    ? BidStanding.OUT_OF_REACH
+                    : BidStanding.outOfReach(PlainText.line(String.join(" and ", copies.missing())));
+        }
         if (state == AuctionRow.State.NO_QUORUM) {
             return PlainText.line(entry.info().notice()) + ".";
+        }
+        // A sale's page has no state chip that could show the notice.
+        if (state == AuctionRow.State.PAUSED
+                && entry.row().sale()
+                && !entry.notice().isEmpty()) {
+            return "Too few of the sale's computers are responding (" + PlainText.line(entry.notice()) + ").";
         }
         if (state == AuctionRow.State.PENDING
                 || entry.row().bids() == 0 && entry.sale().log().isEmpty()) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.gavel.desktop.model.AuctionReach;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.SampleItems;
@@ -32,6 +33,9 @@ final class BoardEntry {
     private boolean followedAfterEnd;
     /** The time of the manager's report when the stream broke off. It is opened again with the next report. */
     private long brokenOffMs = Long.MIN_VALUE;
+
+    /** When the auction was last out of reach. */
+    private long outOfReachMs = Long.MIN_VALUE;
 
     private String notice = "";
     private List<BidLine> savedBids;
@@ -88,6 +92,11 @@ final class BoardEntry {
     AuctionRow updateRow(ItemInfo item, ClusterView view, Consumer<SaleNotification> notifications) {
         AuctionRow before = row;
         listed = item;
+        if (AuctionReach.isOutOfReach(info, view)) {
+            outOfReachMs = view.nowMs();
+        }
+        // Nodes respond again a moment before the app has learnt what it missed.
+        sale.outOfReach(!isOver() && Math.max(view.market().atMs(), sale.log().heardMs()) <= outOfReachMs);
         row = info.isSale() ? BoardRows.ofSale(info, sale, view) : BoardRows.ofItem(info, sale, clock, view);
         sale.clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused());
         sale.log().setCountdownMs(row.isOver() ? -1 : row.leftMs());

@@ -55,6 +55,7 @@ final class BoardRows {
                 !over && newer && lot.isOpen() ? lot.minimumCents() : -1,
                 leftMs,
                 !over && !starting && clock.isStopped(),
+                !over && single.isOutOfReach(),
                 !over && belowReserve,
                 single.isKnown() ? mine(info, single, newer, over) : Mine.NOTHING,
                 over ? result(info, single, leader, money) : "",
@@ -82,15 +83,7 @@ final class BoardRows {
     /** Builds the row for a sale, with its total and the user's status across all its lots. */
     static AuctionRow ofSale(AuctionInfo info, SaleModel sale, ClusterView view) {
         boolean over = info.status().isOver() || sale.isOver();
-        Mine mine = Mine.NOTHING;
-        if (sale.isKnown()) {
-            SaleModel.MyLots own = sale.mine();
-            mine = own.outbid() > 0
-                    ? Mine.OUTBID
-                    : own.leading() > 0
-                            ? Mine.LEADING
-                            : sale.isClerk() && !over ? Mine.SELLING : own.won() > 0 ? Mine.WON : Mine.NOTHING;
-        }
+        Mine mine = sale.isKnown() ? mine(sale, over) : Mine.NOTHING;
         State state = state(info, over, view);
         boolean prepared = sale.isKnown()
                 && sale.info().phase() == SalePhase.PREPARED
@@ -105,11 +98,29 @@ final class BoardRows {
                 -1,
                 over ? 0 : -1,
                 !over && Countdown.standsStill(info, view),
+                !over && sale.isOutOfReach(),
                 false,
                 mine,
                 !over ? "" : !sale.isKnown() ? "ended" : sale.soldSummary(),
                 !sale.isKnown() ? MoneyFormat.PLAIN : sale.money(),
                 true);
+    }
+
+    private static Mine mine(SaleModel sale, boolean over) {
+        SaleModel.MyLots own = sale.mine();
+        if (own.outbid() > 0) {
+            return Mine.OUTBID;
+        }
+        if (own.leading() > 0) {
+            return sale.isOutOfReach() ? Mine.UNKNOWN : Mine.LEADING;
+        }
+        if (own.partners() > 0 && !over) {
+            return Mine.PARTNER;
+        }
+        if (sale.isClerk() && !over) {
+            return Mine.SELLING;
+        }
+        return own.won() > 0 ? Mine.WON : own.partners() > 0 ? Mine.PARTNER : Mine.NOTHING;
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
@@ -151,7 +162,7 @@ final class BoardRows {
                     : !hasBid ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
         }
         if (leads) {
-            return !newer ? Mine.JOINED : row.mine() == Mine.TOO_LOW ? Mine.TOO_LOW : Mine.LEADING;
+            return !newer ? Mine.JOINED : row.mine().isHighBidder() ? row.mine() : Mine.LEADING;
         }
         return hasBid ? Mine.OUTBID : single.user().isPresent() ? Mine.JOINED : Mine.NOTHING;
     }

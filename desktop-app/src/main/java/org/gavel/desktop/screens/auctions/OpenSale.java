@@ -25,6 +25,9 @@ final class OpenSale {
     private final SaleStart start;
     private SaleForm form;
     private boolean preparing;
+    /** Whether the form may hold input or an error. An unused one is kept, because a new one takes time to build. */
+    private boolean formUsed;
+
     private final Runnable changed;
     private BoardModel auctions;
     private String opened = "";
@@ -63,6 +66,7 @@ final class OpenSale {
     private void prepare(boolean now) {
         preparing = now;
         leftByUser |= now;
+        formUsed |= now;
         opened = now ? "" : opened;
         changed.run();
         if (now) {
@@ -113,12 +117,17 @@ final class OpenSale {
         lookUps = new SaleLookUps(fresh, id -> desk.house().sale(id), desk.ui(), changed);
     }
 
-    /** Resets the selection, because another feed has other sales. */
+    /** Resets the selection and the form, because another feed has other sales. */
     void forget() {
         opened = "";
         leftByUser = false;
         preparing = false;
         page.forget();
+        start.forget();
+        if (formUsed) {
+            formUsed = false;
+            form = emptyForm();
+        }
     }
 
     SalePage page() {
@@ -172,7 +181,7 @@ final class OpenSale {
             // An event has a banner for a delay.
             boolean explained = desk.event().isEmpty()
                     && auctions.row(opened)
-                            .filter(row -> row.state().isStalled())
+                            .filter(row -> row.state().isStalled() || row.outOfReach())
                             .isPresent();
             page.show(
                     auctions.sale(opened),

@@ -174,9 +174,9 @@ final class StartController {
                 : Failures.message(failure);
     }
 
-    /** Forgets the items of the previous feed. */
+    /** Forgets the items, the input and the error of the previous feed. */
     void forget() {
-        items.clear();
+        clear();
     }
 
     boolean isSampleStarting() {

@@ -54,6 +54,7 @@ public final class BidFormModel {
     /** How many to buy at a fixed price, or 0 if the item takes bids. */
     private int count;
 
+    private int boughtWhenSent;
     private boolean suggested = true;
     /** The time before which the suggested amount is too new to be sent. */
     private long readAtMs = Long.MIN_VALUE;
@@ -75,6 +76,7 @@ public final class BidFormModel {
 
     /** Updates the auction's current state. */
     public void market(BidStanding now, long atMs) {
+        int boughtBefore = standing.options().bought();
         standing = now;
         count = Math.min(Math.max(1, count), now.options().countMax());
         if (isCounting()) { // The clerk may have given the lot a fixed price since the user typed.
@@ -92,6 +94,10 @@ public final class BidFormModel {
             // There is no point in confirming an offer that would be rejected.
             become(Phase.EDITING, "");
         }
+        if (showsPurchase()
+                && (now.options().bought() < boughtBefore || !isCounting() || now.priceCents() != offer.cents())) {
+            become(Phase.EDITING, ""); // The clerk has undone a purchase, or changed the lot.
+        }
         if (phase == Phase.UNANSWERED && offer.kind() != BidKind.BID) {
             settleFromStanding();
         }
@@ -104,11 +110,27 @@ public final class BidFormModel {
         }
     }
 
-    /** A maximum that places no bid has no event, and the fate of a purchase shows in the item's status. */
+    private boolean showsPurchase() {
+        return phase == Phase.ACCEPTED && offer != null && offer.count() > 0;
+    }
+
+    /** Drops the confirmation of a purchase, because the user has turned to another lot. */
+    public void leave() {
+        if (showsPurchase()) {
+            become(Phase.EDITING, "");
+        }
+    }
+
+    /**
+     * A maximum that places no bid has no event, and the fate of a buy-now shows in the item's status once it has
+     * ended. A pause settles nothing.
+     */
     private void settleFromStanding() {
         if (offer.kind() == BidKind.MAXIMUM && isOwnMaximum(offer.cents())) {
             settled(true, acceptance());
-        } else if (!isOpen()) {
+        } else if (offer.count() > 0 && standing.options().bought() >= boughtWhenSent + offer.count()) {
+            settled(true, acceptance());
+        } else if (offer.count() == 0 && !isOpen() && standing.minimumCents() < 0) {
             become(Phase.EDITING, "");
         }
     }
@@ -292,6 +314,7 @@ public final class BidFormModel {
 
     private Optional<Offer> send() {
         become(Phase.SENDING, "");
+        boughtWhenSent = standing.options().bought();
         return Optional.of(offer);
     }
 

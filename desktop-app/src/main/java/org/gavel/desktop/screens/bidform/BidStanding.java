@@ -28,6 +28,9 @@ public record BidStanding(
         Options options) {
     public static final BidStanding NONE = closed("No auction is selected.");
 
+    /** Says that the app cannot tell what the auction does. */
+    public static final String OUT_OF_REACH = outOfReach("the auction");
+
     /**
      * The ways to bid besides a plain bid.
      *
@@ -35,10 +38,16 @@ public record BidStanding(
      * @param buyNowCents the buy-now price while it is offered, or null
      * @param acceptable whether a clerk may sell at a maximum that stays below the reserve
      * @param countMax how many one purchase at a fixed price may take, or 0 if the item takes bids
+     * @param bought how many the user has bought at the fixed price
      */
     public record Options(
-            boolean takesMaximums, Long maximumCents, Long buyNowCents, boolean acceptable, int countMax) {
-        public static final Options NONE = new Options(false, null, null, false, 0);
+            boolean takesMaximums, Long maximumCents, Long buyNowCents, boolean acceptable, int countMax, int bought) {
+        public static final Options NONE = new Options(false, null, null, false, 0, 0);
+    }
+
+    /** Returns the sentence for an auction that may be running without the app, which cannot reach these nodes. */
+    public static String outOfReach(String missing) {
+        return "No contact with " + missing + ". Bidding is paused, or continues without this computer.";
     }
 
     /** Returns a state in which nobody can bid, for this reason. */

@@ -2,6 +2,8 @@ package org.gavel.desktop.screens.bidform;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.text.Durations;
 
 /**
@@ -47,6 +49,10 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
             return bids == 0 ? "Start price" : over ? "Final bid" : open;
         }
 
+        private Price lastKnown() {
+            return new Price(caption.isEmpty() ? "" : "Last known price", amount, bids, buyNow, stock);
+        }
+
         String bidsText() {
             return !stock.isEmpty() ? stock : bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
         }
@@ -57,9 +63,16 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      *
      * @param leftMs the time left, or -1 if there is no closing time or it is unknown
      * @param stopped whether the clock is paused
+     * @param unknown whether the app cannot tell if the clock runs
      */
-    public record Clock(Section section, long leftMs, boolean stopped) {
+    public record Clock(Section section, long leftMs, boolean stopped, boolean unknown) {
         public static final Clock ENDED = new Clock(Section.ENDED, -1, false);
+        private static final Clock UNKNOWN = new Clock(Section.OPEN, -1, false, true);
+
+        /** Creates a clock whose state is known. */
+        public Clock(Section section, long leftMs, boolean stopped) {
+            this(section, leftMs, stopped, false);
+        }
 
         /** Keeps whole seconds only, so that a view changes once a second. */
         public Clock {
@@ -71,16 +84,16 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
         }
 
         boolean needsAttention() {
-            return section == Section.OPEN && (stopped || isEndingSoon());
+            return section == Section.OPEN && (stopped || unknown || isEndingSoon());
         }
 
         String caption() {
-            return section != Section.OPEN ? "" : stopped ? "Clock stopped" : leftMs < 0 ? "" : "Time left";
+            return section != Section.OPEN ? "" : stopped ? "Clock stopped" : leftMs < 0 && !unknown ? "" : "Time left";
         }
 
         String figure() {
             return switch (section) {
-                case OPEN -> leftMs >= 0 ? Durations.clock(leftMs) : stopped ? "Paused" : "Open";
+                case OPEN -> leftMs >= 0 ? Durations.clock(leftMs) : stopped ? "Paused" : unknown ? "Unknown" : "Open";
                 case UPCOMING -> "Upcoming";
                 case ENDED -> "Ended";
             };
@@ -101,6 +114,30 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      */
     public record Listing(Mine mine, boolean starred, String leader, String state, String style, String keywords) {}
 
+    /** Returns this item as it is shown while its auction may be running without the app. */
+    public ItemView outOfReach() {
+        if (clock.section() != Section.OPEN) {
+            return this;
+        }
+        boolean qualified = listing.mine() == Mine.UNKNOWN
+                || listing.mine() == Mine.BOUGHT
+                || price.caption().isEmpty();
+        return new ItemView(
+                key,
+                about,
+                price.lastKnown(),
+                Clock.UNKNOWN,
+                badge,
+                qualified ? status : "At last contact: " + status,
+                new Listing(
+                        listing.mine(),
+                        listing.starred(),
+                        listing.leader(),
+                        "unknown",
+                        listing.style(),
+                        listing.keywords()));
+    }
+
     /** Returns whether every word is a prefix of the key, or occurs in the title, description or keywords. */
     boolean hasAll(List<String> words) {
         return words.stream()
@@ -116,6 +153,14 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
 
     /** Returns the text for a screen reader. */
     String spoken() {
-        return String.join(", ", about.title(), about.label(), price.amount(), clock.phrase(), status);
+        return Stream.of(
+                        about.title(),
+                        about.label(),
+                        price.amount(),
+                        clock.phrase(),
+                        listing.mine().label(),
+                        status)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -9,8 +9,10 @@ public enum Mine {
     /** The user's bid is the highest, but it cannot win because it is below the reserve. */
     TOO_LOW("too low", Badge.BELOW_RESERVE),
     OUTBID("outbid", Badge.OUTBID),
-    /** The user has bid, and another paddle of the user's bill is the high bidder. */
-    PARTNER("partner leads", Badge.PARTNER),
+    /** The user was winning when the app lost contact with the auction. */
+    UNKNOWN("unknown", Badge.UNKNOWN),
+    /** The user has bid, and another paddle of the user's bill is the high bidder or has won. */
+    PARTNER("partner's", Badge.PARTNER),
     WON("won", Badge.WON),
     LOST("lost", Badge.LOST),
     /** The user has bought at the fixed price. */
@@ -42,6 +44,7 @@ public enum Mine {
     public String statusOr(String otherwise, String leader, String price) {
         return switch (this) {
             case LEADING -> "You are winning.";
+            case UNKNOWN -> "Unknown: you may be outbid.";
             case TOO_LOW -> "Your bid is below the reserve and can't win.";
             case OUTBID -> "Outbid. " + leader + " bid " + price + ".";
             default -> otherwise;
@@ -49,7 +52,12 @@ public enum Mine {
     }
 
     public boolean isHighBidder() {
-        return this == LEADING || this == TOO_LOW;
+        return this == LEADING || this == TOO_LOW || this == UNKNOWN;
+    }
+
+    /** Returns whether the user has a bid at stake while the auction runs. */
+    public boolean isBidding() {
+        return isHighBidder() || this == OUTBID || this == PARTNER;
     }
 
     public boolean isGood() {

@@ -15,7 +15,6 @@ import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /** Presents the elections of one ring: the step bar, the Tokens card and the result card. */
 public final class ElectionPanel {
@@ -117,8 +116,11 @@ public final class ElectionPanel {
             player.outcome().ifPresent(outcome -> {
                 ElectionScript script = outcome.script();
                 String item = isCompact() ? "" : item(script);
-                result.show(
-                        ResultModel.of(script, outcome.view(), view.elections().of(script), item));
+                ResultModel model =
+                        ResultModel.of(script, outcome.view(), view.elections().of(script), item);
+                result.show(player.successor()
+                        .map(manager -> model.followedBy(view.nameOf(manager)))
+                        .orElse(model));
             });
         }
     }
@@ -161,7 +163,7 @@ public final class ElectionPanel {
                 .map(Playback::script)
                 .or(() -> player.outcome().map(ElectionPlayer.Outcome::script))
                 .filter(ElectionScript::isFinished)
-                .filter(script -> script.cause() != Cause.ENDED && script.cause() != Cause.SILENT)
+                .filter(script -> !script.cause().isFailure())
                 .isPresent();
     }
 

@@ -37,6 +37,9 @@ final class ElectionPlayer {
     /** Steps hurry once the present has been waiting for this long, measured at normal pace. */
     static final long HURRY_AFTER_MS = 25_000;
 
+    /** A user may be reading a result card for this long. */
+    static final long READING_MS = 60_000;
+
     /** A waiting election's result is hidden only if it came this shortly before the instant on show. */
     private static final long SIMULTANEOUS_MS = 3_000;
 
@@ -61,6 +64,7 @@ final class ElectionPlayer {
     private long lastMs;
     private ClusterView latest = ClusterView.EMPTY;
     private Outcome outcome;
+    private long concludedMs;
     /** The election that the user asked to replay, or null. */
     private Election focus;
     /** The outcome that is being played again, or null. */
@@ -147,7 +151,7 @@ final class ElectionPlayer {
 
         for (ElectionScript script : view.elections().scripts()) {
             // A leader that has only begun a new epoch leaves no change to show.
-            if (script.cause() == Cause.ITSELF || isInTheWay(script, view)) {
+            if (script.cause() == Cause.ITSELF || isInTheWay(script, view) || wouldCoverFailure(script)) {
                 settled.put(script.id(), true);
                 queue.removeIf(playback -> playback.script().id() == script.id());
             } else if (!settled.containsKey(script.id()) && !isUnfounded(script, view)) {
@@ -165,6 +169,24 @@ final class ElectionPlayer {
         while (queue.size() > QUEUE_MAX) {
             queue.remove(queue.get(0) == current ? 1 : 0);
         }
+    }
+
+    /**
+     * Returns whether the script is a handover that would take the place of a failure's result. A restarted manager
+     * causes one a few seconds after its return.
+     */
+    private boolean wouldCoverFailure(ElectionScript script) {
+        if (!keepsUp || script.cause() != Cause.YIELDED) {
+            return false;
+        }
+        boolean due = queue.stream()
+                .map(Playback::script)
+                .anyMatch(other -> other.cause().isFailure() && other.id() < script.id());
+        return due
+                || outcome != null
+                        && outcome.script().cause().isFailure()
+                        && (lastMs - concludedMs < READING_MS
+                                || script.nominees().contains(outcome.script().former()));
     }
 
     /** A node that rejoins may call an election although the leader serves and nobody suspects it. */
@@ -200,6 +222,7 @@ final class ElectionPlayer {
         settled.put(script.id(), true);
         if (outcome == null || script.endedMs() >= outcome.script().endedMs()) {
             outcome = new Outcome(script, instants.atEnd(script).orElse(latest));
+            concludedMs = lastMs;
         }
     }
 
@@ -258,6 +281,17 @@ final class ElectionPlayer {
     /** Returns the election whose result is due, until it is dismissed or replaced. */
     Optional<Outcome> outcome() {
         return Optional.ofNullable(outcome);
+    }
+
+    /** Returns the node to which the manager on the result card has handed over since. */
+    Optional<Uid> successor() {
+        return outcome().map(Outcome::script).flatMap(shown -> latest.elections().scripts().stream()
+                .filter(later -> later.cause() == Cause.YIELDED && later.isFinished() && later.id() > shown.id())
+                .filter(later ->
+                        later.group() == shown.group() && later.former().equals(shown.leader()))
+                .map(ElectionScript::leader)
+                .filter(leader -> !leader.equals(shown.leader()))
+                .findFirst());
     }
 
     ClusterView latest() {

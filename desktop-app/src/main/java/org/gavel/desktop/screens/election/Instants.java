@@ -9,7 +9,6 @@ import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Step;
-import org.gavel.protocol.explain.ElectionAccount.Cause;
 
 /** Remembers the cluster as it was at each step of the known elections, so that a step is drawn on its own instant. */
 final class Instants {
@@ -31,8 +30,9 @@ final class Instants {
             if (earlier == null || !earlier.isFinished()) {
                 origins.put(script.id(), previous);
             }
-            boolean hasFailed = script.cause() == Cause.ENDED || script.cause() == Cause.SILENT;
-            if (earlier != null && earlier.cause() != script.cause() && hasFailed) {
+            if (earlier != null
+                    && earlier.cause() != script.cause()
+                    && script.cause().isFailure()) {
                 // The steps now begin with a failure, which had not happened at their earlier instants.
                 views.remove(script.id());
             }

@@ -17,6 +17,7 @@ import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.LeaderView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.Spares;
 import org.gavel.desktop.model.TokenView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Flight;
@@ -329,6 +330,9 @@ final class Projection {
         if (script.isOfRing()) {
             return node.auctionId().isEmpty() ? "" : "busy, not a candidate";
         }
-        return node.auctionId().equals(script.auctionId()) ? "" : "not in this auction";
+        if (!node.auctionId().equals(script.auctionId())) {
+            return "not in this auction";
+        }
+        return Spares.includes(node, origin) ? "does not vote" : "";
     }
 }

@@ -37,6 +37,7 @@ final class ResultCard {
     ResultCard(Runnable onReplay, Runnable onClose) {
         root = Fxml.load(this, "result-card.fxml");
         headline.setGraphic(new FontIcon(Feather.CHECK_CIRCLE));
+        detail.setTooltip(new Tooltip());
         replay.setGraphic(new FontIcon(Feather.ROTATE_CCW));
         replay.setOnAction(event -> onReplay.run());
         close.setGraphic(new FontIcon(Feather.X));
@@ -62,6 +63,7 @@ final class ResultCard {
             shown = result;
             headline.setText(ReadingOrder.leftToRight(result.headline()));
             detail.setText(ReadingOrder.leftToRight(result.detail()));
+            detail.getTooltip().setText(detail.getText());
             figures.getChildren()
                     .setAll(result.figures().stream().map(ResultCard::figure).toList());
         }

@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.election;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +12,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
-import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.explain.HigherIds;
 
 /**
  * What the result card says. A figure that the events do not support is left out.
@@ -51,10 +50,13 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                     case YIELDED -> former + " stepped down. " + tookOver;
                     case UNKNOWN -> leader + " took over from " + former + ".";
                 };
+        HigherIds higher =
+                script.higherIds(view.nodes().stream().map(NodeView::uid).toList());
+        // Several reasons need the room of the last line.
         String detail = Stream.of(
                         why(script, leader),
-                        higherOutsider(script, view),
-                        item.isEmpty() ? "" : leader + " is the auctioneer of " + item + ".")
+                        higher.sentence(view::nameOf),
+                        item.isEmpty() || higher.isMixed() ? "" : leader + " is the auctioneer of " + item + ".")
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
         return new ResultModel(
@@ -70,32 +72,12 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         return leader + " had the highest ID " + (highest ? "of " + count + " candidates." : "whose token returned.");
     }
 
-    /** Explains why the winner need not have the highest ID on the ring. */
-    private static String higherOutsider(ElectionScript script, ClusterView view) {
-        if (script.candidates().isEmpty()) {
-            return "";
-        }
-        List<NodeView> higher = view.nodes().stream()
-                .filter(node -> node.health().isLiving() && node.uid().compareTo(script.leader()) > 0)
-                .filter(node -> isOutsider(node, script))
-                .sorted(Comparator.comparing(NodeView::uid, Comparator.<Uid>reverseOrder()))
-                .toList();
-        if (higher.isEmpty()) {
-            return "";
-        }
-        boolean one = higher.size() == 1;
-        return (one ? higher.get(0).name() + " has a higher ID" : higher.size() + " nodes have higher IDs")
-                + (one ? " but was " : " but were ")
-                + (script.isOfRing() ? "busy with an auction." : "not in this auction.");
-    }
-
-    private static boolean isOutsider(NodeView node, ElectionScript script) {
-        if (script.candidates().contains(node.uid()) || node.uid().equals(script.former())) {
-            return false;
-        }
-        return script.isOfRing()
-                ? script.relays().contains(node.uid()) && !node.auctionId().isEmpty()
-                : !script.relays().contains(node.uid());
+    /** Returns this result with a line on the handover that has followed it. */
+    ResultModel followedBy(String manager) {
+        return new ResultModel(
+                headline,
+                detail + (detail.isEmpty() ? "" : "\n") + "It has since handed over to " + manager + ".",
+                figures);
     }
 
     private static List<Figure> figures(Election election) {

@@ -8,6 +8,7 @@ import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.Spares;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.monitor.NodeStatus;
 
@@ -60,6 +61,9 @@ record NodeNote(String state, String detail) {
         if (kind == Kind.OFF && view.power().of(node.uid()) == NodePower.OFF) {
             return "Power off";
         }
+        if (kind == Kind.FOLLOWER && Spares.includes(node, view)) {
+            return "Spare follower";
+        }
         return kind == Kind.IDLE && node.role() == Role.FORMER ? "Former auctioneer" : kind.word();
     }
 
@@ -77,12 +81,21 @@ record NodeNote(String state, String detail) {
             case STARTING -> node.health().isLiving() ? phase(node) : "";
             case MANAGER -> electing ? "" : "assigns idle nodes";
             case AUCTIONEER -> auction.isEmpty() ? "takes the bids" : auction;
-            // The logs are those of the present, which is later than the election's step on show.
-            case FOLLOWER ->
-                !electing && isBehind(node) ? "is behind" : auction.isEmpty() ? "stores the bids" : auction;
+            case FOLLOWER -> follower(node, view, auction);
             case IDLE -> node.readOnly() ? "answers read-only" : "";
             case CANDIDATE, OFF -> "";
         };
+    }
+
+    private static String follower(NodeView node, ClusterView view, String auction) {
+        // The logs are those of the present, which is later than the election's step on show.
+        if (!view.elections().scene().isShown() && isBehind(node)) {
+            return "is behind";
+        }
+        if (!auction.isEmpty()) {
+            return auction;
+        }
+        return Spares.includes(node, view) ? "does not vote" : "stores the bids";
     }
 
     private static String phase(NodeView node) {

@@ -4,6 +4,7 @@ import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Spares;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.identity.Uid;
 
@@ -29,6 +30,8 @@ public final class NodeWords {
                         (node.health() == Health.LATE ? ", two heartbeats missed" : ", suspected by another member")
                                 + manager;
                     case CANDIDATE -> ", candidate" + manager;
+                    case FOLLOWER ->
+                        (Spares.includes(node, view) ? ", a spare without a vote" : "") + ", alive" + manager;
                     default -> ", alive" + manager;
                 };
     }

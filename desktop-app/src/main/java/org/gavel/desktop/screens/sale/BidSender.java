@@ -74,7 +74,11 @@ public final class BidSender {
      * @param name the name for a notice, such as "lot 12, Lamp"
      */
     public void choose(SaleModel sale, String lot, String name, BidStanding standing) {
-        chosen = new Target(sale.id(), sale.group(), lot);
+        Target next = new Target(sale.id(), sale.group(), lot);
+        if (!next.equals(chosen)) {
+            shown.leave();
+        }
+        chosen = next;
         shown = models.computeIfAbsent(chosen, any -> new BidFormModel());
         shown.setTitle(name);
         shown.market(standing, desk.view().get().nowMs());

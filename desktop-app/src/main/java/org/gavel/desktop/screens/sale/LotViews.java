@@ -34,7 +34,7 @@ final class LotViews {
     static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
         ItemView.Clock clock = clock(sale, row, nowMs);
-        return new ItemView(
+        ItemView item = new ItemView(
                 row.number(),
                 new ItemView.About(
                         "Lot " + row.number(),
@@ -49,6 +49,7 @@ final class LotViews {
                         .orElseGet(() -> row.mine().badgeOr(badge(row))),
                 sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)),
                 listing(row, clock));
+        return sale.isOutOfReach() ? item.outOfReach() : item;
     }
 
     private static ItemView.Price price(SaleModel sale, LotInfo lot) {
@@ -156,14 +157,15 @@ final class LotViews {
                 row.mine().isHighBidder(),
                 row.mine() == Mine.TOO_LOW,
                 closedWhy(sale, row),
-                "",
+                sale.isOutOfReach() ? BidStanding.OUT_OF_REACH : "",
                 sale.money(),
                 new BidStanding.Options(
                         sale.info().takesMaximums() && countMax == 0,
                         lot.maximumCents(),
                         lot.buyNowCents(),
                         Boolean.FALSE.equals(lot.reserveMet()),
-                        countMax));
+                        countMax,
+                        sale.purchases(lot).size()));
     }
 
     private static int countMax(FixedPriceInfo offer) {
@@ -221,7 +223,7 @@ final class LotViews {
     /** Returns a line on the current lot, if there is one, and another on the user's lots. */
     static String progress(SaleModel sale) {
         LotRow now = sale.isOver() ? null : sale.currentLot();
-        String mine = sale.mine().summary(sale.money());
+        String mine = sale.ownSummary();
         return now == null
                 ? mine
                 : ReadingOrder.leftToRight("Now " + now.name() + ", "

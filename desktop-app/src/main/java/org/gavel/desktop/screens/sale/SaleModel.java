@@ -70,10 +70,15 @@ public final class SaleModel {
     private Map<Integer, String> guests = Map.of();
     private Map<String, ResultRow> corrections = Map.of();
     private boolean clockStopped;
+    private boolean outOfReach;
     private long version;
 
-    /** The user's totals across all lots. Each purchase at a fixed price counts as won. */
-    public record MyLots(int leading, long leadingCents, int outbid, int won, long wonCents, long toPayCents) {
+    /**
+     * The user's totals across all lots. Each purchase at a fixed price counts as won. Partners counts the lots that
+     * another paddle of the user's bill leads or has won.
+     */
+    public record MyLots(
+            int leading, long leadingCents, int outbid, int partners, int won, long wonCents, long toPayCents) {
         /** Returns a summary such as "Winning 2 for 45.00 · outbid on 1", or an empty string. */
         String summary(MoneyFormat money) {
             List<String> parts = new ArrayList<>();
@@ -213,11 +218,19 @@ public final class SaleModel {
             bidOn.add(key(lot));
         }
         boolean bid = bidOn.contains(key(lot));
-        return lot.isOpen()
-                ? lead
-                        ? Boolean.FALSE.equals(lot.reserveMet()) ? Mine.TOO_LOW : Mine.LEADING
-                        : !bid ? Mine.NOTHING : info.shareABill(me, lot.leader()) ? Mine.PARTNER : Mine.OUTBID
-                : lot.isSold() && lead ? Mine.WON : bid && lot.phase() != LotPhase.WAITING ? Mine.LOST : Mine.NOTHING;
+        if (!bid || lot.phase() == LotPhase.WAITING) {
+            return Mine.NOTHING;
+        }
+        if (!lot.isOpen() && !lot.isSold()) {
+            return Mine.LOST;
+        }
+        if (!lead) {
+            return info.shareABill(me, lot.leader()) ? Mine.PARTNER : lot.isOpen() ? Mine.OUTBID : Mine.LOST;
+        }
+        if (lot.isSold()) {
+            return Mine.WON;
+        }
+        return Boolean.FALSE.equals(lot.reserveMet()) ? Mine.TOO_LOW : outOfReach ? Mine.UNKNOWN : Mine.LEADING;
     }
 
     /**
@@ -248,6 +261,19 @@ public final class SaleModel {
     public void clockStopped(boolean stopped) {
         version += stopped == clockStopped ? 0 : 1;
         clockStopped = stopped;
+    }
+
+    /** Sets whether the sale may be taking bids that the app does not learn of. */
+    public void outOfReach(boolean now) {
+        if (now != outOfReach) {
+            version++;
+            outOfReach = now;
+            rows = rows.stream().map(row -> row(row.lot(), row)).toList();
+        }
+    }
+
+    public boolean isOutOfReach() {
+        return outOfReach;
     }
 
     /**
@@ -574,9 +600,16 @@ public final class SaleModel {
                 leading.size(),
                 leading.stream().mapToLong(row -> row.lot().priceCents()).sum(),
                 (int) rows.stream().filter(row -> row.mine() == Mine.OUTBID).count(),
+                (int) rows.stream().filter(row -> row.mine() == Mine.PARTNER).count(),
                 won.size() + bought.size(),
                 won.stream().mapToLong(row -> row.lot().priceCents()).sum() + boughtCents,
                 won.stream().mapToLong(row -> toPay(row.lot())).sum() + boughtCents);
+    }
+
+    /** Returns the user's totals in words, or an empty string. */
+    String ownSummary() {
+        String summary = mine().summary(money());
+        return outOfReach && !summary.isEmpty() ? "At last contact: " + summary : summary;
     }
 
     /** Returns a summary such as "12 of 48 lots sold for 560.00 at the hammer", which leaves out corrections. */

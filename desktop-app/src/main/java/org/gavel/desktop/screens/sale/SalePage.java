@@ -224,7 +224,7 @@ public final class SalePage extends VBox {
         state.setText(stateText());
         Visibility.show(sale.info().phase() != SalePhase.RUNNING, state);
         state.getStyleClass().setAll("label", "chip", sale.isOver() ? "stale" : "warning");
-        String own = sale.mine().summary(sale.money());
+        String own = sale.ownSummary();
         mine.setText((sale.myPaddle() == 0 ? "" : "You are paddle " + sale.myPaddle() + ". ")
                 + (own.isEmpty() ? sale.soldSummary() : own));
         Visibility.show(selectedTab != Tab.RESULTS, mine); // The results have their own total, with corrections.

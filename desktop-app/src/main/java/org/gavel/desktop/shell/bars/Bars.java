@@ -13,6 +13,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 
 /**
  * The bars above the screens, which presentation mode hides, and the banners. Those float over the bottom of a screen,
@@ -97,5 +98,10 @@ public final class Bars extends VBox {
         }
         simulation.show(desk.feed());
         replay.show(desk.feed());
+        // A lesson runs a cluster of its own, which these bars neither describe nor control.
+        Visibility.show(front != ScreenId.LEARN, simulation);
+        if (front == ScreenId.LEARN) {
+            Visibility.show(false, replay);
+        }
     }
 }

@@ -248,6 +248,7 @@ public final class TopBar {
         if (invites) {
             optional.add(bidding ? 0 : optional.size(), phoneWords);
         }
+        Visibility.show(content.screen() != ScreenId.LEARN, status);
         Visibility.show(invites, phonePart);
         Visibility.show(served, phoneAddress);
         Visibility.show(aboutNodes, nodes, managerPart, agreement);

@@ -183,4 +183,15 @@ class ScriptWriterTest {
                 .filteredOn(flight -> flight.fate() == Fate.DISCARDED)
                 .hasSize(99);
     }
+
+    @Test
+    void shouldDrawATokenInOnePlaceWhenANodeOnItsWayReportsNothing() {
+        elect(RING, 2);
+        events.removeIf(event -> event.node().equals(DELTA));
+
+        assertThat(steps(AMBER)).allSatisfy(step -> assertThat(step.flights())
+                .filteredOn(flight -> flight.kind() == Flight.Kind.TOKEN && flight.isVisibleAt(1))
+                .extracting(Flight::candidate)
+                .doesNotHaveDuplicates());
+    }
 }

@@ -81,7 +81,7 @@ class BoardModelTest {
         assertThat(row().state().word()).isEqualTo("no quorum");
         assertThat(row().leftMs()).isEqualTo(60_000);
         assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(1_000, still))))
-            .isEqualTo("lamp-1 stands still: 1 of 3 copies here; birch and coral are missing.");
+            .isEqualTo("No contact with birch and coral. Bidding is paused, or continues without this computer.");
         tick(6_000);
         assertThat(row().state().isStalled()).isFalse();
     }

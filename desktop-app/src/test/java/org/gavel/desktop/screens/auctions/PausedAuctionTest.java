@@ -34,7 +34,8 @@ class PausedAuctionTest extends AuctionsWindow {
     @Test
     void shouldNameTheMissingNodesAndWarnBeforeARelease() {
         open(false, waiting());
-        TestWindow.await("the bid form explains the pause", () -> message().startsWith(SENTENCE + "."));
+        TestWindow.await(
+                "the bid form explains the pause", () -> message().startsWith("No contact with birch and coral."));
         assertThat(TestWindow.call(() ->
                         window.find(Ids.Auctions.DETAIL_STATE, Label.class).getText()))
                 .isEqualTo("no quorum");

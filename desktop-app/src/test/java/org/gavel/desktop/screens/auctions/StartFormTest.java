@@ -10,6 +10,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.client.AuctionList;
@@ -223,5 +224,27 @@ class StartFormTest extends AuctionsWindow {
         TestWindow.await("the new item is chosen", () -> textOf("start-chosen").equals("Oak table"));
         assertThat(isThere(ItemEditor.ID)).isFalse();
         assertThat(start.isDisabled()).isFalse();
+    }
+
+    @Test
+    void shouldNotKeepTheErrorOfAnotherCluster() {
+        open(false);
+        robot.type(KeyCode.N);
+        TestWindow.await(
+                "the items",
+                () -> isThereNow(Ids.Auctions.START_FORM) && !items().getItems().isEmpty());
+        Label message = window.find(Ids.Auctions.START_MESSAGE, Label.class);
+        TestWindow.run(() -> {
+            items().getSelectionModel().selectFirst();
+            window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
+        });
+        house.starts.get(0).answer().completeExceptionally(new RefusedException("no nodes are idle"));
+        TestWindow.await("the refusal", () -> message.getText().contains("no nodes are idle"));
+
+        FakeFeed other = FakeFeed.ringOf(2);
+        TestWindow.run(() -> window.window().feeds().show(() -> other));
+        TestWindow.await("the other cluster", () -> window.window().view().get().alive() == 2);
+
+        assertThat(TestWindow.call(message::getText)).isEmpty();
     }
 }

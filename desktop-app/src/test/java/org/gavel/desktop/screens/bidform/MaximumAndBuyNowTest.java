@@ -21,13 +21,17 @@ class MaximumAndBuyNowTest {
     }
 
     private void market(long priceCents, boolean leads, Long maximumCents, Long buyNowCents) {
-        Options options = new Options(true, maximumCents, buyNowCents, false, 0);
+        Options options = new Options(true, maximumCents, buyNowCents, false, 0, 0);
         form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options), 0);
     }
 
     /** Shows a lot at a fixed price of €10. */
     private void stock(int left) {
-        Options options = new Options(false, null, left == 0 ? null : 10_00L, false, Math.max(1, left));
+        stock(left, 0);
+    }
+
+    private void stock(int left, int bought) {
+        Options options = new Options(false, null, left == 0 ? null : 10_00L, false, Math.max(1, left), bought);
         form.market(new BidStanding(10_00, -1, 1_00, false, false, "", "", EUROS, options), 0);
     }
 
@@ -134,7 +138,7 @@ class MaximumAndBuyNowTest {
     void shouldSayThatAClerkMaySellAtAMaximumBelowTheReserve() {
         form.market(
                 new BidStanding(
-                        20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0)),
+                        20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0, 0)),
                 0);
         form.useMaximum(true);
 
@@ -185,5 +189,60 @@ class MaximumAndBuyNowTest {
         form.unanswered();
 
         assertThat(form.message()).endsWith("look at the buyers before you repeat it.");
+
+        Options options = form.standing().options();
+        form.market(new BidStanding(10_00, -1, 1_00, false, false, "The sale is paused.", "", EUROS, options), 0);
+        stock(3);
+
+        assertThat(form.message()).as("after a pause").endsWith("look at the buyers before you repeat it.");
+    }
+
+    @Test
+    void shouldForgetAPurchaseWhenTheLotTakesBidsInstead() {
+        buyTwo();
+
+        market(20_00, false, null, null);
+
+        assertThat(form.message()).isEqualTo("Min bid is €21");
+    }
+
+    @Test
+    void shouldForgetAPurchaseThatTheClerkHasUndone() {
+        buyTwo();
+
+        stock(4, 1);
+
+        assertThat(form.message()).isEmpty();
+    }
+
+    @Test
+    void shouldForgetAPurchaseWhenTheUserTurnsToAnotherLot() {
+        buyTwo();
+
+        form.leave();
+
+        assertThat(form.message()).isEmpty();
+    }
+
+    @Test
+    void shouldLearnFromTheStandingThatAnUnansweredPurchaseWentThrough() {
+        stock(3, 1);
+        form.submit();
+        form.answerQuestion(true);
+        form.unanswered();
+
+        stock(2, 2);
+
+        assertThat(form.message()).isEqualTo("You bought 1 for €10.");
+    }
+
+    private void buyTwo() {
+        stock(5);
+        form.step(1);
+        form.submit();
+        form.answerQuestion(true);
+        answer("");
+        stock(3, 2);
+        assertThat(form.message()).isEqualTo("You bought 2 for €20.");
     }
 }

@@ -14,6 +14,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -44,7 +45,8 @@ class MarkersTest {
                 false,
                 false,
                 null,
-                null);
+                null,
+                HigherIds.NONE);
         return Failover.of(new Election(account, "summary", List.of()), view);
     }
 

@@ -17,6 +17,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -153,7 +154,8 @@ class ActivityModelTest {
                 false,
                 false,
                 null,
-                null);
+                null,
+                HigherIds.NONE);
         return ActivityModel.leader(new Election(account, "", List.of()), view, Map.of())
                 .detail();
     }

@@ -1,15 +1,20 @@
 package org.gavel.desktop.screens.election;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.screens.election.SimulationTruth.Term;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 
 /** Compares the steps and result cards that the player shows with the changes of leader in the simulation. */
@@ -63,10 +68,23 @@ final class ElectionChecks {
         for (Term term : truth.terms()) {
             if (!presented.contains(term)
                     && isFailover(term, nowMs)
+                    && !isHandOverBehindCard(term)
+                    && !wasMissed(term)
                     && presented.stream().noneMatch(later -> later.atMs() >= term.atMs())) {
                 complain.accept("a new leader got neither steps nor a card");
             }
         }
+    }
+
+    private boolean isHandOverBehindCard(Term term) {
+        return player.outcome().isPresent()
+                && player.latest().elections().scripts().stream()
+                        .anyMatch(script -> script.cause() == Cause.YIELDED && script.endedMs() == term.atMs());
+    }
+
+    /** Returns whether the leader began to serve where the app could not hear it. */
+    private boolean wasMissed(Term term) {
+        return truth.wasUnheard(term.leader()::equals, term.atMs(), term.atMs());
     }
 
     private boolean isFailover(Term term, long nowMs) {
@@ -93,6 +111,10 @@ final class ElectionChecks {
             complain.accept("the former leader is wrong: " + card);
             return;
         }
+        if (script.nomination() != null) {
+            List<Uid> drawn = outcome.view().nodes().stream().map(NodeView::uid).toList();
+            checkHigherIds(truth, term, script.cause(), script.higherIds(drawn), drawn, complain);
+        }
         if (card.headline().contains("re-elected") != term.leader().equals(term.former())) {
             complain.accept("a re-election is confused: " + card);
         }
@@ -114,6 +136,36 @@ final class ElectionChecks {
                 .filter(figure -> figure.label().equals("to take over"))
                 .forEach(figure ->
                         checkDuration(figure.value(), summary.get().account().cause(), term, formerMs));
+    }
+
+    /** Checks that each of the nodes with a higher ID than the winner's has a reason, and that no reason is false. */
+    static void checkHigherIds(
+            SimulationTruth truth,
+            Term term,
+            Cause cause,
+            HigherIds higher,
+            List<Uid> nodes,
+            Consumer<String> complain) {
+        for (Uid node : nodes) {
+            if (node.compareTo(term.leader()) > 0
+                    && !higher.reasons().containsKey(node)
+                    && !(cause.isFailure() && node.equals(term.former()))) {
+                complain.accept("nothing says why " + node.shortForm() + " lost " + term);
+            }
+        }
+        higher.reasons().forEach((node, reason) -> {
+            Predicate<SimulationTruth.Instant> supports = then -> switch (reason) {
+                case SPARE, BUSY -> !then.has(node, Role.IDLE);
+                case DEAD, UNRETURNED, OUTSIDE_RING ->
+                    !then.isMember(node) || !then.cutOff().isEmpty();
+                case OUTSIDE_AUCTION ->
+                    !then.has(node, Role.FOLLOWER) || !then.cutOff().isEmpty();
+                case NO_CANDIDATE -> false;
+            };
+            if (!truth.ever(term.atMs() - FrameChecks.VERDICT_MS, term.atMs(), supports)) {
+                complain.accept(node.shortForm() + " is wrongly said to have lost as " + reason + " in " + term);
+            }
+        });
     }
 
     /** The time runs from the first suspicion, which follows the failure by no more than the detector needs. */

@@ -24,6 +24,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -297,7 +298,8 @@ class ElectionPlayerTest {
                 false,
                 false,
                 null,
-                null);
+                null,
+                HigherIds.NONE);
         player.focusOn(new Election(wanted, "", List.of()));
         cluster.run(world -> world.manager().kill());
         cluster.pass(2_000);
@@ -335,5 +337,22 @@ class ElectionPlayerTest {
         player.play(false);
         hold.update(recording, player);
         assertThat(recording.playing()).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheCardWhenTheRestartedManagerTakesOverAgain() {
+        SimulatedNode manager = cluster.call(world -> world.manager());
+        cluster.run(world -> manager.kill());
+        awaitFinishedScript();
+        player.skip();
+        ElectionScript read = player.outcome().orElseThrow().script();
+        cluster.onEachFrame(view -> assertThat(player.current()).isEmpty());
+
+        cluster.run(world -> world.restart(manager, false, true));
+        cluster.until("it is the manager again", () -> player.latest().elections().latest().stream()
+                .anyMatch(election -> election.account().cause() == Cause.YIELDED));
+
+        assertThat(player.outcome().orElseThrow().script()).isSameAs(read);
+        assertThat(player.successor()).contains(manager.uid());
     }
 }

@@ -12,11 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Role;
-import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.screens.auctions.BidPanelChecks;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -28,12 +29,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays random sequences of kills, restarts, partitions and power cuts, many of them while an election is played, and
- * compares every frame and every result card with what the simulated nodes really did.
+ * compares every frame, every result card and {@code explain} with what the simulated nodes really did. A second kind
+ * of sequence has the faults of a lab of three machines, and also checks the bid panel.
  */
 @Tag("full")
 class FaultSequenceTest {
     private static final String AUCTION = "lamp-1";
     private static final int FAULTS = 5;
+    private static final int LAB_FAULTS = 4;
 
     private final List<String> history = new ArrayList<>();
     private long clockMs;
@@ -44,6 +47,10 @@ class FaultSequenceTest {
     private FrameChecks frames;
     private ElectionChecks elections;
     private Set<Uid> cutOff = Set.of();
+    /** This and the panel are null in a sequence without a lab. */
+    private LabFaults lab;
+
+    private BidPanelChecks panel;
 
     /** The quick run plays sequences that each exposed a different false picture. */
     static LongStream seeds() {
@@ -59,15 +66,68 @@ class FaultSequenceTest {
         start(seed, 5 + random.nextInt(3));
         for (int i = 0; i < FAULTS; i++) {
             fault(random);
-            truth.record(watched.view().nowMs(), cutOff);
+            record(watched.view());
             run(random.nextInt(4) == 0 ? 200 + random.nextInt(1_500) : 3_000 + random.nextInt(9_000));
         }
         heal();
         restart();
-        run(12_000);
+        finish(12_000);
+    }
+
+    /** Seed 104 hides an election from the app, and in 123 the auctioneer also becomes the manager. */
+    static LongStream labSeeds() {
+        return Boolean.getBoolean("gavel.full") ? LongStream.range(100, 140) : LongStream.of(104, 123);
+    }
+
+    @ParameterizedTest
+    @MethodSource("labSeeds")
+    void shouldShowOnlyWhatWasTrueInALab(long seed) {
+        Random random = new Random(seed * 7_919);
+        startLab(seed, random);
+        for (int i = 0; i < LAB_FAULTS; i++) {
+            lab.next(random);
+            record(watched.view());
+            run(200 + random.nextInt(1_000));
+            if (random.nextInt(3) == 0) {
+                panel.bid();
+            } else {
+                panel.outbid();
+            }
+            run(random.nextInt(3) == 0 ? random.nextInt(3_000) : 6_000 + random.nextInt(12_000));
+        }
+        lab.heal();
+        lab.restart();
+        finish(14_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldSayWhatIsUnknownWhileTheAppIsCutOff(boolean withItsNodes) {
+        startLab(1, new Random(1));
+        assertThat(panel.panel().status()).isEqualTo("You are winning.");
+
+        lab.unplugTheApp(withItsNodes);
+        panel.outbid();
+        run(20_000);
+
+        assertThat(panel.isOutbid()).isTrue();
+        assertThat(panel.panel().status()).isEqualTo("Unknown: you may be outbid.");
+        assertThat(watched.view().banners())
+                .noneMatch(banner -> banner.sentence().contains("Your bid is safe"));
+
+        lab.heal();
+        run(8_000);
+
+        assertThat(panel.panel().status()).startsWith("Outbid. noa bid");
+    }
+
+    private void finish(long ms) {
+        record(watched.view());
+        run(ms);
         while (player.isPresenting()) {
             show(watched.view());
         }
+        new ExplainChecks(truth, world, this::fail).check();
     }
 
     @ParameterizedTest
@@ -77,7 +137,7 @@ class FaultSequenceTest {
         SimulatedNode former = world.active(AUCTION);
         partition(withManager ? List.of(former, world.manager()) : List.of(former));
         List<ElectionScript> crowned = new ArrayList<>();
-        for (int second = 0; second < 50; second++) {
+        for (int second = 0; second < 50 && !isAuctionsResultShown(); second++) {
             run(1_000);
             player.current()
                     .filter(shown -> shown.step().stage() == Stage.PROMISES
@@ -96,16 +156,45 @@ class FaultSequenceTest {
                 .containsExactlyElementsOf(successors);
     }
 
-    private void start(long seed, int nodes) {
-        watched = new WatchedWorld(seed);
+    private boolean isAuctionsResultShown() {
+        return !player.isPresenting()
+                && player.outcome().filter(shown -> !shown.script().isOfRing()).isPresent();
+    }
+
+    private void watch(WatchedWorld next) {
+        watched = next;
         world = watched.world();
         truth = new SimulationTruth(world);
         frames = new FrameChecks(truth, player, this::fail);
         elections = new ElectionChecks(truth, player, this::fail);
+    }
+
+    private void start(long seed, int nodes) {
+        watch(new WatchedWorld(seed));
         world.startNodes(nodes);
-        watched.run(6_000, this::record);
+        startAuction();
+    }
+
+    private void startLab(long seed, Random random) {
+        watch(new WatchedWorld(seed, LabFaults.OF_THE_APP));
+        for (int i = 0, nodes = 6 + random.nextInt(2); i < nodes; i++) {
+            world.startNode(new Uid(random.nextLong() | 1), LabFaults.MACHINES.get(i % LabFaults.MACHINES.size()));
+        }
+        SimulatedClient rival = world.newClient("noa");
+        world.clientTimeoutMs(15_000);
+        SimulatedClient user = world.newClientOn("mika", LabFaults.OF_THE_APP);
+        lab = new LabFaults(watched, user.host(), rival.host(), this::note);
+        panel = new BidPanelChecks(AUCTION, user, rival, this::fail);
+        watched.pollMarket(user.client());
+        startAuction();
+        panel.bid();
+        run(1_000);
+    }
+
+    private void startAuction() {
+        watched.run(6_000, tick -> record(tick.view()));
         world.newClient("sela").start("lamp", 3_600_000);
-        watched.run(5_000, this::record);
+        watched.run(5_000, tick -> record(tick.view()));
     }
 
     private void fault(Random random) {
@@ -168,15 +257,18 @@ class FaultSequenceTest {
         history.add(clockMs + " ms: " + fault);
     }
 
-    private void record(Tick tick) {
-        truth.record(tick.view().nowMs(), cutOff);
-        truth.record(tick.events());
+    private void record(ClusterView view) {
+        truth.record(view.nowMs(), lab == null ? NetworkFault.partition(cutOff) : lab.fault());
     }
 
     private void run(long ms) {
         watched.run(ms, tick -> {
-            record(tick);
+            record(tick.view());
             show(tick.view());
+            if (lab != null) {
+                SimulationTruth.Instant now = truth.at(tick.view().nowMs());
+                panel.check(tick.view(), now.takesBids(), now.fault().equals(NetworkFault.NONE) && dead().isEmpty());
+            }
         });
     }
 

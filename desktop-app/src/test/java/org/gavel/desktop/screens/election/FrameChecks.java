@@ -7,9 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Failure;
+import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Successors;
+import org.gavel.desktop.model.TokenView;
+import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.screens.election.SimulationTruth.Instant;
 import org.gavel.desktop.screens.ring.Arrows;
 import org.gavel.desktop.shell.Pump;
@@ -59,7 +63,17 @@ final class FrameChecks {
                 complain.accept(node.name() + " is dead but takes part");
             }
         }
-        checkArrows(shown);
+        if (!truth.wasUnheard(node -> true, shown.nowMs() - VERDICT_MS, shown.nowMs())) {
+            checkArrows(shown);
+        }
+        List<Uid> tokens = shown.tokens().stream()
+                .filter(token ->
+                        token.kind() == Flight.Kind.TOKEN && !token.candidate().isNobody())
+                .map(TokenView::candidate)
+                .toList();
+        if (Set.copyOf(tokens).size() < tokens.size()) {
+            complain.accept("a token is drawn in two places");
+        }
     }
 
     private void checkSeats(ClusterView shown) {
@@ -77,6 +91,9 @@ final class FrameChecks {
 
     private boolean wasTrue(Kind kind, NodeView node, long atMs) {
         Uid uid = node.uid();
+        if (truth.wasUnheard(uid::equals, atMs - VERDICT_MS, atMs)) {
+            return isFairGuess(kind, node, atMs);
+        }
         return switch (kind) {
             case CRASHED, OFF -> truth.ever(atMs - REPORT_MS, atMs, then -> !then.runs(uid));
             case STARTING -> truth.ever(atMs - NOTICE_MS, atMs, then -> !then.isMember(uid));
@@ -85,8 +102,22 @@ final class FrameChecks {
                 truth.ever(atMs - VERDICT_MS, atMs, then -> isUnreachable(uid, then))
                         || truth.wasSuspectedOfCrash(uid, atMs - DOUBT_MS, atMs)
                         || isAccusedInStep(uid, atMs)
-                        || isBriefDoubt(uid, atMs);
+                        || isBriefDoubt(uid, atMs)
+                        || truth.ever(
+                                atMs - VERDICT_MS, atMs, then -> !then.fault().clean());
             case MANAGER, AUCTIONEER, FOLLOWER, IDLE, CANDIDATE -> hadRole(node, atMs);
+        };
+    }
+
+    /** The app may doubt a node that it does not hear. It must not invent a crash, or keep up a role for long. */
+    private boolean isFairGuess(Kind kind, NodeView node, long atMs) {
+        return switch (kind) {
+            case CRASHED, OFF ->
+                Failure.of(node.why()) == Failure.SILENT
+                        || truth.ever(atMs - node.seenMsAgo() - REPORT_MS, atMs, then -> !then.runs(node.uid()));
+            case STARTING, UNKNOWN, SUSPECTED -> true;
+            case MANAGER, AUCTIONEER, FOLLOWER, IDLE, CANDIDATE ->
+                hadRole(node, atMs) || hadRole(node, atMs - REPORT_MS);
         };
     }
 
@@ -154,8 +185,10 @@ final class FrameChecks {
                     complain.accept("an arrow passes a node of its own ring");
                 }
             }
-            if (!truth.ever(atMs - NOTICE_MS, atMs, then -> leadsTo(from, to, then, shown))) {
-                complain.accept("an arrow does not point to the successor");
+            // A silent node keeps its arrow until the verdict on it.
+            long ageMs = shown.node(from).orElseThrow().health() == Health.ALIVE ? NOTICE_MS : NOTICE_MS + VERDICT_MS;
+            if (!truth.ever(atMs - ageMs, atMs, then -> leadsTo(from, to, then, shown))) {
+                complain.accept("the arrow from " + shown.nameOf(from) + " does not point to its successor");
             }
         }
         Map<Uid, Uid> rings = ringsAtRest(atMs);

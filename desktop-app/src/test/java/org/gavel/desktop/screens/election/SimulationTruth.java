@@ -15,18 +15,24 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 
 /** Records what the simulated nodes really were and did. Times are those of the feed's clock. */
 final class SimulationTruth {
-    /** A running node: its role, and its successor if it is a member. */
-    record State(Role role, Uid successor) {}
+    /** A running node: its role, its successor if it is a member, and whether it takes bids. */
+    record State(Role role, Uid successor, boolean takesBids) {}
 
-    /**
-     * The cluster at one instant.
-     *
-     * @param cutOff one side of the partition; empty on a whole network
-     */
-    record Instant(Map<Uid, State> running, Set<Uid> cutOff) {
+    /** The cluster at one instant. */
+    record Instant(Map<Uid, State> running, NetworkFault fault) {
+        /** Returns the nodes on one side of the network's fault, which are none on a whole network. */
+        Set<Uid> cutOff() {
+            return fault.side();
+        }
+
+        boolean takesBids() {
+            return running.values().stream().anyMatch(State::takesBids);
+        }
+
         boolean runs(Uid node) {
             return running.containsKey(node);
         }
@@ -40,7 +46,7 @@ final class SimulationTruth {
         }
 
         boolean separates(Uid one, Uid other) {
-            return cutOff.contains(one) != cutOff.contains(other);
+            return fault.clean() && cutOff().contains(one) != cutOff().contains(other);
         }
     }
 
@@ -57,21 +63,23 @@ final class SimulationTruth {
     private final Map<SimulatedNode, State> states = new HashMap<>();
 
     private final List<TraceEvent> crashSuspicions = new ArrayList<>();
+    private final List<TraceEvent> events = new ArrayList<>();
     private final List<Term> terms = new ArrayList<>();
     private final Map<Long, Uid> leaders = new HashMap<>();
 
     SimulationTruth(World world) {
         this.world = world;
         world.afterStepOfNode(states::remove);
+        world.traces(this::record);
     }
 
     /** Notes the state of the nodes, at a frame or just after a fault. */
-    void record(long nowMs, Set<Uid> cutOff) {
+    void record(long nowMs, NetworkFault fault) {
         Map<Uid, State> running = new HashMap<>();
         for (SimulatedNode node : world.livingNodes()) {
             running.put(node.uid(), states.computeIfAbsent(node, SimulationTruth::stateOf));
         }
-        Instant now = new Instant(running, cutOff);
+        Instant now = new Instant(running, fault);
         if (changes.isEmpty() || !now.equals(changes.lastEntry().getValue())) {
             changes.put(nowMs, now);
         }
@@ -79,21 +87,39 @@ final class SimulationTruth {
 
     private static State stateOf(SimulatedNode node) {
         NodeStatus status = node.status();
+        NodeStatus.LogStatus log = status.auction();
         return new State(
-                Role.of(status.role()), "member".equals(status.phase()) ? Uid.parseHex(status.successor()) : null);
+                Role.of(status.role()),
+                "member".equals(status.phase()) ? Uid.parseHex(status.successor()) : null,
+                node.inside().isActive() && log != null && !log.notice().startsWith("paused"));
     }
 
-    /** Notes the terms that began. They are taken from the nodes' traces, because one can be shorter than a frame. */
-    void record(List<TraceEvent> events) {
-        for (TraceEvent event : events) {
-            if (event.kind().equals("suspected") && ElectionEvidence.showsCrash(event)) {
-                crashSuspicions.add(event);
-            }
-            if (event.protocol().equals("replication") && event.kind().equals("serving")) {
-                Uid former = leaders.put(event.group(), event.node());
-                terms.add(new Term(event.group(), event.node(), former == null ? Uid.NOBODY : former, event.atMs()));
-            }
+    /** Notes the terms that begin. They are taken from the nodes' traces, because one can be shorter than a frame. */
+    private void record(TraceEvent event) {
+        if (event.isOfLeadership()
+                || event.protocol().equals("heartbeat")
+                || event.is(TraceKind.DRAINING)
+                || event.is(TraceKind.START)
+                || event.is(TraceKind.LEFT)) {
+            events.add(event);
         }
+        if (event.kind().equals("suspected") && ElectionEvidence.showsCrash(event)) {
+            crashSuspicions.add(event);
+        }
+        if (event.protocol().equals("replication") && event.kind().equals("serving")) {
+            Uid former = leaders.put(event.group(), event.node());
+            terms.add(new Term(event.group(), event.node(), former == null ? Uid.NOBODY : former, event.atMs()));
+        }
+    }
+
+    /** Returns the events of all elections and suspicions. */
+    List<TraceEvent> events() {
+        return events;
+    }
+
+    /** Returns whether any node that meets the condition could not reach the app at some time in this period. */
+    boolean wasUnheard(Predicate<Uid> node, long fromMs, long toMs) {
+        return ever(fromMs, toMs, then -> then.fault().unheard().stream().anyMatch(node));
     }
 
     /**

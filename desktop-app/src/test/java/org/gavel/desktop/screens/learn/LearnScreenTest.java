@@ -7,16 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.text.Text;
+import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,6 +146,23 @@ class LearnScreenTest {
                     .isEqualTo(6);
             assertThat(window.window().feed()).isSameAs(feed);
             assertThat(feed.asked).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldNotShowTheStateOfAnotherSimulationAboveALesson() {
+        SimulatedFeed feed = SimulatedFeed.open(7, 0, new Uid(7), "mika");
+        feed.paused(true);
+        try (TestWindow window = TestWindow.open(feed)) {
+            Label chip = window.find(Ids.MODE_CHIP, Label.class);
+            TestWindow.await("the pause", () -> chip.getText().startsWith("Paused"));
+            Button pause = window.find("simulation-pause", Button.class);
+
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+
+            TestWindow.await("both are gone", () -> Stream.of(chip, pause).noneMatch(Visibility::isVisible));
+            TestWindow.run(() -> window.window().open(ScreenId.CLUSTER));
+            TestWindow.await("both are back", () -> Visibility.isVisible(chip) && Visibility.isVisible(pause));
         }
     }
 }

@@ -74,7 +74,7 @@ class RingWordsTest {
         assertThat(view().nodes())
                 .extracting(NodeView::name)
                 .doesNotHaveDuplicates()
-                .contains("violet (" + Statuses.uid(1).shortForm() + ")");
+                .contains("violet-" + Statuses.uid(1).shortForm());
     }
 
     @Test

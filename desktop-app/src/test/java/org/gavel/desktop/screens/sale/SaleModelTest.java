@@ -50,6 +50,11 @@ class SaleModelTest {
         update(lots.bid(1, SampleSale.NOA, 2_000));
         assertThat(sale.row("1").mine()).isEqualTo(Mine.PARTNER);
         assertThat(notifications()).isEmpty();
+
+        update(lots.end(1, "sold"));
+
+        assertThat(notifications()).as("the lot is on the user's own bill").isEmpty();
+        assertThat(sale.row("1").mine()).isEqualTo(Mine.PARTNER);
     }
 
     @Test
@@ -255,5 +260,22 @@ class SaleModelTest {
         assertThat(LotText.describe(sold, sale)).endsWith(" to paddle 7 for 40.00");
         sale.guests(Map.of(7, "Mika"));
         assertThat(LotText.describe(sold, sale)).endsWith(" to Mika for 40.00");
+    }
+
+    @Test
+    void shouldNotSayWinningWhileTheSaleIsOutOfReach() {
+        update(SampleSale.waiting("silent", 1, SampleSale.NOA).open(1).bid(1, SampleSale.ME, 2_000));
+
+        sale.outOfReach(true);
+
+        ItemView card = LotViews.item(sale, sale.row("1"), null, true, 0);
+        assertThat(card.status()).isEqualTo("Unknown: you may be outbid.");
+        assertThat(card.clock().unknown()).isTrue();
+        assertThat(sale.ownSummary()).isEqualTo("At last contact: Winning 1 for 20.00");
+
+        sale.outOfReach(false);
+
+        assertThat(sale.row("1").mine()).isEqualTo(Mine.LEADING);
+        assertThat(notifications()).isEmpty();
     }
 }

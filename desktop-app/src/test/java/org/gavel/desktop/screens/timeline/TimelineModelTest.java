@@ -8,6 +8,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,8 @@ class TimelineModelTest {
                 false,
                 false,
                 null,
-                null);
+                null,
+                HigherIds.NONE);
         model.know(List.of(), List.of(new Election(account, "amber leads.", List.of())));
         add(at(10, "before"), at(20, "serves"), at(30, "after"));
         assertThat(sentences()).containsExactly("Before.", "Serves.", "amber leads.", "After.");

@@ -63,6 +63,14 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                 account.cause().name().toLowerCase(Locale.ROOT),
                 "candidates",
                 account.candidates().stream().map(Uid::toString).toList(),
+                "higher",
+                Json.array(
+                        account.higher().reasons().entrySet(),
+                        lost -> Json.object(
+                                "node",
+                                lost.getKey().toString(),
+                                "reason",
+                                lost.getValue().word())),
                 "messages",
                 account.messages(),
                 "allMessages",

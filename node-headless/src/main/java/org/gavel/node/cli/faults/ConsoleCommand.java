@@ -16,6 +16,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.faults.FaultSurvey;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
@@ -80,8 +81,8 @@ abstract class ConsoleCommand extends ClientCommand {
 
     /** Ends the faults of these nodes, and returns the names of those that had any. */
     final List<String> heal(List<FaultSurveyReply> nodes) {
-        return await(console.call(each -> each.heal(nodes))).stream()
-                .map(NodeRef::name)
-                .toList();
+        return NodeNames.distinct(
+                await(console.call(each -> each.heal(nodes))),
+                nodes.stream().map(FaultSurveyReply::node).toList());
     }
 }

@@ -6,7 +6,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Address;
-import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message.FaultSurveyReply;
@@ -72,7 +72,9 @@ record FoundNodes(List<FaultSurveyReply> replies, List<Address> silent) {
     }
 
     List<String> names(List<Uid> uids) {
-        return uids.stream().map(uid -> of(uid).node()).map(NodeRef::name).toList();
+        return NodeNames.distinct(
+                uids.stream().map(uid -> of(uid).node()).toList(),
+                replies.stream().map(FaultSurveyReply::node).toList());
     }
 
     private static List<Uid> uids(Stream<FaultSurveyReply> replies) {

@@ -24,6 +24,7 @@ import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quorums;
 import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.RingView;
@@ -89,13 +90,17 @@ final class ClusterReporter {
         DirectoryEntry auction = current.ring().state().auctionOf(member.uid()).orElse(null);
         return new NodeInfo(
                 member.uid().toString(),
-                member.name(),
+                names(List.of(member)).get(0),
                 context.links().current(member).address().toString(),
                 role(member, auction).word(),
                 auction == null ? null : auction.auctionId(),
                 member.incarnation(),
                 context.isSelf(member) ? 0 : context.watchlist().lastHeardAgoMs(member.uid()),
                 isMissing ? true : null);
+    }
+
+    private List<String> names(List<NodeRef> nodes) {
+        return NodeNames.distinct(nodes, current.view().nodes());
     }
 
     private Quorums quorums() {
@@ -276,9 +281,7 @@ final class ClusterReporter {
     private AuctionInfo pausedInfo(
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, Message.CopyReport report) {
         AuctionInfo.Copies copies = new AuctionInfo.Copies(
-                Math.max(0, report.copies() - report.missing().size()),
-                report.copies(),
-                report.missing().stream().map(NodeRef::name).toList());
+                Math.max(0, report.copies() - report.missing().size()), report.copies(), names(report.missing()));
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),
@@ -291,7 +294,7 @@ final class ClusterReporter {
                 report.leaderName().isEmpty() ? null : report.leaderName(),
                 report.bids(),
                 report.leftMs(),
-                ReachableReplicas.describe(report),
+                ReachableReplicas.describe(report, current.view()),
                 copies);
     }
 

@@ -48,8 +48,9 @@ public final class FaultHandler {
                 .toList();
     }
 
-    boolean isSupervised() {
-        return control.isSupervised();
+    /** Returns the program that runs this node. */
+    NodeControl control() {
+        return control;
     }
 
     public void onSurvey(NodeRef console, Message.FaultSurvey survey) {

@@ -12,6 +12,7 @@ import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 
 /**
@@ -83,8 +84,7 @@ final class MachineRisks {
     }
 
     private MachineRisk describe(MachineId machine, boolean stopsRing, List<Auction> stopped) {
-        List<String> names = byMachine.get(machine).stream()
-                .map(node -> node.name().isEmpty() ? node.uid().shortForm() : node.name())
+        List<String> names = NodeNames.distinct(byMachine.get(machine), reachable).stream()
                 .sorted()
                 .toList();
         List<String> ids = stopped.stream().map(Auction::id).toList();

@@ -160,7 +160,10 @@ public final class RingHealth {
             return current.ring().isPaused() ? notice + " (" + current.ring().pausedSentence() + ")" : notice;
         }
         String needed = nodesToSwitchOn();
-        return notice + (needed == null ? "; waiting for " + MissingNodes.all(missing) : "; switch on " + needed);
+        return notice
+                + (needed == null
+                        ? "; waiting for " + MissingNodes.all(missing, current.view())
+                        : "; switch on " + needed);
     }
 
     /**
@@ -176,7 +179,7 @@ public final class RingHealth {
         int needed = view.members().size() / 2 + 1 - (view.members().size() - missing.size());
         List<NodeRef> durable =
                 missing.stream().filter(node -> node.process().isLasting()).toList();
-        return needed > 0 && durable.size() >= needed ? MissingNodes.some(needed, durable) : null;
+        return needed > 0 && durable.size() >= needed ? MissingNodes.some(needed, durable, current.view()) : null;
     }
 
     /** Describes another ring of this cluster's name that the manager has heard of, or returns null. */

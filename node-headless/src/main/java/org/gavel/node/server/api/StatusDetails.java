@@ -31,7 +31,7 @@ final class StatusDetails {
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
             current.ring() == null ? null : log(current.ring().group().status()), auction == null ? null : log(auction.group().status()),
             auction == null || !auction.isAuctioneer() ? -1 : auction.auctioneerRole().participants(), doubts,
-            faults.isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults());
+            faults.control().isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults(), faults.control().hostName());
     }
 
     private static NodeStatus.ElectionReport election(long group, ElectionStatus s) {

@@ -12,6 +12,7 @@ import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.protocol.heartbeat.FailureDetector;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -146,15 +147,16 @@ public final class StatusPublisher {
         AuctionGroup auction = auctions.current();
         NodeRef manager = current.ring().leader();
         boolean waiting = current.ring().isPaused() || manager == null && health.nodesToSwitchOn() != null;
-        List<String> missing =
-                waiting ? health.missing(view).stream().map(NodeRef::name).toList() : List.of();
+        List<String> missing = waiting ? NodeNames.distinct(health.missing(view), view.nodes()) : List.of();
         int foundersMissing =
                 current.ring().state().founded() ? 0 : context.settings().founders() - view.size();
         return new NodeSummary(
-                view.nodes().stream().map(NodeRef::name).toList(),
+                NodeNames.distinct(view.nodes(), List.of()),
                 missing,
                 Math.max(0, foundersMissing),
-                manager == null ? "" : manager.name(),
+                manager == null
+                        ? ""
+                        : NodeNames.distinct(List.of(manager), view.nodes()).get(0),
                 ownRole(auction),
                 auction == null ? "" : auction.auctionId(),
                 Optional.ofNullable(health.otherRingNotice())

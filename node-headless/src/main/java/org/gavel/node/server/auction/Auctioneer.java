@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
@@ -470,7 +471,7 @@ public final class Auctioneer {
                 "paused",
                 reachable
                         .pauseReport(member -> true)
-                        .map(ReachableReplicas::describe)
+                        .map(report -> ReachableReplicas.describe(report, RingView.NONE))
                         .orElseGet(replica::pauseReason));
     }
 

@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
@@ -98,10 +99,10 @@ public final class ReachableReplicas {
     }
 
     /** Describes a pause report for people. */
-    public static String describe(Message.CopyReport report) {
+    public static String describe(Message.CopyReport report, RingView ring) {
         int reachable = Math.max(0, report.copies() - report.missing().size());
         return report.auctionId() + " is paused: " + (reachable == 0 ? "none" : reachable) + " of " + report.copies()
-                + " replicas reachable; " + MissingNodes.all(report.missing())
+                + " replicas reachable; " + MissingNodes.all(report.missing(), ring)
                 + (report.missing().size() == 1 ? " is" : " are") + " missing";
     }
 }

@@ -25,6 +25,11 @@ public interface NodeControl {
     /** Reports that an isolation of the node begins or ends, so that the rest of the process can share it. */
     default void onIsolated(boolean isolated) {}
 
+    /** Returns the name of the machine, or null if it is unknown. It is only shown to users. */
+    default String hostName() {
+        return null;
+    }
+
     /** Returns false if the program has no address for phones, so that one from an earlier start must be dropped. */
     default boolean servesPhones() {
         return true;

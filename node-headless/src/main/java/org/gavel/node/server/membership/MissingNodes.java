@@ -1,8 +1,11 @@
 package org.gavel.node.server.membership;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.ring.RingView;
 
 /** Lists missing nodes for a message: by name, with the address of each node that runs on another machine. */
 public final class MissingNodes {
@@ -10,20 +13,24 @@ public final class MissingNodes {
 
     private MissingNodes() {}
 
-    /** Lists all nodes, as in "birch and coral". */
-    public static String all(List<NodeRef> nodes) {
-        return join(nodes, " and ");
+    /** Lists all nodes, as in "birch and coral". The ring may have others of the same names. */
+    public static String all(List<NodeRef> nodes, RingView ring) {
+        return join(nodes, ring, " and ");
     }
 
     /** Asks for {@code count} of the nodes, as in "birch or coral" or "2 of birch, coral and delta". */
-    public static String some(int count, List<NodeRef> nodes) {
-        return count >= nodes.size() ? all(nodes) : count == 1 ? join(nodes, " or ") : count + " of " + all(nodes);
+    public static String some(int count, List<NodeRef> nodes, RingView ring) {
+        return count >= nodes.size()
+                ? all(nodes, ring)
+                : count == 1 ? join(nodes, ring, " or ") : count + " of " + all(nodes, ring);
     }
 
-    private static String join(List<NodeRef> nodes, String conjunction) {
+    private static String join(List<NodeRef> nodes, RingView ring, String conjunction) {
         int others = nodes.size() - MAX_NAMES;
-        List<String> names =
-                nodes.stream().limit(MAX_NAMES).map(MissingNodes::describe).toList();
+        List<String> distinct = NodeNames.distinct(nodes, ring == null ? List.of() : ring.nodes());
+        List<String> names = IntStream.range(0, Math.min(MAX_NAMES, nodes.size()))
+                .mapToObj(i -> describe(nodes.get(i), distinct.get(i)))
+                .toList();
         if (others > 0) {
             return String.join(", ", names) + conjunction + others + " more";
         }
@@ -33,8 +40,7 @@ public final class MissingNodes {
                 : String.join(", ", names.subList(0, end)) + conjunction + names.get(end);
     }
 
-    private static String describe(NodeRef node) {
-        String name = node.name().isEmpty() ? node.uid().shortForm() : node.name();
+    private static String describe(NodeRef node, String name) {
         MachineId machine = MachineId.of(node.address());
         return machine.isLocal() ? name : name + " (" + machine + ")";
     }

@@ -17,6 +17,9 @@ import org.gavel.protocol.wire.InjectedFault;
  * Its own faults (kill, pause, isolate) are real here: a client's {@code fault} call is obeyed as well.
  */
 public final class SimulatedNode implements NodeControl {
+    /** Starts the name of a machine that is only named after its one node. */
+    static final String OWN_MACHINE = "machine-of-";
+
     private final SimulatedHost host;
     private final ServerNode node;
     private final NodeInspection inspection;
@@ -61,6 +64,11 @@ public final class SimulatedNode implements NodeControl {
     /** Returns the name of the machine on which this node runs. */
     public String machine() {
         return host.process().host();
+    }
+
+    @Override
+    public String hostName() {
+        return machine().startsWith(OWN_MACHINE) ? null : machine();
     }
 
     public SimulatedHost host() {

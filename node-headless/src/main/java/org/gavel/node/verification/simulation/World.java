@@ -84,7 +84,7 @@ public final class World {
 
     /** Starts a node on a machine of its own, under the next name. */
     public SimulatedNode startNode(Uid uid) {
-        return startNode(uid, "machine-of-" + nextName());
+        return startNode(uid, SimulatedNode.OWN_MACHINE + nextName());
     }
 
     /** The same on a machine that it may share: processes of one machine see each other's end, and know it for certain. */

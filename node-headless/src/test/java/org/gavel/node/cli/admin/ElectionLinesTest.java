@@ -13,6 +13,7 @@ import java.util.List;
 import org.gavel.node.cli.Program;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -50,7 +51,8 @@ class ElectionLinesTest {
             false,
             false,
             null,
-            null);
+            null,
+            HigherIds.NONE);
     private final TraceEvent dead = new TraceEvent(
             AT_MS - 1_500,
             FJORD,

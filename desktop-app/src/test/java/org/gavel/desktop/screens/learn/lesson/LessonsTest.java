@@ -54,7 +54,8 @@ class LessonsTest {
     /** Matches the summary of an election. */
     private static final Pattern ACCOUNT = Pattern.compile(
             ".*\\((?<uid>[0-9a-f]{4})\\) (?:took over|was re-elected)(?: as| auctioneer of)? (?<role>manager|lamp-1)"
-                    + ".*?(?:(?<atLeast>at least )?(?<messages>\\d+) messages\\))?\\.(?: No bids lost\\.)?");
+                    + ".*?(?:(?<atLeast>at least )?(?<messages>\\d+) messages\\))?\\.(?: No bids lost\\.)?"
+                    + "(?: [^.]*higher ID[^.]*\\.)?");
 
     /**
      * The correct choices for each question. There must be only one, because the lesson's text is the same for every

@@ -1,0 +1,117 @@
+package org.gavel.protocol.explain;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.Worded;
+
+/**
+ * Says for each node with a higher ID than an election's winner why it did not win.
+ *
+ * @param reasons the reasons by node, highest ID first
+ */
+public record HigherIds(Map<Uid, Reason> reasons) {
+    public static final HigherIds NONE = new HigherIds(Map.of());
+
+    /** More nodes with the same reason are counted instead of named. */
+    private static final int NAMED_MAX = 2;
+
+    /** Why a node did not win, as the winner saw it. The most surprising reasons come first. */
+    public enum Reason implements Worded {
+        /** It was a candidate, but the winner's token passed it by. */
+        UNRETURNED("did not get its token back", "did not get their tokens back"),
+        /** It stored the auction's log without being an acceptor. */
+        SPARE("was a spare without a vote", "were spares without a vote"),
+        DEAD("had been declared dead", "had been declared dead"),
+        BUSY("was busy with an auction", "were busy with an auction"),
+        OUTSIDE_AUCTION("was not in this auction", "were not in this auction"),
+        OUTSIDE_RING("was not in the ring", "were not in the ring"),
+        /** A recording of an earlier version shows no more than this. */
+        NO_CANDIDATE("was not a candidate", "were not candidates");
+
+        private final String ofOne;
+        private final String ofMany;
+
+        Reason(String ofOne, String ofMany) {
+            this.ofOne = ofOne;
+            this.ofMany = ofMany;
+        }
+    }
+
+    /** Copies and sorts the reasons. */
+    public HigherIds {
+        Map<Uid, Reason> sorted = new TreeMap<>(Comparator.reverseOrder());
+        sorted.putAll(reasons);
+        reasons = Collections.unmodifiableMap(sorted);
+    }
+
+    /**
+     * Reads the winner's nomination.
+     *
+     * @param nominated the nomination, or null if it was not reported
+     * @param nodes the nodes to account for besides the members of the winner's group
+     * @param replicas the nodes that stored the group's log. The winner knows nothing of a spare that joined late
+     */
+    public static HigherIds of(TraceEvent nominated, Collection<Uid> nodes, Collection<Uid> replicas) {
+        if (nominated == null || nominated.facts().parties() == null) {
+            return NONE;
+        }
+        TraceEvent.Facts facts = nominated.facts();
+        boolean ofRing = nominated.group() == Links.RING_GROUP || nominated.group() == Links.NODE_GROUP;
+        Reason outside = ofRing ? Reason.OUTSIDE_RING : Reason.OUTSIDE_AUCTION;
+        Map<Uid, Reason> reasons = new TreeMap<>();
+        put(reasons, nodes, facts.relays() == null ? Reason.NO_CANDIDATE : outside);
+        put(reasons, ofRing || facts.relays() == null ? null : replicas, Reason.SPARE);
+        put(reasons, facts.relays(), ofRing ? Reason.BUSY : Reason.SPARE);
+        put(reasons, facts.dead(), Reason.DEAD);
+        put(reasons, facts.parties(), Reason.UNRETURNED);
+        return new HigherIds(reasons).except((node, reason) -> node.compareTo(nominated.node()) <= 0);
+    }
+
+    private static void put(Map<Uid, Reason> reasons, Collection<Uid> nodes, Reason reason) {
+        if (nodes != null) {
+            nodes.forEach(node -> reasons.put(node, reason));
+        }
+    }
+
+    /** Leaves out the nodes that another sentence accounts for. */
+    public HigherIds except(BiPredicate<Uid, Reason> explained) {
+        return new HigherIds(reasons.entrySet().stream()
+                .filter(entry -> !explained.test(entry.getKey(), entry.getValue()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
+    /** Returns whether the nodes lost for several different reasons, which makes a long sentence. */
+    public boolean isMixed() {
+        return reasons.values().stream().distinct().count() > 1;
+    }
+
+    /** Returns a sentence such as "ember has a higher ID but was not in this auction.", or an empty string. */
+    public String sentence(Function<Uid, String> names) {
+        Map<Reason, List<Uid>> groups = reasons.keySet().stream()
+                .collect(Collectors.groupingBy(reasons::get, TreeMap::new, Collectors.toList()));
+        boolean mixed = isMixed();
+        String clauses = groups.entrySet().stream()
+                .map(group -> clause(group.getValue(), group.getKey(), mixed, names))
+                .collect(Collectors.joining("; "));
+        return clauses.isEmpty() ? "" : (mixed ? "Of the higher IDs, " : "") + clauses + ".";
+    }
+
+    private static String clause(List<Uid> nodes, Reason reason, boolean brief, Function<Uid, String> names) {
+        String subject = nodes.size() > NAMED_MAX
+                ? nodes.size() + " nodes"
+                : nodes.stream().map(names).collect(Collectors.joining(" and "));
+        return nodes.size() == 1
+                ? subject + (brief ? " " : " has a higher ID but ") + reason.ofOne
+                : subject + (brief ? " " : " have higher IDs but ") + reason.ofMany;
+    }
+}
