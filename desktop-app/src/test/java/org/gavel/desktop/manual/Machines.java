@@ -150,8 +150,25 @@ final class Machines implements AutoCloseable {
                 "'" + OwnProcess.java() + "' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData"
                         + " -Duser.name=\"$USER\" -Duser.home=\"$HOME\" -Djava.io.tmpdir=\"$TMPDIR\" "
                         + String.join(" ", OwnProcess.DRAWS_INTO_MEMORY));
+        launcher("ssh", remoteShell());
         launcher("gavel-node", "java -jar '" + jar("gavel.nodeJar") + "'");
         launcher("gavel", "java -jar '" + jar("gavel.desktopJar") + "'");
+    }
+
+    /** Stands in for ssh: it runs a command as the user of the machine with that address, in the working folder. */
+    private String remoteShell() throws IOException {
+        StringBuilder script = new StringBuilder("case $1 in\n");
+        for (int machine = 1; machine <= COUNT; machine++) {
+            script.append("%1$s%2$d) cd '%3$s'; export USER=user%2$d HOME='%4$s' TMPDIR='%4$s/tmp'; holder=%5$d;;\n"
+                    .formatted(
+                            SUBNET,
+                            machine,
+                            folder(machine),
+                            home(machine),
+                            holders.get(machine).pid()));
+        }
+        script.append("esac\nexec nsenter --target $holder --net sh -c \"$2\"\n");
+        return "sh '" + Files.writeString(root.resolve("remote-shell"), script) + "'";
     }
 
     private void launcher(String name, String command) throws IOException {

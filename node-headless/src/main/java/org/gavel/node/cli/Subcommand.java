@@ -21,6 +21,7 @@ import org.gavel.node.cli.admin.RecoverCommand;
 import org.gavel.node.cli.admin.ReleaseCommand;
 import org.gavel.node.cli.admin.StatusCommand;
 import org.gavel.node.cli.bidding.BidCommand;
+import org.gavel.node.cli.bidding.EndCommand;
 import org.gavel.node.cli.bidding.JoinCommand;
 import org.gavel.node.cli.bidding.LeaveCommand;
 import org.gavel.node.cli.bidding.ListCommand;
@@ -67,6 +68,7 @@ enum Subcommand {
     JOIN(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Follow an auction until it closes"),
     BID(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Place a bid"),
     LEAVE(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Leave an auction"),
+    END(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "End your auction early"),
     STATUS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the ring, its leaders and the auctions"),
     CLIENT(Topic.AUCTIONS, Place.PROGRAM, "Open a shell for these commands"),
     ITEM(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Add, change, remove or import items"),
@@ -196,6 +198,7 @@ enum Subcommand {
             case JOIN -> new JoinCommand();
             case BID -> new BidCommand();
             case LEAVE -> new LeaveCommand();
+            case END -> new EndCommand();
             case KILL -> new KillCommand();
             case PAUSE -> new PauseCommand();
             case ISOLATE -> new IsolateCommand();

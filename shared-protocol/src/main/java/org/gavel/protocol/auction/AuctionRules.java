@@ -21,6 +21,12 @@ final class AuctionRules {
         return client.equals(auction.terms().seller()) ? reject(ReasonCode.OWN_ITEM) : Optional.empty();
     }
 
+    /** Checks that a client may act as the seller. Anybody may act for the house. */
+    static Optional<Reason> checkSeller(AuctionTerms terms, Uid client) {
+        boolean may = terms.seller().isNobody() || terms.seller().equals(client);
+        return may ? Optional.empty() : reject(ReasonCode.SELLER_ONLY);
+    }
+
     /** Checks that an amount is valid and reaches the minimum bid. */
     static Optional<Reason> checkAmount(Standing standing, long incrementCents, long amountCents) {
         long minimumCents = standing.minimumCents();

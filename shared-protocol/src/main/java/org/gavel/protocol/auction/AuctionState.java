@@ -91,6 +91,9 @@ public final class AuctionState {
             case END_MAXIMUMS -> {
                 return client.isNobody() ? endMaximums(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
+            case END_EARLY -> {
+                return sale == null ? endEarly(client) : say(id, command.word());
+            }
             case AMEND -> {
                 return client.isNobody() ? amend(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
@@ -270,6 +273,15 @@ public final class AuctionState {
         if (timeMs < standing.endsAtMs()) {
             return outcome("close", Result.VOID, Uid.NOBODY, 0, ReasonCode.CLOSE_TOO_EARLY.with(timeMs, standing.endsAtMs()));
         }
+        return finish();
+    }
+
+    private Outcome endEarly(Uid client) {
+        Optional<Reason> refusal = AuctionRules.checkOpen(this, timeMs).or(() -> AuctionRules.checkSeller(terms, client));
+        if (refusal.isPresent()) {
+            return outcome(EntryKind.END_EARLY.word(), Result.REJECTED, client, 0, refusal.get());
+        }
+        standing = standing.withEnd(timeMs);
         return finish();
     }
 

@@ -17,6 +17,8 @@ public enum EntryKind implements Worded {
     /** The command of {@link Amendments}. */
     AMEND,
     RELAY,
+    /** The seller's command that ends an auction of one item before its time. */
+    END_EARLY,
     /** The outcome that ends an auction. */
     CLOSED,
     /** A command of earlier versions. */

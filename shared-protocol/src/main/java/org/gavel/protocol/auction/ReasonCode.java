@@ -44,6 +44,7 @@ public enum ReasonCode {
 
     // Bids
     OWN_ITEM("own-item", "you can't bid on your own item"),
+    SELLER_ONLY("seller-only", "only the seller can end this auction early"),
     AMOUNT_NOT_POSITIVE("amount-not-positive", "an amount must be positive; bid at least {0:money}"),
     AMOUNT_TOO_LARGE(
             "amount-too-large", "an amount is at most {0:money} (9 quadrillion cents); bid at least {1:money}"),

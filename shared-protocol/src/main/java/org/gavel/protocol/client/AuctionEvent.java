@@ -37,8 +37,8 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
             // A sale rejects an unknown command under the name that its sender chose, which may be that of an event.
             case CLOSED, CANCELLED -> outcome.isRejected() ? "" : EventKind.CLOSED.word();
             case OTHER -> outcome.isRejected() && SaleAction.of(outcome.type()) == SaleAction.UNKNOWN ? "" : outcome.type();
-            // An attempt to close before the end, or twice, is void.
-            case CLOSE, CANCEL, UNKNOWN -> "";
+            // An attempt to close before the end, or twice, is void. An early end that is accepted has the outcome CLOSED.
+            case CLOSE, CANCEL, END_EARLY, UNKNOWN -> "";
             case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, AMEND, RELAY, CONFIG, EMPTY, UNREADABLE -> outcome.type();
         };
     }

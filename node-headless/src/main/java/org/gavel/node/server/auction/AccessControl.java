@@ -5,6 +5,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
@@ -45,12 +46,16 @@ final class AccessControl {
         boolean joins = machine.state().participant(submit.client()).isEmpty();
         boolean mayOperate =
                 context.host().operators().mayOperate(key) || machine.state().isClerk(submit.client());
-        if (!joins && (mayOperate || !machine.state().isSale())) {
+        // The seller of one item needs no operator to end it. Where the house sells, an operator acts for it.
+        AuctionTerms terms = machine.state().terms();
+        boolean needsOperator = !mayOperate
+                && (machine.state().isSale() || terms == null || terms.seller().isNobody());
+        if (!joins && !needsOperator) {
             return Optional.empty();
         }
         try {
             AuctionCommand command = AuctionCommand.parse(submit.bytes());
-            if (!mayOperate && command.word() != null && command.word().isClerks()) {
+            if (needsOperator && command.word() != null && command.word().isClerks()) {
                 return Optional.of(context.host().operators().refusal());
             }
             if (ring != null && ring.people().isOwnedByOther(command.name(), key)) {
