@@ -117,6 +117,9 @@ public final class Ids {
         public static final String TICKET = "bid-ticket";
         public static final String AMOUNT = "bid-amount";
         public static final String BID = "bid-button";
+        public static final String END = "end-auction";
+        public static final String END_QUESTION = "end-question";
+        public static final String START_ROOM = "start-room";
         public static final String RELEASE = "release";
         public static final String RELEASE_QUESTION = "release-question";
         public static final String BID_QUESTION = "bid-question";

@@ -78,7 +78,9 @@ public record SaleWord(
         return new SaleWord(SaleAction.LOTS, "", 0, 0, "", lots);
     }
 
-    /** Ends an auction of one item now, as if its time were up. Only its seller may, or anybody if the house sells it. */
+    /**
+     * Ends an auction of one item now, as if its time were up. Only its seller may, or anybody if the house sells it.
+     */
     public static SaleWord endEarly() {
         return new SaleWord(EntryKind.END_EARLY.word(), "", 0, 0, "", List.of(), 0);
     }

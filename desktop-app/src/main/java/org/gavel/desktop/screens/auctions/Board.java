@@ -34,6 +34,7 @@ final class Board extends HBox {
     private final Label state = Labels.untruncated("", "chip", "warning");
     private final Tooltip protocol = new Tooltip();
     private final ReleaseButton release;
+    private final EndButton end;
     private final Button open = new Button("Open the sale");
     private final Button newAuction = new Button("New auction", new FontIcon(Feather.PLUS));
 
@@ -83,11 +84,12 @@ final class Board extends HBox {
         getChildren().add(detail);
         state.setId(Ids.Auctions.DETAIL_STATE);
         release = new ReleaseButton(desk);
+        end = new EndButton(desk);
         open.setId(Ids.Sale.OPEN);
         open.getStyleClass().add("accent");
         open.setMinWidth(USE_PREF_SIZE);
         open.setOnAction(event -> actions.openSale().run());
-        detail.addToFoot(state, release, open);
+        detail.addToFoot(state, release, end, open);
     }
 
     /** Returns the area on which a lot list can be dropped. */
@@ -159,6 +161,7 @@ final class Board extends HBox {
         detail.showAuction(entry.sale(), AuctionViews.item(entry, photos), opens);
         Visibility.show(opens, open);
         release.show(row.isOver() || opens ? "" : row.auctionId());
+        end.show(row);
         state.setText(row.isOver() ? "ended" : row.state().word());
         Visibility.show(!opens && !row.isOver() && row.state() != AuctionRow.State.RUNNING, state);
         protocol.setText(entry.notice());

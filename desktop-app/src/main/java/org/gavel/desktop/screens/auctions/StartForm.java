@@ -10,9 +10,10 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.protocol.client.AuctionList;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.text.PlainText;
 
@@ -46,6 +47,8 @@ public final class StartForm {
     @FXML
     private Label message;
     @FXML
+    private Label room;
+    @FXML
     private Button many;
     @FXML
     private Button start;
@@ -70,6 +73,7 @@ public final class StartForm {
         many.setId(Ids.Sale.NEW);
         start.setId(Ids.Auctions.START_BUTTON);
         cancel.setId(Ids.Auctions.START_CANCEL);
+        room.setId(Ids.Auctions.START_ROOM);
         message.setId(Ids.Auctions.START_MESSAGE);
         picker.setOnChosen(this::focusTerms);
         items.setOnChange(this::refresh);
@@ -126,9 +130,11 @@ public final class StartForm {
         duration.requestFocus();
     }
 
-    /** Keeps the items and the end time, which moves with the clock, up to date. */
-    void tick(AuctionList overview) {
-        items.tick(overview);
+    /** Keeps the items, the warning of too few nodes, and the end time, which moves with the clock, up to date. */
+    void tick(Market market) {
+        items.tick(market.list());
+        room.setText(StartModel.lackOfNodes(market.status()));
+        Visibility.show(!room.getText().isEmpty() && !message.isManaged(), room);
         if (!durationMessage.getText().equals(durationText())) {
             refresh();
         }

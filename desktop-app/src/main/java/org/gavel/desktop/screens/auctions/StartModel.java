@@ -6,8 +6,10 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.SampleItems;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.text.PlainText;
@@ -16,6 +18,8 @@ import org.gavel.protocol.text.PlainText;
 final class StartModel {
     /** Proposed when the form opens. */
     static final String DURATION = "5m";
+    /** An auction needs an auctioneer and two followers. */
+    private static final int NODES_MIN = 3;
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final DateTimeFormatter LATER = DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.ENGLISH);
 
@@ -119,6 +123,17 @@ final class StartModel {
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
+    }
+
+    /** Says why the cluster has no room for another auction, or returns an empty string. The status may be null. */
+    static String lackOfNodes(ClusterStatus status) {
+        long idle = status == null ? NODES_MIN : status.nodes().stream().filter(node -> Role.of(node.role()) == Role.IDLE && !node.isMissing()).count();
+        if (idle >= NODES_MIN) {
+            return "";
+        }
+        boolean busy = status.nodes().stream().anyMatch(node -> node.auctionId() != null);
+        return "An auction needs " + NODES_MIN + " idle nodes, but " + (idle == 0 ? "none is" : idle == 1 ? "only 1 is" : "only " + idle + " are") + " idle. "
+            + (busy ? "End a running auction, or add nodes." : "Add nodes.");
     }
 
     boolean isComplete() {

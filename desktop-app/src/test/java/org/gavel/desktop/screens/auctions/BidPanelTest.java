@@ -8,6 +8,7 @@ import java.time.ZoneOffset;
 import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.sale.SaleModel;
@@ -79,7 +80,7 @@ class BidPanelTest extends AuctionsWindow {
                 () -> {}));
 
         now.set(Instant.parse("2026-01-05T08:25:00Z"));
-        TestWindow.run(() -> form.tick(null));
+        TestWindow.run(() -> form.tick(Market.NONE));
 
         assertThat(TestWindow.call(() -> form.root().lookupAll(".understood")))
                 .extracting(label -> ((Label) label).getText())

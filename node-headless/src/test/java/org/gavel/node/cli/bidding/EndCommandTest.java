@@ -46,7 +46,8 @@ class EndCommandTest {
         assertThat(run("bid lamp-1 200 --as tove")).isEqualTo(ExitCode.REFUSED);
         assertThat(run("end lamp-1 --as sam")).isEqualTo(ExitCode.REFUSED);
         world.run(40_000);
-        assertThat(world.livingNodes()).allMatch(node -> node.status().auctionId().isEmpty());
+        assertThat(world.livingNodes())
+                .allMatch(node -> node.status().auctionId().isEmpty());
         run("results --json");
         assertThat(program.out).last().asString().contains("\"priceCents\":12500");
     }

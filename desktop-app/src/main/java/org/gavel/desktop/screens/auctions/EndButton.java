@@ -1,0 +1,49 @@
+package org.gavel.desktop.screens.auctions;
+
+import javafx.scene.control.Button;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
+import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.text.PlainText;
+
+/** Ends a running auction of one item before its time, after a question. */
+final class EndButton extends Button {
+    private final Desk desk;
+
+    EndButton(Desk desk) {
+        super("End now…");
+        this.desk = desk;
+        setId(Ids.Auctions.END);
+        setMinWidth(USE_PREF_SIZE);
+        Visibility.show(false, this);
+    }
+
+    void show(AuctionRow row) {
+        Visibility.show(!desk.readOnly() && !row.sale() && row.state() == AuctionRow.State.RUNNING, this);
+        setOnAction(event -> confirm(row.auctionId(), PlainText.line(row.title())));
+    }
+
+    private void confirm(String auctionId, String title) {
+        Dialogs.Question question = new Dialogs.Question(
+                Ids.Auctions.END_QUESTION,
+                "End the auction of " + title + " now?",
+                "The highest bid wins if it meets the reserve, and the auction's nodes become idle. Only its seller can"
+                        + " end it, or anybody if the house sells.",
+                "End auction",
+                "Keep it running");
+        Dialogs.confirm(desk, question, () -> desk.feeds().withName(() -> end(auctionId, title)));
+    }
+
+    private void end(String auctionId, String title) {
+        desk.notifyFailure(
+                desk.house().say(auctionId, SaleWord.endEarly()).thenAccept(result -> {
+                    if (!result.accepted()) {
+                        throw new RefusedException(result.reason());
+                    }
+                }),
+                "The auction of " + title + " was not ended");
+    }
+}
