@@ -47,16 +47,11 @@ final class KillForecast {
             paragraphs.add(manager());
         }
         if (!victim.auctionId().isEmpty()) {
-            paragraphs.add(leadsAuction() ? auctioneer() : follower());
+            paragraphs.add(victim.leadsAuction() ? auctioneer() : follower());
         } else if (victim.role() != Role.INM) {
             paragraphs.add("It leads nothing, so there is no election. The ring bypasses it.");
         }
         return paragraphs;
-    }
-
-    private boolean leadsAuction() {
-        NodeStatus.LogStatus log = victim.status().auction();
-        return victim.role() == Role.ACTIVE || victim.role() == Role.INM && log != null && "leader".equals(log.role());
     }
 
     private String manager() {

@@ -79,6 +79,9 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
     }
 
     private static String clock(BoardLine line) {
+        if (line.ends().equals("unknown")) {
+            return "Time left unknown";
+        }
         if (!line.ends().contains(":")) {
             return line.paused() ? "Clock paused" : line.over() ? "Ended" : "";
         }
