@@ -15,6 +15,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
@@ -135,6 +136,19 @@ class FaultCommandsTest {
         assertThat(world.isSettled()).isFalse();
         healAndAwaitRing();
         assertThat(again.status().phase()).isEqualTo("member");
+    }
+
+    @Test
+    void shouldLetAClientThatReachesBothSidesAskTheOneWithTheManager() {
+        start();
+        run("partition 11,22 --for 10m");
+        world.run(30_000);
+        SimulatedClient client = world.newClient("mika");
+        for (int i = 0; i < 30; i++) {
+            CompletableFuture<ClusterStatus> status = client.client().status();
+            world.run(1_000);
+            assertThat(status.join().inm()).as("the manager in answer %d", i).isNotNull();
+        }
     }
 
     @Test

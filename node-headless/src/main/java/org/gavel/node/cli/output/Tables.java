@@ -22,7 +22,6 @@ import org.gavel.protocol.text.PlainText;
 public final class Tables {
     /** Nobody has said it. */
     private static final String UNHEARD = "-";
-    /** States of auctions that have a result. */
 
     private static final int WORDS_SHOWN = 5;
 

@@ -17,6 +17,9 @@ final class QuorumPreference {
     /** A ring that has lost its manager elects another within this time, so its clients stay with it. */
     static final long ELECTION_MS = 10_000;
 
+    /** Replies that arrive this close together answer the same lookup. */
+    private static final long SAME_LOOKUP_MS = 100;
+
     private static final long NEVER = Long.MIN_VALUE / 2;
 
     private final Host host;
@@ -26,6 +29,7 @@ final class QuorumPreference {
     private long ownQuorumReplyMs = NEVER;
     private long noQuorumReplyMs = NEVER;
     private long searchingSinceMs;
+    private long bothSidesMs = NEVER;
 
     QuorumPreference(Host host, ClientSettings settings) {
         this.host = host;
@@ -45,6 +49,14 @@ final class QuorumPreference {
             searchingSinceMs = nowMs - noQuorumReplyMs > RECENT_MS ? nowMs : searchingSinceMs;
             noQuorumReplyMs = nowMs;
         }
+        if (nowMs - Math.min(quorumReplyMs, noQuorumReplyMs) < SAME_LOOKUP_MS) {
+            bothSidesMs = nowMs;
+        }
+    }
+
+    /** True if this reply has no quorum behind it, while the client also reaches a side of the network that has one. */
+    boolean isFromMinority(Message.LookupReply reply) {
+        return !hasQuorum(reply) && host.nowMs() - bothSidesMs < RECENT_MS;
     }
 
     /** Records that the ring that the client uses has answered with a quorum. */

@@ -227,7 +227,7 @@ public final class ServerCalls {
             if (quorum && isOfOwnRing(reply) && POLLS.contains(call.kind) && !reply.inm().peer().equals(call.heldBy)) {
                 call.placed = false; // It may have gone to the former manager alone.
             }
-            if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply)) {
+            if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply) && !(isOfOwnRing(reply) && preference.isFromMinority(reply))) {
                 place(call, reply.inm(), servers, reply.view().foundation());
                 foundation = reply.view().foundation();
                 used = true;
