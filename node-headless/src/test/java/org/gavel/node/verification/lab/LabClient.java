@@ -144,7 +144,7 @@ final class LabClient implements AutoCloseable {
     /** Its arguments behind the program's name. */
     static List<String> arguments(LabCluster.Settings settings, Uid uid, List<String> peers, long everyMs) {
         List<String> arguments = new ArrayList<>(List.of("lab-client", "--bind", "lan", "--cluster", settings.cluster(), "--port",
-            String.valueOf(settings.port()), "--uid", uid.toString(), "--every", String.valueOf(everyMs)));
+            String.valueOf(settings.port()), "--uid", uid.toString(), "--every", String.valueOf(everyMs), "--histories", settings.histories()));
         peers.forEach(peer -> arguments.addAll(List.of("--peer", peer)));
         return arguments;
     }

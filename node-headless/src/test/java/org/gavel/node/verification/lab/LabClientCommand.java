@@ -47,10 +47,14 @@ public final class LabClientCommand implements Callable<Integer> {
     @Option(names = "--every", required = true, description = "ms between two bids")
     long everyMs;
 
+    @Option(names = "--histories", required = true, description = "beginning of the path of each auction's history")
+    String histories;
+
     private final Consumer<String> out;
     private final InputStream in;
     /** The present one; on the client's thread. */
     private LabBidder bidder;
+    private LabHistory history;
     private boolean going;
 
     /**
@@ -88,8 +92,12 @@ public final class LabClientCommand implements Callable<Integer> {
         if (words[0].equals("once")) {
             bidder.onPace();
         } else if (words.length > 1) {
-            bidder = new LabBidder((auction, cents) -> client.bid(auction, cents, null), words[0], Long.parseLong(words[1]), this::say);
-            client.join(words[0], bidder);
+            if (history != null) {
+                history.close();
+            }
+            history = new LabHistory(LabHistory.file(histories, words[0]), client.settings().bidder());
+            bidder = new LabBidder(history.record((auction, cents) -> client.bid(auction, cents, null)), words[0], Long.parseLong(words[1]), this::say);
+            history.join(client, words[0], bidder);
         }
     }
 

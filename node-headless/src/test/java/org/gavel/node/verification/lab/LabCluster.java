@@ -48,6 +48,11 @@ final class LabCluster {
      * @param logs      where nodes say what they do, or null: they keep quiet
      */
     record Settings(String cluster, int port, Scenario.Nodes nodes, long everyMs, Path files, Path logs) {
+        /** Returns how the paths of the rounds' histories begin. They are kept if the logs are. */
+        String histories() {
+            return (logs == null ? files : logs).resolve(cluster).toAbsolutePath().toString();
+        }
+
         Path items() {
             return files.resolve("items.json");
         }
@@ -89,6 +94,10 @@ final class LabCluster {
 
     GavelClient house() {
         return house;
+    }
+
+    Path history(String auctionId) {
+        return LabHistory.file(settings.histories(), auctionId);
     }
 
     List<LabClient> clients() {

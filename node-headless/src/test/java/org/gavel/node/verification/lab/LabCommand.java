@@ -57,7 +57,7 @@ public final class LabCommand extends BoundedCommand {
     @Option(names = "--json", paramLabel = "FILE", description = "append the result of every round to FILE, one JSON object per line")
     Path json;
 
-    @Option(names = "--logs", paramLabel = "DIR", description = "write the nodes' logs to DIR")
+    @Option(names = "--logs", paramLabel = "DIR", description = "write the nodes' logs and the rounds' histories to DIR")
     Path logs;
 
     @Option(names = "--namespaces", hidden = true, description = "prefix of the hosts' names; given by lab/run")

@@ -52,6 +52,7 @@ final class Round {
     private final List<String> notes = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
     private String auctionId = "";
+    private ItemInfo item;
     private boolean abandoned;
 
     Round(LabCluster cluster, LabNetwork network, Scenario scenario, int number, Random random) {
@@ -74,6 +75,10 @@ final class Round {
             }
             complain("the cluster refused: " + refusal.getMessage());
         }
+        if (!auctionId.isEmpty()) {
+            LabHistory.ensureTerms(cluster.history(auctionId), auctionId, item);
+            LabHistory.check(LabMain.nodeProgram(), cluster.history(auctionId), this::note, this::complain);
+        }
         cluster.unexpectedEnd().ifPresent(this::complain);
         cluster.clients().stream().filter(client -> client.failure() != null).forEach(client -> complain(client.failure()));
         Verdict verdict = ledger.verdict();
@@ -82,7 +87,7 @@ final class Round {
     }
 
     private void hold() throws IOException, InterruptedException {
-        ItemInfo item = cluster.house().list().join().items().get(0);
+        item = cluster.house().list().join().items().get(0);
         long auctionMs = cluster.countAuction() == 1 ? Math.max(scenario.auctionMs(), FIRST_AUCTION_MS) : scenario.auctionMs();
         StartResult auction = cluster.house().start(StartRequest.of(item.id(), auctionMs)).join();
         auctionId = auction.auctionId();
@@ -105,11 +110,11 @@ final class Round {
         }
         complaints.addAll(ledger.verdict().complaints());
         await("all nodes idle after the auction", IDLE_MS, cluster::notIdle);
-        checkSoldOnce(item);
+        checkSoldOnce();
     }
 
     /** The house itself is asked to sell it again. */
-    private void checkSoldOnce(ItemInfo item) {
+    private void checkSoldOnce() {
         if (cluster.house().list().join().items().stream().anyMatch(left -> left.id().equals(item.id()))) {
             complain(item.id() + " is sold but still on offer");
         }
