@@ -1,8 +1,12 @@
 package org.gavel.desktop.feed;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
 
 /**
  * A cluster as the window sees it: real, simulated or replayed; the window does not know which, except that the mode chip names it. The feed
@@ -43,6 +47,16 @@ public interface ClusterFeed extends AutoCloseable {
 
     /** The bidding side. In a replay every call fails with a sentence. */
     AuctionHouse house();
+
+    /** Returns the bids that {@link #house} has sent to an auction, in order. */
+    default List<SentBid> sentBids(String auctionId) {
+        return List.of();
+    }
+
+    /** Reads the log of the auction that this node leads, independently of {@link #house}. */
+    default CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+        return CompletableFuture.failedFuture(new RefusedException("the app is not connected to a cluster"));
+    }
 
     NodeCommands nodes();
 

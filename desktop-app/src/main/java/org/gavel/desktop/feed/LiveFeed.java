@@ -44,6 +44,9 @@ public final class LiveFeed implements ClusterFeed {
 
     private volatile FeedSettings settings;
     private final FeedBuffer buffer = new FeedBuffer();
+    private final BidJournal journal = new BidJournal(System::currentTimeMillis, buffer);
+    private final AppHistory history;
+    private final BindAddress bind;
     private final Admission admission;
     private final AtomicBoolean turnedAway;
     private final UdpHost host;
@@ -57,12 +60,15 @@ public final class LiveFeed implements ClusterFeed {
     /** Nodes that this feed was to start, while it is not sure that all of them run; else 0. */
     private volatile int doubted;
 
-    private LiveFeed(FeedSettings settings, UdpHost host, GavelClient house, ConsoleAccess console, LocalNodes localNodes, Admission admission, AtomicBoolean turnedAway) {
+    private LiveFeed(FeedSettings settings, UdpHost host, GavelClient house, ConsoleAccess console, LocalNodes localNodes, Admission admission, AtomicBoolean turnedAway,
+                     BindAddress bind, AppHistory history) {
+        this.bind = bind;
+        this.history = history;
         this.settings = settings;
         this.admission = admission;
         this.turnedAway = turnedAway;
         this.host = host;
-        this.renamable = new RenamableClient(house);
+        this.renamable = new RenamableClient(history.record(journal.observe(house), settings.bidder()));
         this.house = renamable.house();
         this.localNodes = localNodes;
         this.commands = new LiveCommands(house, console, localNodes, buffer);
@@ -86,6 +92,11 @@ public final class LiveFeed implements ClusterFeed {
      * @throws IllegalArgumentException with a sentence if there is no such card or address
      */
     public static LiveFeed open(FeedSettings settings, LocalNodes localNodes) throws IOException {
+        return open(settings, localNodes, AppHistory.NONE);
+    }
+
+    /** Opens a feed in the same way, and records its operations on auctions. */
+    public static LiveFeed open(FeedSettings settings, LocalNodes localNodes, AppHistory history) throws IOException {
         BindAddress bind = locate(settings);
         AtomicBoolean turnedAway = new AtomicBoolean();
         ClusterKey key = settings.words() == null ? null : ClusterKey.of(settings.words(), settings.cluster());
@@ -95,7 +106,7 @@ public final class LiveFeed implements ClusterFeed {
         try {
             console = ConsoleAccess.open(bind, settings.port(), settings.peers(), settings.cluster(), admission, FAULT_MS);
             UdpHost host = UdpHost.open(UdpHostSettings.of(bind, settings.port()).withPeers(settings.peers()).withDaemon(true).withAdmission(admission));
-            return new LiveFeed(settings, host, house, console, localNodes, admission, turnedAway);
+            return new LiveFeed(settings, host, house, console, localNodes, admission, turnedAway, bind, history);
         } catch (IOException e) {
             house.close();
             if (console != null) {
@@ -152,7 +163,7 @@ public final class LiveFeed implements ClusterFeed {
             return;
         }
         try {
-            renamable.switchTo(client(locate(next), next, admission), !bidder.equals(settings.bidder()));
+            renamable.switchTo(history.record(journal.observe(client(locate(next), next, admission)), bidder), !bidder.equals(settings.bidder()));
         } catch (IOException e) {
             throw new UncheckedIOException("the new name could not be used: " + e.getMessage(), e);
         }
@@ -182,6 +193,25 @@ public final class LiveFeed implements ClusterFeed {
     @Override
     public AuctionHouse house() {
         return house;
+    }
+
+    AppHistory history() {
+        return history;
+    }
+
+    @Override
+    public List<SentBid> sentBids(String auctionId) {
+        return journal.of(auctionId);
+    }
+
+    @Override
+    public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+        return Background.call(() -> UdpHost.open(UdpHostSettings.of(bind, settings.port()).withListenDiscovery(false).withDaemon(true).withAdmission(admission)))
+            .thenCompose(own -> {
+                AuctionLogReader reader = new AuctionLogReader(own, settings.cluster(), auctioneer);
+                own.start(reader.links());
+                return reader.read(own).whenComplete((log, failure) -> Background.run(own::close));
+            });
     }
 
     @Override

@@ -1,5 +1,6 @@
 package org.gavel.desktop.feed;
 
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 
@@ -16,6 +17,20 @@ public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lo
     /** Creates the report of a node that has power. */
     public NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy) {
         this(status, heardMs, lostMs, lostWhy, NodePower.ON);
+    }
+
+    /** Returns the number of the group whose auction a node serves, or 0 if it names none. */
+    public static long auctionGroup(NodeStatus status) {
+        if (status.auctionId().isEmpty()
+                || status.details() == null
+                || status.details().elections() == null) {
+            return 0;
+        }
+        return status.details().elections().stream()
+                .mapToLong(NodeStatus.ElectionReport::group)
+                .filter(group -> group != Links.RING_GROUP)
+                .findFirst()
+                .orElse(0);
     }
 
     public boolean isLost() {

@@ -81,7 +81,8 @@ public final class RivalBidder {
             thread.setDaemon(true);
             return thread;
         });
-        timer.scheduleWithFixedDelay(new RivalBidder(client)::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(
+                new RivalBidder(feed.history().record(client, uid))::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         feed.closeWith(() -> {
             timer.shutdownNow();
             client.close();

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -51,6 +53,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private final World world;
     private final FeedBuffer buffer = new FeedBuffer();
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(TASKS_MAX);
+    private final BidJournal journal = new BidJournal(() -> this.nowMs, buffer);
     private final Random random;
     private final SimulatedHost watcherHost;
     private final SimulatedBidders room;
@@ -66,6 +69,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private String speakerName;
     private long traced;
     private int asking;
+    private int readers;
     private long nextCrashMs = Long.MAX_VALUE;
     private final List<Restart> restarts = new ArrayList<>();
 
@@ -89,7 +93,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         }, new Listener(), false);
         watcherHost.execute(watcher::start);
         AuctionClient client = userClient(world, bidderName, bidder);
-        renamable = new RenamableClient(new ConfinedClient(this::post, client, ENDED));
+        renamable = new RenamableClient(journal.observe(new ConfinedClient(this::post, client, ENDED)));
         house = renamable.house();
         speaker = bidder;
         speakerName = bidderName;
@@ -144,8 +148,29 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
             boolean otherBidder = !bidder.equals(speaker);
             speaker = bidder;
             speakerName = name;
-            post(() -> renamable.switchTo(new ConfinedClient(this::post, userClient(world, name, bidder), ENDED), otherBidder));
+            post(() -> renamable.switchTo(journal.observe(new ConfinedClient(this::post, userClient(world, name, bidder), ENDED)), otherBidder));
         }
+    }
+
+    @Override
+    public List<SentBid> sentBids(String auctionId) {
+        return journal.of(auctionId);
+    }
+
+    @Override
+    public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+        try {
+            return CompletableFuture.completedFuture(auctioneer).thenComposeAsync(this::readOnNewHost, this::post);
+        } catch (RejectedExecutionException e) {
+            return CompletableFuture.failedFuture(new RefusedException(ENDED));
+        }
+    }
+
+    private CompletableFuture<AuctionLog> readOnNewHost(NodeStatus auctioneer) {
+        SimulatedHost own = world.newHost("log-reader-" + ++readers);
+        AuctionLogReader reader = new AuctionLogReader(own, cluster(), auctioneer);
+        own.start(reader.links());
+        return reader.read(own::execute).whenComplete((log, failure) -> own.atFlush(own::crash));
     }
 
     @Override

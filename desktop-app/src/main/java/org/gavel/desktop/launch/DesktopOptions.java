@@ -93,6 +93,9 @@ public final class DesktopOptions {
     @Option(names = "--read-only", description = "watch only: disable bidding, starting auctions and injecting faults")
     boolean readOnly;
 
+    @Option(names = "--history", paramLabel = "FILE", description = "append the app's requests to real clusters and their answers to FILE, for 'gavel-node check-history'")
+    Path history;
+
     @Option(names = "--replay", paramLabel = "FILE", description = "open a recording that was exported from the Timeline screen")
     Path replay;
 

@@ -15,6 +15,7 @@ import javafx.application.Platform;
 import javafx.stage.Stage;
 import org.gavel.desktop.export.PackedPicture;
 import org.gavel.desktop.export.Picture;
+import org.gavel.desktop.feed.AppHistory;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.DemoShow;
 import org.gavel.desktop.feed.FailedFeed;
@@ -61,6 +62,7 @@ public final class Start {
     private final PreferencesStore store;
     private final FeedSettings settings;
     private final FeedSource source;
+    private final AppHistory history;
     private final Optional<KnownEvent> event;
     private final StorageWarnings warnings = new StorageWarnings();
 
@@ -71,7 +73,8 @@ public final class Start {
         Identities identities = new Identities(IdentityFile.ofPerson(environment, osName, home), warnings);
         Optional<EventAccess> events = options.snapshot != null ? Optional.empty()
             : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, osName, home)));
-        source = new LiveFeedSource(OwnProgram.current(), identities, options.port, events);
+        history = options.history == null ? AppHistory.NONE : AppHistory.appendTo(options.history);
+        source = new LiveFeedSource(OwnProgram.current(), identities, options.port, events, history);
         event = events.filter(any -> options.event != null).map(access -> find(access, options.event));
         PreferencesStore file = new PreferencesFile(IdentityFile.directory(environment, osName, home).resolve(PreferencesFile.NAME),
             Preferences.defaults(), warnings);
@@ -220,7 +223,10 @@ public final class Start {
             stage.setWidth(options.size.width());
             stage.setHeight(options.size.height());
         }
-        stage.setOnHidden(event -> window.close());
+        stage.setOnHidden(event -> {
+            window.close();
+            history.close().ifPresent(System.err::println);
+        });
         return stage;
     }
 }

@@ -1,8 +1,7 @@
 package org.gavel.desktop.model;
 
-import java.util.List;
+import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
@@ -12,9 +11,7 @@ import org.gavel.protocol.monitor.NodeStatus;
  */
 record Served(String auctionId, long group) {
     static Served by(NodeStatus status) {
-        List<NodeStatus.ElectionReport> elections = status.details() == null || status.details().elections() == null ? List.of() : status.details().elections();
-        return new Served(status.auctionId(), status.auctionId().isEmpty() ? 0
-            : elections.stream().mapToLong(NodeStatus.ElectionReport::group).filter(group -> group != Links.RING_GROUP).findFirst().orElse(0));
+        return new Served(status.auctionId(), NodeReport.auctionGroup(status));
     }
 
     boolean isThatOf(AuctionInfo info) {

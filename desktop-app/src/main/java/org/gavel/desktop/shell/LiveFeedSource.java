@@ -3,6 +3,7 @@ package org.gavel.desktop.shell;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.desktop.feed.AppHistory;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.DemoCluster;
 import org.gavel.desktop.feed.FailedFeed;
@@ -23,13 +24,15 @@ public final class LiveFeedSource implements FeedSource {
     private final OwnProgram program;
     private final Identities identities;
     private final Integer demoPort;
+    private final AppHistory history;
     private final Optional<EventAccess> events;
 
     /**
      * @param identities the bidders of this machine
      * @param demoPort   where demo clusters are, or null for any free one
      */
-    public LiveFeedSource(OwnProgram program, Identities identities, Integer demoPort, Optional<EventAccess> events) {
+    public LiveFeedSource(OwnProgram program, Identities identities, Integer demoPort, Optional<EventAccess> events, AppHistory history) {
+        this.history = history;
         this.events = events;
         this.program = program;
         this.identities = identities;
@@ -79,9 +82,9 @@ public final class LiveFeedSource implements FeedSource {
         }
     }
 
-    private static ClusterFeed open(FeedSettings settings, LocalNodes nodes) {
+    private ClusterFeed open(FeedSettings settings, LocalNodes nodes) {
         try {
-            return LiveFeed.open(settings, nodes);
+            return LiveFeed.open(settings, nodes, history);
         } catch (IOException | IllegalArgumentException e) {
             nodes.close();
             return new FailedFeed(settings, e.getMessage());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
+import org.gavel.desktop.feed.AppHistory;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.feed.LocalNodes;
@@ -33,16 +34,21 @@ public final class LiveWindow implements AutoCloseable {
     private final TestWindow window;
     private final List<Uid> uids = new ArrayList<>();
 
-    private LiveWindow() throws IOException {
+    private LiveWindow(AppHistory history) throws IOException {
         settings = new FeedSettings(CLUSTER, NodeProcesses.freePort(), "loopback", List.of(), BIDDER, "mika", null);
         nodes = new LocalNodes(OwnProgram.current(), CLUSTER, settings.port(), true, null);
-        feed = LiveFeed.open(settings, nodes);
+        feed = LiveFeed.open(settings, nodes, history);
         window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), TestWindow.preferences(), false);
     }
 
     /** With so many nodes, which are on their way. */
     public static LiveWindow open(int nodeCount) throws IOException {
-        LiveWindow live = new LiveWindow();
+        return open(nodeCount, AppHistory.NONE);
+    }
+
+    /** Opens a window in the same way, with a feed that records its history. */
+    public static LiveWindow open(int nodeCount, AppHistory history) throws IOException {
+        LiveWindow live = new LiveWindow(history);
         for (int i = nodeCount; i > 0; i--) {
             Uid uid = new Uid(((long) i << 60) | i);
             live.uids.add(uid);

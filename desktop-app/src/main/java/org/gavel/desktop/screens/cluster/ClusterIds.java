@@ -19,6 +19,8 @@ public final class ClusterIds {
     public static final String FAULTS = "faults";
     public static final String FAULT_LINES = "fault-lines";
     public static final String HEAL_ALL = "heal-all";
+    public static final String CHECKING = "checking";
+    public static final String CHECK_REPORT = "check-report";
     public static final String KEEP_DOWN = "keep-down";
     public static final String FAULT_MACHINE = "fault-machine";
     public static final String FAULT_DIRECTION = "fault-direction";

@@ -44,6 +44,7 @@ public final class ClusterScreen implements Screen {
     private ElectionPanel election;
     private PowerPanel power;
     private Guide guide;
+    private CheckDialog check;
     private RestingCard resting;
     private RingCard ringCard;
     private RingPane ring;
@@ -83,7 +84,8 @@ public final class ClusterScreen implements Screen {
         power = new PowerPanel(desk);
         guide = new Guide(desk, bids, actions);
         resting = new RestingCard(desk, this::openGuide);
-        ringCard = new RingCard(desk, actions, power, desk.selectedNode()::set);
+        check = new CheckDialog(desk);
+        ringCard = new RingCard(desk, actions, power, desk.selectedNode()::set, () -> check.open(bids.auctionId()));
         ring = ringCard.ring();
         side = new SidePanel(desk, bids, election, actions, root, () -> ringCard.zoom(true));
         empty = new EmptyState(desk, actions);
@@ -135,6 +137,7 @@ public final class ClusterScreen implements Screen {
             ringCard.zoom(false);
         }
         power.onTick(tick);
+        check.onTick(tick);
         side.absorb(tick);
         if (visible) {
             ring.absorb(tick);

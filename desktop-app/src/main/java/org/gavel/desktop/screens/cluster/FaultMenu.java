@@ -21,13 +21,13 @@ final class FaultMenu extends MenuButton {
     private final Desk desk;
     private final NodeActions actions;
 
-    FaultMenu(Desk desk, NodeActions actions) {
+    FaultMenu(Desk desk, NodeActions actions, Runnable checkAuction) {
         super("Faults", new FontIcon(Feather.ZAP));
         this.desk = desk;
         this.actions = actions;
         setId(ClusterIds.FAULTS);
         setMinWidth(USE_PREF_SIZE);
-        setTooltip(new Tooltip("Cause a fault"));
+        setTooltip(new Tooltip("Cause a fault, or check the auction after one"));
         for (NodeAction action : List.of(NodeAction.KILL, NodeAction.PAUSE, NodeAction.ISOLATE)) {
             add(action.word() + " the selected node…", () -> actions.performOnSelected(action));
         }
@@ -38,6 +38,7 @@ final class FaultMenu extends MenuButton {
         add("Delay datagrams…", () -> open(FaultForms::delay));
         getItems().add(new SeparatorMenuItem());
         add("Heal all", actions::healAll);
+        add("Check this auction", checkAuction);
     }
 
     private void add(String text, Runnable action) {

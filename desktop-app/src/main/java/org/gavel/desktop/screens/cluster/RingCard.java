@@ -95,7 +95,7 @@ final class RingCard {
     @FXML
     private Button add;
 
-    RingCard(Desk desk, NodeActions actions, PowerPanel power, Consumer<Uid> select) {
+    RingCard(Desk desk, NodeActions actions, PowerPanel power, Consumer<Uid> select, Runnable checkAuction) {
         this.desk = desk;
         this.power = power;
         this.actions = actions;
@@ -103,7 +103,7 @@ final class RingCard {
         ring = new RingPane(select);
         ring.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::onMenu);
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
-        faultMenu = new FaultMenu(desk, actions);
+        faultMenu = new FaultMenu(desk, actions, checkAuction);
         right.getChildren().add(0, faultMenu);
         ring.keepClear(left, right);
         ring.showMachines();

@@ -331,9 +331,17 @@ public final class HistoryRecorder implements Closeable {
 
         @Override
         public void onSale(SaleInfo sale) {
+            // A single auction that is only shown as a sale keeps its own terms and result.
+            if (!seesAuctionAsSale() || knows(result.auction) && !isSingle(result.auction)) {
                 terms(sale);
-            heard(result, sale);
+                heard(result, sale);
+            }
             listener.onSale(sale);
+        }
+
+        @Override
+        public boolean seesAuctionAsSale() {
+            return listener.seesAuctionAsSale();
         }
 
         @Override

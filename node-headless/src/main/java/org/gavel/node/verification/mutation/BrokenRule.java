@@ -84,7 +84,7 @@ public final class BrokenRule {
     }
 
     /** Returns a class loader for a copy of Gavel without this rule. */
-    PatchedClasses classes() {
+    public PatchedClasses classes() {
         Map<String, byte[]> patched = new HashMap<>();
         try (ZipInputStream archive = new ZipInputStream(new ByteArrayInputStream(resource(name() + ARCHIVE)))) {
             for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {

@@ -69,6 +69,32 @@ class HistoryRecorderTest {
     }
 
     @Test
+    void shouldShowASingleAuctionAsASaleWithoutRecordingItAsOne() {
+        List<SaleInfo> shown = new ArrayList<>();
+        AuctionListener recorded = recorder.listener("lamp-1", MIKA, new AuctionListener() {
+            @Override
+            public void onEvent(AuctionEvent event) { }
+
+            @Override
+            public void onSale(SaleInfo sale) {
+                shown.add(sale);
+            }
+
+            @Override
+            public boolean seesAuctionAsSale() {
+                return true;
+            }
+        });
+
+        recorded.onSale(new SaleInfo("lamp-1", "Lamp", "timed", "running", 1, 0, "1", 0, "", List.of(), "", List.of(), List.of(), true, Map.of(),
+            new SaleTerms(SaleWay.TIMED, 60_000, 0, 0, 0, "", Steps.USUAL)));
+
+        assertThat(recorded.seesAuctionAsSale()).isTrue();
+        assertThat(shown).hasSize(1);
+        assertThat(lines()).noneMatch(line -> line.contains("terms"));
+    }
+
+    @Test
     void shouldReadBackWhatItWrote() throws IOException, HistoryFormatException {
         recorder.terms("lamp-1", RandomHistory.TERMS);
         recorder.terms("lamp-1", RandomHistory.TERMS);
