@@ -21,7 +21,9 @@ class AuctionCheckTest {
                     .contains("PASSED 3 accepted bids of this app are in the log once and in order")
                     .containsPattern("PASSED The replicas .* agree up to entry")
                     .containsPattern("sent 3 bids. The longest wait was ([2-9]\\d\\d ms|\\d+\\.\\d s)\\.")
-                    .contains("saw 2 faults", "Partition: ", "(auctioneer of lamp-1) crashed", "other bidders");
+                    // The app learns of a crash only if a datagram of its own meets the closed port.
+                    .containsPattern("auctioneer of lamp-1\\) (crashed|stopped responding)")
+                    .contains("saw 2 faults", "Partition: ", "other bidders");
         }
     }
 

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Uid;
  */
 public final class CheckedAuction implements Supplier<List<String>>, AutoCloseable {
     private static final long STEP_MS = 100;
+    private static final long START_MS = 60_000;
     private static final int STEPS_MAX = 2_400;
 
     final SimulatedFeed feed = SimulatedFeed.open(7, 0, new Uid(7), "mika");
@@ -51,6 +52,8 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
 
     void start(long durationMs) {
         feed.paused(true);
+        // The feed has run in real time until now, so the nodes start at a fixed later time.
+        feed.stage(world -> world.run(START_MS - world.nowMs()));
         feed.stage(world -> world.startNodes(6));
         until(() -> view.alive() == 6 && view.leaders().agreed());
         pass(5_000);
@@ -98,17 +101,23 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
     }
 
     private void until(BooleanSupplier condition) {
+        drain();
         for (int step = 0; !condition.getAsBoolean(); step++) {
             if (step == STEPS_MAX) {
                 throw new AssertionError("the condition never held; the last view was " + view);
             }
-            CompletableFuture<Void> done = new CompletableFuture<>();
             feed.stage(world -> world.run(STEP_MS));
-            feed.stage(world -> done.complete(null));
-            done.orTimeout(1, TimeUnit.MINUTES).join();
+            drain();
             view = model.absorb(feed.take());
             faults.absorb(view);
         }
+    }
+
+    /** Waits until the simulation's thread has done everything that was posted to it. */
+    private void drain() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        feed.stage(world -> done.complete(null));
+        done.orTimeout(1, TimeUnit.MINUTES).join();
     }
 
     @Override
