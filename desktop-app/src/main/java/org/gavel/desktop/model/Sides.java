@@ -62,7 +62,9 @@ final class Sides {
             banners.add(new Banner(Banner.Kind.NO_QUORUM, standstill(living.size(), machines, groups, unknown) + wayOut(frame.market()), details));
         } else if (lasting) {
             String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
-            banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + sizes + " nodes that cannot reach each other. An auction takes bids only in the group that has a majority of its replicas.", details));
+            // During an election, the nodes of one side name different managers, so their sizes are not known yet.
+            boolean electing = sides.size() > 2 && sides.containsKey("");
+            banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + (electing ? "" : sizes + " ") + "nodes that cannot reach each other. An auction takes bids only in the group that has a majority of its replicas.", details));
         } else if (!told.isEmpty() && !told.startsWith("read-only") && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
