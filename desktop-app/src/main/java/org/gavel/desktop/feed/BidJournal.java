@@ -43,7 +43,7 @@ final class BidJournal {
 
             @Override
             public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-                return word.isClerks()
+                return word.bidKind() == null
                         ? client.say(saleId, word)
                         : enter(sender, saleId, () -> client.say(saleId, word));
             }

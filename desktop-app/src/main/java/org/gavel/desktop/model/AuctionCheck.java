@@ -61,7 +61,7 @@ public final class AuctionCheck {
                 .toList();
         accepted = new AcceptedBids(sent, MoneyFormat.of(view, auctionId));
         auctioneer = responding(view).stream()
-                .filter(node -> Role.of(node.status().role()) == Role.ACTIVE)
+                .filter(NodeView::leadsAuction)
                 .max(Comparator.comparingLong(node -> node.status().auction().epoch()))
                 .orElse(null);
         reading = auctioneer == null ? CompletableFuture.completedFuture(null) : feed.readLog(auctioneer.status());
@@ -179,7 +179,7 @@ public final class AuctionCheck {
     private void noteFaults(long nowMs, CheckFindings findings) {
         List<FaultJournal.Seen> seen = faults.during(auctionId);
         int skipped = Math.max(0, seen.size() - FAULTS_MAX);
-        findings.note("This app saw " + (seen.isEmpty() ? "no fault" : CheckFindings.count(seen.size(), "fault"))
+        findings.note("This app saw " + (seen.isEmpty() ? "no fault" : "faults and failures")
                 + " during the auction" + (skipped > 0 ? ". The latest were:" : seen.isEmpty() ? "." : ":")
                 + seen.stream()
                         .skip(skipped)

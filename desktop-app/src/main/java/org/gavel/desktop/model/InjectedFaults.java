@@ -16,6 +16,7 @@ import org.gavel.protocol.wire.InjectedFault.Kind;
 /** The faults that users have injected and that still last, as the nodes themselves report them. */
 public final class InjectedFaults {
     private static final int NAMES_MAX = 3;
+    private static final long SAME_END_MS = 3_000;
 
     /** One fault as a user has asked for it, which may concern many nodes. */
     public record Line(String text, long leftMs, boolean canHeal) {}
@@ -113,15 +114,11 @@ public final class InjectedFaults {
                 lines,
                 where(kind -> kind == Kind.MUTE || kind == Kind.DEAF),
                 "One way: " + who(end(Kind.MUTE, Kind.DEAF)) + " cannot send to " + who(end(Kind.DEAF, Kind.MUTE)));
-        List<Hit> isolated = where(Kind.ISOLATE::equals);
-        add(
-                lines,
-                isolated,
-                isUnplugged(isolated) ? "Unplugged: " + who(nodes(isolated)) : "Isolated: " + who(nodes(isolated)));
-        List<Hit> paused = where(Kind.PAUSE::equals);
-        add(lines, paused, "Paused: " + who(nodes(paused)));
-        List<Hit> down = where(Kind.KEEP_DOWN::equals);
-        add(lines, down, "Kept down: " + who(nodes(down)));
+        for (List<Hit> isolated : together(Kind.ISOLATE)) {
+            add(lines, isolated, (isUnplugged(isolated) ? "Unplugged: " : "Isolated: ") + who(nodes(isolated)));
+        }
+        together(Kind.PAUSE).forEach(paused -> add(lines, paused, "Paused: " + who(nodes(paused))));
+        together(Kind.KEEP_DOWN).forEach(down -> add(lines, down, "Kept down: " + who(nodes(down))));
         where(kind -> kind == Kind.LOSE || kind == Kind.DELAY).stream()
                 .collect(Collectors.groupingBy(hit -> hit.fault().lasting(0), LinkedHashMap::new, Collectors.toList()))
                 .forEach((fault, same) -> add(
@@ -129,6 +126,19 @@ public final class InjectedFaults {
                         same,
                         share(fault) + " to " + (same.size() >= view.alive() ? "all nodes" : who(nodes(same)))));
         return lines;
+    }
+
+    /** Groups the faults of one kind that end at about the same time. */
+    private List<List<Hit>> together(Kind kind) {
+        List<List<Hit>> groups = new ArrayList<>();
+        for (Hit hit : where(kind::equals)) {
+            groups.stream()
+                    .filter(group ->
+                            Math.abs(group.get(0).fault().forMs() - hit.fault().forMs()) < SAME_END_MS)
+                    .findFirst()
+                    .ifPresentOrElse(group -> group.add(hit), () -> groups.add(new ArrayList<>(List.of(hit))));
+        }
+        return groups;
     }
 
     private boolean isUnplugged(List<Hit> isolated) {

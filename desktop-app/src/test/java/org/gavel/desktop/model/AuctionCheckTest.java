@@ -23,7 +23,7 @@ class AuctionCheckTest {
                     .containsPattern("sent 3 bids. The longest wait was ([2-9]\\d\\d ms|\\d+\\.\\d s)\\.")
                     // The app learns of a crash only if a datagram of its own meets the closed port.
                     .containsPattern("auctioneer of lamp-1\\) (crashed|stopped responding)")
-                    .contains("saw 2 faults", "Partition: ", "other bidders");
+                    .contains("saw faults and failures", "stopped responding", "Partition: ", "other bidders");
         }
     }
 

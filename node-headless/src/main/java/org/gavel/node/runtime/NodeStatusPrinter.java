@@ -10,6 +10,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.PlainText;
@@ -90,7 +91,8 @@ final class NodeStatusPrinter {
         // The election's line already names the new manager.
         accounts.stream()
                 .filter(ElectionAccount::isOfRing)
-                .forEach(account -> reported.set(MANAGER, managerIs(names.node(account.leader()))));
+                .forEach(account -> reported.set(
+                        MANAGER, managerIs(NodeNames.withoutId(names.node(account.leader()), account.leader()))));
         return accounts.stream()
                 .map(account -> PlainText.line(account.sentence(names)))
                 .toList();

@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.protocol.text.Names;
 
 /**
@@ -29,6 +30,12 @@ public record PaddleNaming(List<Change> changes, List<String> notes) {
         boolean mayBeOverridden = ledger.entries().stream().anyMatch(entry -> entry.change() instanceof Change.Naming);
         if (mayBeOverridden && !own.name().equals(name) || hasOtherNameOnPhone(ledger, own, name)) {
             changes.add(ledger.changes().rename(own, name));
+        }
+        List<Change.NewName> respelt = mergedUnderOtherName(bills, own, name)
+                .map(merged -> new Change.NewName(merged, name))
+                .toList();
+        if (!respelt.isEmpty()) {
+            changes.add(new Change.Naming(respelt));
         }
         List<Guest> others = ledger.guests(paddle).stream()
                 .filter(one -> !one.equals(own) && !Names.isSame(name, one.name()))
@@ -58,6 +65,19 @@ public record PaddleNaming(List<Change> changes, List<String> notes) {
         return new Change.Naming(guest.bidders().stream()
                 .map(one -> new Change.NewName(one, name))
                 .toList());
+    }
+
+    /** Another sale knows a merged guest only by the name in the entry, unless a further entry corrects it. */
+    private static Stream<Bidder> mergedUnderOtherName(Ledger ledger, Guest guest, String name) {
+        return ledger.entries().stream()
+                .map(LedgerEntry::change)
+                .flatMap(change ->
+                        change instanceof Change.Merge merge ? Stream.of(merge.from(), merge.into()) : Stream.empty())
+                .filter(merged -> !merged.name().isEmpty() && !Names.isSame(merged.name(), name))
+                .distinct()
+                .filter(merged -> guest.bidders().stream()
+                        .anyMatch(own ->
+                                own.saleId().equals(merged.saleId()) && own.id().equals(merged.id())));
     }
 
     /** The web directory learns a name only from an entry. */

@@ -48,6 +48,17 @@ class MergedBillsTest {
         assertThat(partnersInAnotherSale("Carl")).isEqualTo(Map.of(4, 4, 6, 4));
     }
 
+    @Test
+    void shouldTellAnotherSaleOfAMergedGuestWhoseNameAClerkHasRespelt() {
+        evening.bidders("live", Bidder.inTheRoom("live", 5, "Ben"))
+                .record(new Change.Merge(
+                        Bidder.inTheRoom("live", 5, "Bne"), evening.guest("4").reference()));
+        assertThat(partnersInAnotherSale("Ben")).isEmpty();
+
+        PaddleNaming.of(evening.ledger(), "live", 5, "Ben").changes().forEach(evening::record);
+        assertThat(partnersInAnotherSale("Ben")).containsOnlyKeys(4, 5);
+    }
+
     private Map<Integer, Integer> partnersInAnotherSale(String nameOf5) {
         return SaleAmendments.of("silent", List.of(Bidder.inTheRoom("silent", 5, nameOf5)), evening.entries())
                 .bills();

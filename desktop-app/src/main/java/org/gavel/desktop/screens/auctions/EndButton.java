@@ -1,12 +1,14 @@
 package org.gavel.desktop.screens.auctions;
 
 import javafx.scene.control.Button;
+import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.text.PlainText;
 
 /** Ends a running auction of one item before its time, after a question. */
@@ -31,19 +33,26 @@ final class EndButton extends Button {
                 Ids.Auctions.END_QUESTION,
                 "End the auction of " + title + " now?",
                 "The highest bid wins if it meets the reserve, and the auction's nodes become idle. Only its seller can"
-                        + " end it, or anybody if the house sells.",
+                        + " end it. If the house sells, anybody can, unless the cluster has operators.",
                 "End auction",
                 "Keep it running");
         Dialogs.confirm(desk, question, () -> desk.feeds().withName(() -> end(auctionId, title)));
     }
 
     private void end(String auctionId, String title) {
-        desk.notifyFailure(
-                desk.house().say(auctionId, SaleWord.endEarly()).thenAccept(result -> {
-                    if (!result.accepted()) {
-                        throw new RefusedException(result.reason());
-                    }
-                }),
-                "The auction of " + title + " was not ended");
+        String refused = "The auction of " + title + " was not ended";
+        desk.house()
+                .say(auctionId, SaleWord.endEarly())
+                .whenCompleteAsync(
+                        (result, failure) -> {
+                            if (Failures.cause(failure) instanceof NoAnswerException) {
+                                desk.notify(Notice.of("The end is not confirmed yet", Failures.message(failure)));
+                            } else if (failure != null) {
+                                desk.notify(Notice.failure(refused, failure));
+                            } else if (!result.accepted()) {
+                                desk.notify(Notice.warning(refused, result.reason()));
+                            }
+                        },
+                        desk.ui());
     }
 }

@@ -58,6 +58,12 @@ final class FaultForms {
         List<MachineView> machines = MachineView.several(view).stream()
                 .filter(machine -> !own(machine).isEmpty())
                 .toList();
+        Uid selected = desk.selectedNode().get();
+        Uid suggested = nodes.stream()
+                .filter(node -> selected.isNobody() && node.leadsAuction())
+                .map(NodeView::uid)
+                .findFirst()
+                .orElse(selected);
         ChoiceBox<String> choice = new ChoiceBox<>();
         choice.setId(ClusterIds.FAULT_MACHINE);
         choice.setAccessibleText("Machine");
@@ -69,8 +75,7 @@ final class FaultForms {
                     .add("Machine " + machine.tag() + ": "
                             + ClusterPhrases.count(own(machine).size(), "node")
                             + (leaders.isEmpty() ? "" : ", with the " + roles(leaders)));
-            if (choice.getValue() == null
-                    || uids(own(machine)).contains(desk.selectedNode().get())) {
+            if (choice.getValue() == null || uids(own(machine)).contains(suggested)) {
                 choice.getSelectionModel().selectLast();
             }
         }

@@ -119,7 +119,7 @@ public final class ElectionPanel {
                 ResultModel model =
                         ResultModel.of(script, outcome.view(), view.elections().of(script), item);
                 result.show(player.successor()
-                        .map(manager -> model.followedBy(view.nameOf(manager)))
+                        .map(manager -> model.followedBy(view.nameOf(script.leader()), view.nameOf(manager)))
                         .orElse(model));
             });
         }

@@ -73,10 +73,10 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
     }
 
     /** Returns this result with a line on the handover that has followed it. */
-    ResultModel followedBy(String manager) {
+    ResultModel followedBy(String winner, String manager) {
         return new ResultModel(
                 headline,
-                detail + (detail.isEmpty() ? "" : "\n") + "It has since handed over to " + manager + ".",
+                detail + (detail.isEmpty() ? "" : "\n") + winner + " has since handed over to " + manager + ".",
                 figures);
     }
 

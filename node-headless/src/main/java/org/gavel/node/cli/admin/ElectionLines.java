@@ -11,6 +11,7 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.cli.output.Timestamps;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.NodeNameIndex;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -54,11 +55,11 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                 "leader",
                 account.leader().toString(),
                 "leaderName",
-                names.node(account.leader()),
+                NodeNames.withoutId(names.node(account.leader()), account.leader()),
                 "former",
                 hasPredecessor ? account.former().toString() : null,
                 "formerName",
-                hasPredecessor ? names.node(account.former()) : null,
+                hasPredecessor ? NodeNames.withoutId(names.node(account.former()), account.former()) : null,
                 "cause",
                 account.cause().name().toLowerCase(Locale.ROOT),
                 "candidates",

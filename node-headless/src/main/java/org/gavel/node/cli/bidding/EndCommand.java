@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "end",
-        description = "Ends your auction of one item now, as if its time were up, which frees its nodes. Anybody may"
-                + " end an auction in which the house sells.",
+        description = "Ends your auction of one item now, as if its time were up, which frees its nodes. If the house"
+                + " sells, anybody may end it, or only an operator if the cluster has any.",
         footer = {"", "Examples:", "  gavel-node end lamp-3", "  gavel-node end lamp-3 --as sam --yes"})
 public final class EndCommand extends BidderCommand {
     @Parameters(paramLabel = "AUCTION", description = "the auction's ID")

@@ -30,14 +30,24 @@ record FoundNodes(List<FaultSurveyReply> replies, List<Address> silent) {
     List<Uid> named(String list) {
         return Stream.of(list.split(","))
                 .map(String::strip)
-                .flatMap(word -> on(word).isEmpty() ? Stream.of(requireRunning(find(word))) : on(word).stream())
+                .flatMap(word ->
+                        on(word).isEmpty() ? Stream.of(requireRunning(findInPlaceOfMachine(word))) : on(word).stream())
                 .distinct()
                 .toList();
     }
 
     /** Returns the running nodes of the machine that has this IP address, or that runs this node. */
     List<Uid> machine(String word) {
-        return on(on(word).isEmpty() ? find(word).node().address().host() : word);
+        return on(
+                on(word).isEmpty() ? findInPlaceOfMachine(word).node().address().host() : word);
+    }
+
+    private FaultSurveyReply findInPlaceOfMachine(String word) {
+        try {
+            return find(word);
+        } catch (RefusedException e) {
+            throw new RefusedException(e.getMessage() + ". A whole machine is named by its IP address");
+        }
     }
 
     private List<Uid> on(String host) {

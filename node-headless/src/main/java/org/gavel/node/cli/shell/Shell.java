@@ -169,7 +169,7 @@ public final class Shell implements ShellSession {
             switch (wordsBefore.get(0).toLowerCase(Locale.ROOT)) {
                 case "start", "release" -> all.addAll(itemsFor(typed));
                 case "item" -> all.addAll(commands.getSubcommands().get("item").getSubcommands().keySet());
-                case "join", "bid", "leave", "wait", "sale", "clerk", "web-address" -> all.addAll(auctions);
+                case "join", "bid", "leave", "end", "wait", "sale", "clerk", "web-address" -> all.addAll(auctions);
                 case "explain" -> {
                     all.addAll(auctions);
                     all.add("ring");

@@ -71,6 +71,9 @@ public final class CheckHistoryCommand implements Callable<Integer> {
                 tell(verdict);
             }
         });
+        if (!json && verdicts.stream().anyMatch(verdict -> verdict.contradiction() != null)) {
+            context.lines().err("a violation also appears if somebody has bid without --history; give the files of all bidders");
+        }
         if (drawing != null) {
             draw(verdicts);
         }

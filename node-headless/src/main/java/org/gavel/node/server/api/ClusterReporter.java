@@ -3,6 +3,7 @@ package org.gavel.node.server.api;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,11 +66,13 @@ final class ClusterReporter {
     String status() {
         RingView view = current.view();
         List<NodeInfo> nodes = new ArrayList<>();
-        view.nodes().forEach(member -> nodes.add(describe(member, !health.isReachable(member))));
+        Iterator<String> names = names(view.nodes()).iterator();
+        view.nodes().forEach(member -> nodes.add(describe(member, names.next(), !health.isReachable(member))));
         current.ring().awaitedJoiners().stream()
                 .filter(joiner -> view.member(joiner.uid()).isEmpty()
                         && context.watchlist().isDead(joiner))
-                .forEach(joiner -> nodes.add(describe(joiner, true)));
+                .forEach(joiner ->
+                        nodes.add(describe(joiner, names(List.of(joiner)).get(0), true)));
         NodeRef manager = current.ring().leader();
         return GSON.toJson(new ClusterStatus(
                 context.settings().cluster(),
@@ -86,11 +89,11 @@ final class ClusterReporter {
                 quorums()));
     }
 
-    private NodeInfo describe(NodeRef member, boolean isMissing) {
+    private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
         DirectoryEntry auction = current.ring().state().auctionOf(member.uid()).orElse(null);
         return new NodeInfo(
                 member.uid().toString(),
-                names(List.of(member)).get(0),
+                name,
                 context.links().current(member).address().toString(),
                 role(member, auction).word(),
                 auction == null ? null : auction.auctionId(),

@@ -132,7 +132,8 @@ final class AuctionModel {
         switch (EntryKind.of(body.get("type").getAsString())) {
             case OPEN -> open(entry, body, outcome);
             case BID, MAXIMUM, BUY_NOW -> bid(entry, sender, body, outcome);
-            case CLOSE -> close(entry, outcome);
+            case CLOSE -> close(entry, outcome, entry.timeMs() >= endsAtMs);
+            case END_EARLY -> endEarly(entry, sender, outcome);
             case END_MAXIMUMS -> endMaximums(entry, sender, body, outcome);
             default -> { }
         }
@@ -244,8 +245,13 @@ final class AuctionModel {
         }
     }
 
-    private void close(LogEntry entry, Outcome outcome) {
-        boolean valid = opened && !over && entry.timeMs() >= endsAtMs;
+    private void endEarly(LogEntry entry, Uid sender, Outcome outcome) {
+        close(entry, outcome, entry.timeMs() < endsAtMs && (seller.isNobody() || seller.equals(sender)));
+        endsAtMs = outcome.accepted() ? entry.timeMs() : endsAtMs;
+    }
+
+    private void close(LogEntry entry, Outcome outcome, boolean allowed) {
+        boolean valid = opened && !over && allowed;
         expect(valid, entry, outcome, InvariantNames.ONE_CLOSE);
         if (valid) {
             over = true;

@@ -85,6 +85,17 @@ class AuctionModelTest {
     }
 
     @Test
+    void shouldEndEarlyOnceAndOnlyForTheSeller() {
+        byte[] end = SaleWord.endEarly().toBytes();
+        right(2_000, MIKA, bid(10_00, "n1"));
+        assertThat(right(2_001, MIKA, end).accepted()).isFalse();
+        assertThat(right(2_002, SELLER, end).winner()).isEqualTo(MIKA);
+        assertThat(right(2_003, SELLER, end).accepted()).isFalse();
+        assertThat(right(2_004, NORA, bid(99_00, "n2")).accepted()).isFalse();
+        assertThat(model.isOver() && model.isSold()).isTrue();
+    }
+
+    @Test
     void shouldEndAMaximumOnlyForTheAuctioneerAndTheNamedBidder() {
         right(2_000, MIKA, SaleWord.maximum("", 90_00, 0).toBytes());
         assertThat(right(2_001, NORA, new EndMaximums(MIKA).toBytes()).accepted()).isFalse();
