@@ -226,7 +226,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         try {
             while (!closed) {
                 Runnable task = tasks.poll(SLICE_MS, TimeUnit.MILLISECONDS);
-                while (task != null) {
+                while (task != null && !closed) {
                     task.run();
                     task = tasks.poll();
                 }
@@ -271,7 +271,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         post(() -> {
             dials = new Dials(true, dials.speed(), dials.crashesPerMinute());
             long before = traced;
-            for (int i = 0; i < STEP_INSTANTS_MAX && traced == before; i++) {
+            for (int i = 0; i < STEP_INSTANTS_MAX && traced == before && !closed; i++) {
                 world.step();
             }
             nowMs = watcherHost.wallClockMs();

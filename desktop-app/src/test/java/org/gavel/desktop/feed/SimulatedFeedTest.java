@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.ClusterModel;
@@ -130,6 +132,23 @@ class SimulatedFeedTest {
         feed.step();
         await("one event", view -> feed.take().eventsTotal() > before);
         assertThat(feed.dials().paused()).isTrue();
+    }
+
+    @Test
+    void shouldDropItsWaitingTasksWhenItIsClosed() throws InterruptedException {
+        CompletableFuture<Thread> busy = new CompletableFuture<>();
+        CompletableFuture<Void> closed = new CompletableFuture<>();
+        AtomicBoolean ranLater = new AtomicBoolean();
+        feed.stage(world -> {
+            busy.complete(Thread.currentThread());
+            closed.join();
+        });
+        Thread simulation = busy.join();
+        feed.stage(world -> ranLater.set(true));
+        feed.close();
+        closed.complete(null);
+        simulation.join();
+        assertThat(ranLater).isFalse();
     }
 
     @Test

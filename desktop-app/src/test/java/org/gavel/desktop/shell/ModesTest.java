@@ -63,6 +63,7 @@ class ModesTest {
             TestWindow.await("all dials have turned", () -> feed.dials().equals(new Dials(false, SimulatedFeed.SPEED_MAX, 2)));
             robot.clickOn("#" + Ids.SIMULATION_PAUSE);
             TestWindow.await("it stands still", () -> feed.dials().paused() && window.find(Ids.SIMULATION_PAUSE, Button.class).getText().equals("Play"));
+            feed.nodes().kill(window.window().view().get().nodes().get(0).uid()); // A quiet cluster has no next event to step to.
             long still = window.window().view().get().nowMs();
             Button step = window.find(Ids.SIMULATION_STEP, Button.class);
             TestWindow.await("further, though a step may stay within its millisecond", () -> {

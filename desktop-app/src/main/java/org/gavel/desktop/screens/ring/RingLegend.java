@@ -53,7 +53,7 @@ public final class RingLegend extends FlowPane {
     private void show(RingPane.OnShow onShow) {
         List<Node> entries = new ArrayList<>();
         for (Kind kind : onShow.kinds()) {
-            entries.add(kinds.computeIfAbsent(kind, key -> entry(key.word(), new RoleMark(key), term(key))));
+            entries.add(kinds.computeIfAbsent(kind, key -> entry(word(key), new RoleMark(key), term(key))));
         }
         for (Mark mark : onShow.marks()) {
             entries.add(marks.computeIfAbsent(mark, key -> entry(key.word(), sample(key), key.term())));
@@ -98,6 +98,11 @@ public final class RingLegend extends FlowPane {
         entry.setGraphic(sample);
         GlossaryTerm.attach(entry, term);
         return entry;
+    }
+
+    /** One mark stands for a node that has crashed, has shut down, or was declared dead. */
+    private static String word(Kind kind) {
+        return kind == Kind.CRASHED ? "Down" : kind.word();
     }
 
     private static String term(Kind kind) {

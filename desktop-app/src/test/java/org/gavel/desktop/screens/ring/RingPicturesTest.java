@@ -123,7 +123,7 @@ class RingPicturesTest {
                             "Manager",
                             "Follower",
                             "Idle",
-                            "Crashed",
+                            "Down",
                             "Suspected",
                             "Suspects",
                             "In this auction",

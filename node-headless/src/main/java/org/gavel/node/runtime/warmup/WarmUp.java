@@ -29,9 +29,6 @@ public final class WarmUp {
     private static final long TIMEOUT_MS = 60_000;
     private static final long AUCTION_MS = 600_000;
     private static final long INCREMENT_CENTS = 10_000;
-    /** The warm-up makes Java discard compiled code, which costs most while a busy node is still compiling. */
-    private static final int WAIT_SECONDS_MAX = 60;
-
     private static final long IDLE_CPU_MS_PER_SECOND = 30;
     /** After each step, the thread sleeps for this multiple of the time that the step took. */
     private static final int SLEEP_FACTOR = 1;
@@ -66,17 +63,15 @@ public final class WarmUp {
     }
 
     /**
-     * Returns after a second in which the process did almost nothing. Before that, the warm-up and its compilations
-     * would slow down the first bids, and an early failover too. A node that stays busy needs it all the same.
+     * Returns after a second in which the process did almost nothing, which may be never. The warm-up makes Java
+     * discard compiled code, and a busy node would lose most of its throughput until it has compiled that code again.
      */
     static void awaitIdle(LongSupplier cpuMs, Runnable waitASecond) {
-        for (int second = 0; second < WAIT_SECONDS_MAX; second++) {
-            long beforeMs = cpuMs.getAsLong();
+        long beforeMs;
+        do {
+            beforeMs = cpuMs.getAsLong();
             waitASecond.run();
-            if (cpuMs.getAsLong() - beforeMs <= IDLE_CPU_MS_PER_SECOND) {
-                return;
-            }
-        }
+        } while (cpuMs.getAsLong() - beforeMs > IDLE_CPU_MS_PER_SECOND);
     }
 
     private static long processCpuMs() {

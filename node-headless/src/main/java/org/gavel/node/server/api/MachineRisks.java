@@ -128,7 +128,7 @@ final class MachineRisks {
             return "Switch on any machine that has failed, or run nodes on a third machine, the same number on each.";
         }
         return "The nodes at "
-                + NodeSummary.joinNames(lost.stream().map(MachineId::toString).toList()) + " are gone. Switch "
+                + NodeSummary.joinNames(lost.stream().map(MachineId::toString).toList()) + " do not respond. Check their network, switch "
                 + (lost.size() == 1 ? "that machine on again and start its" : "those machines on again and start their")
                 + " nodes, or run nodes on another machine.";
     }

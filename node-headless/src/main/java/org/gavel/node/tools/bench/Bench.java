@@ -71,12 +71,14 @@ final class Bench {
             TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
             List<ProcessHandle> all = new ArrayList<>(group.living().stream().map(LocalNode::handle).toList());
             all.add(ProcessHandle.current());
-            CpuMeter cpu = new CpuMeter(all);
-            cpu.start();
-            load.startMeasuring();
-            TimeUnit.MILLISECONDS.sleep(settings.measureMs());
-            Load.Result result = load.result();
-            report.load(depth, result, cpu.usedNs());
+            for (int i = 0; i < settings.repeats(); i++) {
+                CpuMeter cpu = new CpuMeter(all);
+                cpu.start();
+                load.startMeasuring();
+                TimeUnit.MILLISECONDS.sleep(settings.measureMs());
+                Load.Result result = load.result();
+                report.load(depth, result, cpu.usedNs());
+            }
         }
     }
 

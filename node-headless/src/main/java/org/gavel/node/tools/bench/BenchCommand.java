@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 public final class BenchCommand extends BoundedCommand {
     private static final int DEPTH_MAX = 1_024;
     private static final long SECONDS_MAX = 3_600;
+    private static final int REPEATS_MAX = 1_000;
     private static final int KILLS_MAX = 1_000;
 
     private static final String LOAD = "load";
@@ -34,6 +35,9 @@ public final class BenchCommand extends BoundedCommand {
 
     @Option(names = "--seconds", paramLabel = "N", defaultValue = "15", description = "seconds to measure for each value of --outstanding (default: ${DEFAULT-VALUE})")
     long seconds;
+
+    @Option(names = "--repeat", paramLabel = "N", defaultValue = "1", description = "measure this many times in a row under unchanged load, to see whether throughput is steady (default: ${DEFAULT-VALUE})")
+    int repeats;
 
     @Option(names = "--warmup", paramLabel = "N", defaultValue = "25", description = "seconds of load before measuring starts (default: ${DEFAULT-VALUE}); without warm-up, throughput is 2 to 3 times lower")
     long warmupSeconds;
@@ -77,6 +81,7 @@ public final class BenchCommand extends BoundedCommand {
         require(List.of(LOAD, IDLE, SALE).contains(mode), "unknown mode '" + mode + "'; use load, idle or sale");
         require(seconds >= 1 && seconds <= SECONDS_MAX, "--seconds must be from 1 to " + SECONDS_MAX + ", not " + seconds);
         require(warmupSeconds >= 0 && warmupSeconds <= SECONDS_MAX, "--warmup must be from 0 to " + SECONDS_MAX + ", not " + warmupSeconds);
+        require(repeats >= 1 && repeats <= REPEATS_MAX, "--repeat must be from 1 to " + REPEATS_MAX + ", not " + repeats);
         require(kills >= 0 && kills <= KILLS_MAX, "--kills must be from 0 to " + KILLS_MAX + ", not " + kills);
         require(depths.stream().allMatch(depth -> depth >= 1 && depth <= DEPTH_MAX), "each value of --outstanding must be from 1 to " + DEPTH_MAX);
         BenchReport report = new BenchReport(out, json);
@@ -88,7 +93,7 @@ public final class BenchCommand extends BoundedCommand {
             List<String> flags = flags(JvmFlags.FULL_SPEED);
             try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                     () -> System.currentTimeMillis() * 1_000, "bench", false)) {
-                new Bench(new BenchSettings(warmupSeconds * 1_000, seconds * 1_000, depths, kills, freeze, !noCrashHints, flags, data, sealed), report,
+                new Bench(new BenchSettings(warmupSeconds * 1_000, seconds * 1_000, repeats, depths, kills, freeze, !noCrashHints, flags, data, sealed), report,
                     history == null ? null : recorder).run(OwnProgram.current());
             }
         }

@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param warmupMs  at the greatest depth, not counted
  * @param measureMs each depth
+ * @param repeats   consecutive measurements at each depth
  * @param depths    bids under way at the same time
  * @param kills     of the active under load
  * @param freeze    whether the auctioneer is frozen first, so that only its silence reveals the failure
@@ -16,4 +17,4 @@ import java.util.List;
  * @param data      folder for the nodes' copies; null: they are in memory
  * @param sealed    whether the cluster is closed
  */
-record BenchSettings(long warmupMs, long measureMs, List<Integer> depths, int kills, boolean freeze, boolean hints, List<String> jvmFlags, Path data, boolean sealed) { }
+record BenchSettings(long warmupMs, long measureMs, int repeats, List<Integer> depths, int kills, boolean freeze, boolean hints, List<String> jvmFlags, Path data, boolean sealed) { }

@@ -128,6 +128,7 @@ class ElectionLinesTest {
                         "formerName",
                         "cause",
                         "candidates",
+                        "higher",
                         "messages",
                         "allMessages",
                         "rounds",

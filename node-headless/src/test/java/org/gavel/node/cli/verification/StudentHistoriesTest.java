@@ -195,7 +195,10 @@ class StudentHistoriesTest {
                         "--draw",
                         drawing.toString()))
                 .isZero();
-        assertThat(program.err).singleElement().asString().contains("there is no contradiction to draw");
+        assertThat(program.err)
+                .satisfiesExactly(
+                        afterViolation -> assertThat(afterViolation).contains("somebody has bid without --history"),
+                        afterNone -> assertThat(afterNone).contains("there is no contradiction to draw"));
         assertThat(drawing).doesNotExist();
     }
 }

@@ -28,12 +28,10 @@ class WarmUpTest {
     }
 
     @Test
-    void shouldNotWaitForEverInABusyProcess() {
+    void shouldKeepWaitingForAsLongAsTheProcessIsBusy() {
         long[] seconds = {0};
+        WarmUp.awaitIdle(() -> 1_000 * Math.min(seconds[0], 3_600), () -> seconds[0]++);
 
-        WarmUp.awaitIdle(
-                () -> 1_000 * seconds[0], () -> assertThat(++seconds[0]).isLessThan(100));
-
-        assertThat(seconds[0]).isGreaterThan(1);
+        assertThat(seconds[0]).isEqualTo(3_601);
     }
 }
