@@ -59,7 +59,7 @@ final class LiveCommands implements NodeCommands {
         return CompletableFuture.allOf(steps.toArray(CompletableFuture[]::new));
     }
 
-    /** Finds the nodes anew, because one that is kept down answers at another port. It returns those that had faults. */
+    /** Searches for the nodes, because one that is kept down answers at another port. It returns those that had faults. */
     private CompletableFuture<List<NodeRef>> heal(Predicate<Message.FaultSurveyReply> wanted) {
         List<Address> addresses = buffer.reports().stream().filter(report -> !report.isKeptDown(System.currentTimeMillis()))
             .map(report -> report.status().ref().address()).toList();

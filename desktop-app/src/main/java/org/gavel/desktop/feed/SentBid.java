@@ -3,7 +3,7 @@ package org.gavel.desktop.feed;
 import org.gavel.protocol.client.BidResult;
 
 /**
- * A bid that this app has sent, and what it was told. Times are by the feed's clock.
+ * A bid that this app has sent, and its answer. Times are by the feed's clock.
  *
  * @param sender the number of the client that sent it; only the bids of one client keep their order while in flight
  * @param group the number of the auction's group, which tells auctions of one name apart; 0 if it is unknown

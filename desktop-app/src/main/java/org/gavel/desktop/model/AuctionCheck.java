@@ -95,7 +95,7 @@ public final class AuctionCheck {
         checkReplicas(view, neededIndex, findings);
         noteWait(findings);
         noteFaults(view.nowMs(), findings);
-        findings.note("This app cannot check what other bidders were told, or what happened before it connected.");
+        findings.note("This app cannot check the answers to other bidders, or what happened before it connected.");
         return Optional.of(findings.report(auctionId));
     }
 

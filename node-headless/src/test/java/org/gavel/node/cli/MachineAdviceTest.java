@@ -49,7 +49,8 @@ class MachineAdviceTest {
         world.run(5_000);
         nodesOn("c").forEach(SimulatedNode::powerOff);
         world.run(60_000);
-        assertThat(run("status")).contains("The nodes at 10.0.0.3 do not respond. Check their network, switch that machine on again");
+        assertThat(run("status"))
+                .contains("The nodes at 10.0.0.3 do not respond. Check their network, switch that machine on again");
     }
 
     @Test

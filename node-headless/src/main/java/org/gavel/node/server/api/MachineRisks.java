@@ -128,7 +128,8 @@ final class MachineRisks {
             return "Switch on any machine that has failed, or run nodes on a third machine, the same number on each.";
         }
         return "The nodes at "
-                + NodeSummary.joinNames(lost.stream().map(MachineId::toString).toList()) + " do not respond. Check their network, switch "
+                + NodeSummary.joinNames(lost.stream().map(MachineId::toString).toList())
+                + " do not respond. Check their network, switch "
                 + (lost.size() == 1 ? "that machine on again and start its" : "those machines on again and start their")
                 + " nodes, or run nodes on another machine.";
     }
