@@ -16,6 +16,7 @@ import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.launch.Start;
 import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.SharedOptions;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
 
 /** The window's program. Not itself a JavaFX application class: those cannot be started from the class path. */
@@ -28,7 +29,7 @@ public final class GavelDesktop {
     private GavelDesktop() { }
 
     public static void main(String[] given) {
-        String[] args = SecondProcess.arguments(SystemText.arguments(given));
+        String[] args = JvmLauncher.arguments(given);
         Map<String, String> environment = SystemText.environment();
         String osName = System.getProperty("os.name");
         Optional<String> unfit = Natives.unsupportedReason(osName, System.getProperty("os.arch"));

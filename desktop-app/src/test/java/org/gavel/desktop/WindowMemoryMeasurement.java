@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;
-import org.gavel.desktop.launch.SmallMemory;
+import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.testing.OwnProcess;
+import org.gavel.node.runtime.launcher.JvmFlags;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.Test;
 class WindowMemoryMeasurement {
     @Test
     void measure() throws IOException, InterruptedException {
-        ProcessBuilder builder = OwnProcess.drawingIntoMemory(SmallMemory.FLAGS, EightHours.class, List.of()).redirectErrorStream(true);
-        builder.environment().put(SmallMemory.ARENAS, "2");
+        ProcessBuilder builder = OwnProcess.drawingIntoMemory(JvmFlags.WINDOW, EightHours.class, List.of()).redirectErrorStream(true);
+        builder.environment().put(SecondProcess.ARENAS, "2");
         Process process = builder.start();
         try (BufferedReader out = process.inputReader()) {
             out.lines().forEach(System.out::println);

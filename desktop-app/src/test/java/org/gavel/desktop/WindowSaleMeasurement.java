@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.gavel.desktop.feed.LocalNodes;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -50,7 +50,7 @@ class WindowSaleMeasurement {
     @Test
     void measure() throws IOException, InterruptedException {
         int port = NodeProcesses.freePort();
-        try (LocalNodes nodes = new LocalNodes(OwnProgram.current(), CLUSTER, port, true, null);
+        try (LocalNodes nodes = new LocalNodes(JvmLauncher.current(), CLUSTER, port, true, null);
                 GavelClient clerk = GavelClient.open(
                         BindAddress.resolve("loopback"),
                         port,

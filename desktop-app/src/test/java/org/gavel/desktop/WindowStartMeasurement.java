@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gavel.desktop.testing.OwnProcess;
-import org.gavel.node.tools.processes.NodeProcesses;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

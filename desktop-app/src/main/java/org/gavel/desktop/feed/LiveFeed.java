@@ -130,10 +130,15 @@ public final class LiveFeed implements ClusterFeed {
         return settings;
     }
 
+    /** Starts one planned node for each processor while the window is being built. More would delay the window. */
+    public void beginBesideWindow() {
+        localNodes.startAhead(Runtime.getRuntime().availableProcessors());
+    }
+
     @Override
     public void begin() {
-        int planned = localNodes.count();
         localNodes.startPlanned().exceptionally(failure -> {
+            int planned = localNodes.plannedStarts();
             doubted = planned;
             buffer.trouble(localNodes.count() == planned ? "This machine is busy, so its nodes are taking longer than usual to start."
                 : "Some nodes could not be started: " + Failures.message(failure));

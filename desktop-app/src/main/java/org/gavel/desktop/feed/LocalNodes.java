@@ -12,16 +12,18 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeFailedException;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeFailedException;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
@@ -44,6 +46,7 @@ public final class LocalNodes implements AutoCloseable {
     private final Map<Uid, LocalNode> nodes = new LinkedHashMap<>();
     /** Names by uid. */
     private final Map<Uid, String> planned = new LinkedHashMap<>();
+    private final List<CompletableFuture<Uid>> plannedStarts = new CopyOnWriteArrayList<>();
     private final Set<Uid> webNodes = ConcurrentHashMap.newKeySet();
     private final ExecutorService waiting = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "local-node-ready");
@@ -55,8 +58,8 @@ public final class LocalNodes implements AutoCloseable {
      * @param loopback whether the cluster is on loopback, the only place where nodes are started from here
      * @param words    of a closed cluster; null: it is open
      */
-    public LocalNodes(OwnProgram program, String cluster, int port, boolean loopback, Phrase words) {
-        this.processes = new NodeProcesses(program, words);
+    public LocalNodes(JvmLauncher launcher, String cluster, int port, boolean loopback, Phrase words) {
+        this.processes = new NodeProcesses(launcher, words);
         this.cluster = cluster;
         this.port = port;
         this.loopback = loopback;
@@ -93,7 +96,7 @@ public final class LocalNodes implements AutoCloseable {
         if (why.isPresent()) {
             return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
         }
-        return start(new NodeLaunch(cluster, port, uid, name, NodeFlags.all(), options(uid))).thenApply(nothing -> uid);
+        return start(new NodeLaunch(cluster, port, uid, name, JvmFlags.DEMO_NODE, options(uid))).thenApply(nothing -> uid);
     }
 
     private List<String> options(Uid uid) {
@@ -116,20 +119,29 @@ public final class LocalNodes implements AutoCloseable {
         planned.put(uid, name);
     }
 
-    /** Starts all that were planned, in that order and without waiting for one another; completes when all of them receive, and fails if one does not. */
-    public CompletableFuture<Void> startPlanned() {
-        Map<Uid, String> due;
+    /** Starts the first planned nodes ahead of the others. {@link #startPlanned} reports how they fared. */
+    public void startAhead(int count) {
+        List<Map.Entry<Uid, String>> due;
         synchronized (this) {
-            due = new LinkedHashMap<>(planned);
+            due = List.copyOf(new LinkedHashMap<>(planned).entrySet());
         }
-        List<CompletableFuture<Uid>> started = new ArrayList<>();
-        due.forEach((uid, name) -> {
-            started.add(startNode(uid, name));
+        due.stream().limit(count).forEach(node -> {
+            plannedStarts.add(startNode(node.getKey(), node.getValue()));
             synchronized (this) {
-                planned.remove(uid);
+                planned.remove(node.getKey());
             }
         });
-        return CompletableFuture.allOf(started.toArray(CompletableFuture[]::new));
+    }
+
+    /** Starts all that were planned, in that order and without waiting for one another; completes when all of them receive, and fails if one does not. */
+    public CompletableFuture<Void> startPlanned() {
+        startAhead(NODES_MAX);
+        return CompletableFuture.allOf(plannedStarts.toArray(CompletableFuture[]::new));
+    }
+
+    /** Returns how many planned nodes have been started, including those that failed. */
+    int plannedStarts() {
+        return plannedStarts.size();
     }
 
     /** Those that live, and those that are planned. */

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.gavel.desktop.feed.LockedFolder;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 
 /**
  * The class-data sharing archives of a {@link CachedCopy}, which hold classes in the form that the JVM needs.
@@ -140,14 +140,13 @@ final class ClassArchives implements AutoCloseable {
         if (closed) {
             throw new IOException("the app is exiting");
         }
-        archiver = OwnProgram.process(List.of(
-                        OwnProgram.current().java(),
-                        "-Xshare:dump",
-                        "-XX:-UsePerfData",
-                        "-XX:SharedClassListFile=" + list,
-                        "-XX:SharedArchiveFile=" + archive,
-                        "-cp",
-                        copy.jar().toString()))
+        List<String> flags = List.of(
+                "-Xshare:dump",
+                "-XX:-UsePerfData",
+                "-XX:SharedClassListFile=" + list,
+                "-XX:SharedArchiveFile=" + archive);
+        archiver = JvmLauncher.of(copy.jar().toString())
+                .process(flags, List.of())
                 .directory(work.path().toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(Redirect.DISCARD)

@@ -2,41 +2,33 @@ package org.gavel.desktop.launch;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javafx.application.Platform;
-import org.gavel.desktop.feed.NodeFlags;
 import org.gavel.desktop.launch.ClassArchives.Kind;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.OwnProgram;
 
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.
  *
- * <p>The second process has a memory limit ({@link SmallMemory}) and runs from a copy of the jar: a {@link CachedCopy}
+ * <p>The second process has a memory limit ({@link JvmFlags#WINDOW}) and runs from a copy of the jar: a {@link CachedCopy}
  * with its {@link ClassArchives} if possible, and otherwise a temporary {@link PrivateCopy}. When either process exits,
  * for whatever reason, so does the other.
  */
 public final class SecondProcess {
-    /** This property is set in the second process, whose standard input is a pipe from the first. */
-    private static final String SECOND = "gavel.second";
+    /** Without a limit in this variable, each thread would keep a reserve of memory outside the heap. */
+    public static final String ARENAS = "MALLOC_ARENA_MAX";
 
-    private static final String ARGUMENTS = "gavel.arguments";
-    /** The class path of the first process, URL-encoded. */
+    /** This property is set only in the second process. It holds the class path of the first, encoded. */
     private static final String ORIGINAL = "gavel.original";
 
-    private static final String SEPARATOR = "&";
     private static final String ASCII = "ANSI_X3.4-1968";
     /** The process exits anyway if JavaFX has not shut down within this time. */
     private static final long END_MS = 5_000;
@@ -51,24 +43,13 @@ public final class SecondProcess {
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
 
-    /**
-     * These options shorten the start. The optimising compiler waits ten times longer than usual, so that it does not
-     * compete with the window for code that runs only at the start, and loading JavaFX triggers no full collection.
-     */
-    private static final List<String> QUICK_START = List.of(
-            "-XX:Tier4InvocationThreshold=50000",
-            "-XX:Tier4MinInvocationThreshold=6000",
-            "-XX:Tier4CompileThreshold=150000",
-            "-XX:Tier4BackEdgeThreshold=400000",
-            "-XX:MetaspaceSize=96m");
-
     private SecondProcess() {}
 
     /** Returns whether this is the first process and a second one would be useful. */
     public static boolean isWanted() {
-        return System.getProperty(SECOND) == null
-                && (SmallMemory.isToBeBounded(OwnProgram.machineFlags())
-                        || PrivateCopy.ownJar(OwnProgram.current().classPath()).isPresent());
+        return System.getProperty(ORIGINAL) == null
+                && (!JvmFlags.limitsHeap(JvmFlags.given())
+                        || PrivateCopy.ownJar(JvmLauncher.current().classPath()).isPresent());
     }
 
     /**
@@ -78,7 +59,7 @@ public final class SecondProcess {
      * @throws IOException if the operating system cannot start it
      */
     public static int run(Class<?> main, List<String> arguments) throws IOException {
-        String classPath = OwnProgram.current().classPath();
+        String classPath = JvmLauncher.current().classPath();
         Optional<Path> jar = PrivateCopy.ownJar(classPath);
         Optional<CachedCopy> cached = jar.flatMap(SecondProcess::cached);
         Optional<PrivateCopy> temporary = cached.isPresent() ? Optional.empty() : jar.flatMap(SecondProcess::copy);
@@ -88,7 +69,7 @@ public final class SecondProcess {
             }
             List<String> nodeFlags = temporary.isPresent() ? List.of(JvmFlags.PRIVATE_JAR) : List.of();
             String from = temporary.map(copy -> copy.jar().toString()).orElse(classPath);
-            return start(main, from, List.of(NodeFlags.adding(nodeFlags)), arguments)
+            return start(main, from, List.of(JvmLauncher.forItsNodes(nodeFlags)), arguments)
                     .waitFor();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -101,11 +82,11 @@ public final class SecondProcess {
 
     private static int runCached(Class<?> main, CachedCopy copy, List<String> arguments)
             throws IOException, InterruptedException {
-        try (ClassArchives archives = new ClassArchives(copy, OwnProgram.machineFlags())) {
+        try (ClassArchives archives = new ClassArchives(copy, JvmFlags.given())) {
             List<String> nodeFlags = new ArrayList<>(archives.flags(Kind.NODE));
             nodeFlags.add(JvmFlags.PRIVATE_JAR);
             List<String> flags = new ArrayList<>(archives.flags(Kind.WINDOW));
-            flags.add(NodeFlags.adding(nodeFlags));
+            flags.add(JvmLauncher.forItsNodes(nodeFlags));
             Process second = start(main, copy.jar().toString(), flags, arguments);
             try {
                 copy.keep();
@@ -139,17 +120,15 @@ public final class SecondProcess {
 
     private static Process start(Class<?> main, String classPath, List<String> copyFlags, List<String> arguments)
             throws IOException {
-        OwnProgram program = new OwnProgram(OwnProgram.current().java(), classPath, main.getName());
+        List<String> flags = new ArrayList<>(copyFlags);
+        flags.add("-D" + ORIGINAL + "=" + JvmLauncher.encode(JvmLauncher.current().classPath()));
+        JvmLauncher launcher = new JvmLauncher(classPath, main.getName(), flags);
         // Standard input stays a pipe that is never written to. When it closes, the second process knows that this one
         // has exited, even if this one is still a zombie.
-        List<String> flags = flags(OwnProgram.machineFlags(), Runtime.version().feature());
-        flags.addAll(copyFlags);
-        flags.add("-D" + ORIGINAL + "=" + pack(List.of(OwnProgram.current().classPath())));
-        flags.add("-D" + ARGUMENTS + "=" + pack(arguments));
-        ProcessBuilder second = OwnProgram.process(program.command(flags, List.of()))
+        ProcessBuilder second = prepare(launcher, JvmFlags.given(), Runtime.version().feature(), arguments)
                 .redirectOutput(Redirect.INHERIT)
                 .redirectError(Redirect.INHERIT);
-        second.environment().putIfAbsent(SmallMemory.ARENAS, "2");
+        second.environment().putIfAbsent(ARENAS, "2");
         if (System.getProperty("sun.jnu.encoding", "").equals(ASCII)) {
             // No locale is configured, so Java would lose every non-ASCII character, including those in file names.
             second.environment().put("LC_ALL", "C.UTF-8");
@@ -158,64 +137,37 @@ public final class SecondProcess {
     }
 
     /**
-     * Returns the JVM options for the second process.
+     * Prepares the second process.
      *
      * @param given this process's options, which are passed on except for agents and debuggers
      * @param java the Java version
      */
-    static List<String> flags(List<String> given, int java) {
-        List<String> flags = new ArrayList<>(given.stream()
-                .filter(flag -> !flag.startsWith("-agentlib") && !flag.startsWith("-javaagent"))
-                .toList());
-        if (SmallMemory.isToBeBounded(given)) {
-            flags.addAll(JvmFlags.beside(given, SmallMemory.FLAGS));
-            flags.addAll(QUICK_START);
-        }
-        if (java >= WARNS_SINCE) {
-            flags.addAll(PERMISSIONS);
-        }
-        flags.add("-D" + SECOND + "=true");
-        return flags;
-    }
-
-    /** URL-encodes the arguments, because some systems corrupt quotes and non-ASCII characters on a command line. */
-    static String pack(List<String> arguments) {
-        return arguments.stream()
-                .map(argument -> URLEncoder.encode(argument, StandardCharsets.UTF_8))
-                .collect(Collectors.joining(SEPARATOR));
-    }
-
-    /** Returns the first process's arguments when called in the second process, and the given ones otherwise. */
-    public static String[] arguments(String... given) {
-        String packed = System.getProperty(ARGUMENTS, "");
-        return packed.isEmpty() ? given : unpack(packed);
+    static ProcessBuilder prepare(JvmLauncher launcher, List<String> given, int java, List<String> arguments) {
+        List<String> flags = new ArrayList<>(given);
+        flags.removeIf(flag -> flag.startsWith("-agentlib") || flag.startsWith("-javaagent"));
+        flags.addAll(java >= WARNS_SINCE ? PERMISSIONS : List.of());
+        flags.addAll(launcher.flags());
+        return launcher.withFlags(flags).process(JvmFlags.limitsHeap(given) ? List.of() : JvmFlags.WINDOW, arguments);
     }
 
     /** Returns the program that the user started. Unlike the copy that runs now, it outlasts the app. */
-    static OwnProgram original() {
-        String packed = System.getProperty(ORIGINAL, "");
-        return packed.isEmpty() ? OwnProgram.current() : OwnProgram.of(unpack(packed)[0]);
-    }
-
-    static String[] unpack(String packed) {
-        return Stream.of(packed.split(SEPARATOR, -1))
-                .map(argument -> URLDecoder.decode(argument, StandardCharsets.UTF_8))
-                .toArray(String[]::new);
+    static JvmLauncher original() {
+        String encoded = System.getProperty(ORIGINAL);
+        return encoded == null ? JvmLauncher.current() : JvmLauncher.of(JvmLauncher.decode(encoded));
     }
 
     /** Makes the second process exit when the first one does. It does nothing in the first process. */
     public static void exitWithLauncher() {
-        if (System.getProperty(SECOND) == null) {
+        if (System.getProperty(ORIGINAL) == null) {
             return;
         }
         Thread watch = new Thread(
                 () -> {
                     awaitEndOfInput();
-                    PrivateCopy.ownJar(OwnProgram.current().classPath()).ifPresent(jar -> Runtime.getRuntime()
+                    PrivateCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(jar -> Runtime.getRuntime()
                             .addShutdownHook(new Thread(() -> PrivateCopy.removeCopyContaining(jar))));
                     // JavaFX shuts down first, so that no frame is sent to a renderer that is gone. That ends all
-                    // non-daemon
-                    // threads, and with them the process.
+                    // non-daemon threads, and with them the process.
                     Platform.exit();
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(END_MS));
                     System.exit(0);

@@ -43,10 +43,10 @@ import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.Events;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.tools.processes.OwnProgram;
 
 /** From options to a window, or to a picture. */
 public final class Start {
@@ -74,7 +74,7 @@ public final class Start {
         Optional<EventAccess> events = options.snapshot != null ? Optional.empty()
             : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, osName, home)));
         history = options.history == null ? AppHistory.NONE : AppHistory.appendTo(options.history);
-        source = new LiveFeedSource(OwnProgram.current(), identities, options.port, events, history);
+        source = new LiveFeedSource(JvmLauncher.current(), identities, options.port, events, history);
         event = events.filter(any -> options.event != null).map(access -> find(access, options.event));
         PreferencesStore file = new PreferencesFile(IdentityFile.directory(environment, osName, home).resolve(PreferencesFile.NAME),
             Preferences.defaults(), warnings);
@@ -99,6 +99,9 @@ public final class Start {
     public static void window(DesktopOptions options, Map<String, String> environment) {
         Start start = new Start(options, environment, System.getProperty("os.name"));
         ClusterFeed feed = start.feed();
+        if (feed instanceof LiveFeed live) {
+            live.beginBesideWindow();
+        }
         startToolkit(feed, () -> start.open(feed).show());
     }
 

@@ -15,13 +15,13 @@ import org.gavel.desktop.feed.LocalNodes;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.node.client.identity.IdentityFile;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
 
 /** Real clusters; local nodes are started from the very program that runs now. */
 public final class LiveFeedSource implements FeedSource {
-    private final OwnProgram program;
+    private final JvmLauncher launcher;
     private final Identities identities;
     private final Integer demoPort;
     private final AppHistory history;
@@ -31,10 +31,10 @@ public final class LiveFeedSource implements FeedSource {
      * @param identities the bidders of this machine
      * @param demoPort   where demo clusters are, or null for any free one
      */
-    public LiveFeedSource(OwnProgram program, Identities identities, Integer demoPort, Optional<EventAccess> events, AppHistory history) {
+    public LiveFeedSource(JvmLauncher launcher, Identities identities, Integer demoPort, Optional<EventAccess> events, AppHistory history) {
         this.history = history;
         this.events = events;
-        this.program = program;
+        this.launcher = launcher;
         this.identities = identities;
         this.demoPort = demoPort;
     }
@@ -57,7 +57,7 @@ public final class LiveFeedSource implements FeedSource {
 
     @Override
     public ClusterFeed live(FeedSettings settings) {
-        return open(settings, new LocalNodes(program, settings.cluster(), settings.port(), settings.bind().equals("loopback"), settings.words()));
+        return open(settings, new LocalNodes(launcher, settings.cluster(), settings.port(), settings.bind().equals("loopback"), settings.words()));
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class LiveFeedSource implements FeedSource {
     public ClusterFeed demo(FeedSettings settings) {
         String cluster = settings.cluster().equals(FeedSettings.CLUSTER) ? DemoCluster.CLUSTER : settings.cluster();
         FeedSettings own = settings.withCluster(cluster).withWords(null).withBind("loopback").withPort(demoPort == null ? NodeProcesses.freePort() : demoPort);
-        LocalNodes nodes = new LocalNodes(program, own.cluster(), own.port(), true, null);
+        LocalNodes nodes = new LocalNodes(launcher, own.cluster(), own.port(), true, null);
         DemoCluster.plan(nodes);
         ClusterFeed feed = open(own, nodes);
         try {

@@ -18,7 +18,7 @@ import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.WatchedCluster;
+import org.gavel.node.client.WatchedCluster;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;

@@ -17,8 +17,8 @@ import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
 import org.testfx.api.FxRobot;
 
@@ -36,7 +36,7 @@ public final class LiveWindow implements AutoCloseable {
 
     private LiveWindow(AppHistory history) throws IOException {
         settings = new FeedSettings(CLUSTER, NodeProcesses.freePort(), "loopback", List.of(), BIDDER, "mika", null);
-        nodes = new LocalNodes(OwnProgram.current(), CLUSTER, settings.port(), true, null);
+        nodes = new LocalNodes(JvmLauncher.current(), CLUSTER, settings.port(), true, null);
         feed = LiveFeed.open(settings, nodes, history);
         window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), TestWindow.preferences(), false);
     }

@@ -26,10 +26,10 @@ import org.gavel.node.cli.shell.WaitCommand;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.event.EventException;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
+import org.gavel.node.runtime.supervisor.NodeFailedException;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.tools.processes.NodeFailedException;
-import org.gavel.node.tools.processes.RepeatedCommand;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.PlainText;
@@ -65,7 +65,7 @@ public final class GavelNode {
             StandardStream.install();
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
-            System.exit(run(context, RepeatedCommand.decode(args)));
+            System.exit(run(context, JvmLauncher.arguments(args)));
         }
     }
 

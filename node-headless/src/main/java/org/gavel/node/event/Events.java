@@ -9,7 +9,7 @@ import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.ComputerRole;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.RefusedException;
@@ -33,11 +33,11 @@ public final class Events {
     /**
      * Works with the events of one user.
      *
-     * @param program the program that runs in the background, whose jar must outlast this process
+     * @param launcher starts the program that runs in the background, whose jar must outlast this process
      */
-    public Events(OwnProgram program, Map<String, String> environment, String osName, String home) {
+    public Events(JvmLauncher launcher, Map<String, String> environment, String osName, String home) {
         saved = SavedEvents.ofUser(environment, osName, home);
-        service = new ServiceControl(program, environment);
+        service = new ServiceControl(launcher, environment);
     }
 
     public SavedEvents saved() {

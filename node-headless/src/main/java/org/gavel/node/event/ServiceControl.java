@@ -2,19 +2,14 @@ package org.gavel.node.event;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gavel.node.runtime.NodeProblem;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.OwnProgram;
 
 /** Starts and stops the background service of an event, and waits for the result. */
 final class ServiceControl {
@@ -24,14 +19,12 @@ final class ServiceControl {
 
     private static final long STOP_MS_MAX = 30_000;
     private static final long LOG_BYTES_MAX = 1_000_000;
-    private static final Path SETSID = Path.of("/usr/bin/setsid");
-    private static final Path NOHUP = Path.of("/usr/bin/nohup");
 
-    private final OwnProgram program;
+    private final JvmLauncher launcher;
     private final Map<String, String> environment;
 
-    ServiceControl(OwnProgram program, Map<String, String> environment) {
-        this.program = program;
+    ServiceControl(JvmLauncher launcher, Map<String, String> environment) {
+        this.launcher = launcher;
         this.environment = environment;
     }
 
@@ -80,12 +73,9 @@ final class ServiceControl {
     }
 
     private Process launch(EventFolder folder, SavedEvent event, boolean moved) {
-        List<String> command = new ArrayList<>(detached());
-        List<String> flags = JvmFlags.beside(OwnProgram.inheritedFlags(environment), JvmFlags.WEB_NODE);
-        command.addAll(withAbsolutePaths(program)
-                .command(flags, List.of("event", "run", event.name(), "--config=none", "--moved=" + moved)));
-        ProcessBuilder builder =
-                OwnProgram.process(command).directory(folder.path().toFile());
+        // The service runs in the event's folder, because the caller's may be deleted or unplugged.
+        List<String> arguments = List.of("event", "run", event.name(), "--config=none", "--moved=" + moved);
+        ProcessBuilder builder = launcher.detached(JvmFlags.WEB_NODE, arguments, folder.path());
         // The user's settings are meant for other clusters. The event's folder has everything that its nodes need.
         builder.environment().putAll(changedVariables(environment));
         builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));
@@ -108,31 +98,12 @@ final class ServiceControl {
         }
     }
 
-    /** The service runs in the event's folder, because the caller's may be deleted or unplugged. */
-    private static OwnProgram withAbsolutePaths(OwnProgram program) {
-        String classPath = Stream.of(program.classPath().split(File.pathSeparator))
-                .map(entry -> new File(entry).getAbsolutePath())
-                .collect(Collectors.joining(File.pathSeparator));
-        return new OwnProgram(program.java(), classPath, program.mainClass());
-    }
-
     /** Returns the variables that differ from this process's own, which the service inherits byte for byte. */
     private static Map<String, String> changedVariables(Map<String, String> environment) {
         Map<String, String> own = SystemText.environment();
         Map<String, String> different = new HashMap<>(environment);
         different.entrySet().removeIf(variable -> variable.getValue().equals(own.get(variable.getKey())));
         return different;
-    }
-
-    /** Returns the prefix that keeps a closing terminal from ending the service. Windows needs none. */
-    private static List<String> detached() {
-        return File.separatorChar != '/'
-                ? List.of()
-                : Stream.of(SETSID, NOHUP)
-                        .filter(Files::isExecutable)
-                        .limit(1)
-                        .map(Path::toString)
-                        .toList();
     }
 
     /** Stops the service if it is running, and returns once its nodes have exited. */

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.cli.output.ExitCode;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.protocol.seal.IdentityKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class MissingAlgorithmTest {
                 folder.resolve("java.security"),
                 "security.provider.1=SUN\nsecurity.provider.2=SunJCE\ncrypto.policy=unlimited\n");
         List<String> flags = List.of("-XX:TieredStopAtLevel=1", "-Djava.security.properties==" + providers);
-        ProcessBuilder builder = OwnProgram.process(OwnProgram.current().command(flags, List.of(arguments)));
+        ProcessBuilder builder = JvmLauncher.current().process(flags, List.of(arguments));
         builder.environment().putAll(environment());
         Process process = builder.redirectErrorStream(true).start();
         try {

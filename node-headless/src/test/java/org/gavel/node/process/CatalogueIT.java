@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.gavel.node.catalogue.postgres.TemporaryPostgres;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.process.StockSellers.Sale;
-import org.gavel.node.tools.processes.LocalNode;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ class CommandStartMeasurement {
 
     @Test
     void statusAndBid() throws Exception {
-        try (ProcessCluster cluster = new ProcessCluster(OwnProgram.of(JAR))) {
+        try (ProcessCluster cluster = new ProcessCluster(JvmLauncher.of(JAR))) {
             cluster.start(NODES);
             run(cluster, "start", "lamp", "--duration", "1h", "--as", "sam");
             List<Long> statusMs = new ArrayList<>();
@@ -74,7 +74,7 @@ class CommandStartMeasurement {
     }
 
     private Process start(List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(OwnProgram.current().java(), "-jar", JAR));
+        List<String> command = new ArrayList<>(List.of(JvmLauncher.java(), "-jar", JAR));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CONFIG_HOME", home.toString());

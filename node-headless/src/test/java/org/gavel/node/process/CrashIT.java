@@ -2,8 +2,8 @@ package org.gavel.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.tools.demo.Verdict;
-import org.gavel.node.tools.processes.LocalNode;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.gavel.node.process.SimulatedGuest.Answer;
 import org.gavel.node.process.SimulatedGuest.Bid;
-import org.gavel.node.tools.processes.LocalNode;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
 import org.gavel.node.verification.linearizability.GuestHistory;
 import org.gavel.node.verification.linearizability.HistoryChecker;

@@ -17,9 +17,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.catalogue.postgres.TemporaryPostgres;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeLaunch;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.protocol.identity.Uid;
 
 /** Runs real nodes whose catalogue is in PostgreSQL. Each node's complete standard error is kept in a folder. */

@@ -30,7 +30,7 @@ import java.util.function.ToLongFunction;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.LocalNode;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.web.Phone;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;

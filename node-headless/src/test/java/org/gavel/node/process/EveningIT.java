@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.LocalNode;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleInfo;

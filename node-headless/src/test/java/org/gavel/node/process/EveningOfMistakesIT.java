@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.process.Terminal.Output;
-import org.gavel.node.tools.processes.LocalNode;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

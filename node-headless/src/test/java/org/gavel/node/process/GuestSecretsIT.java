@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.cli.Program;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.WatchedCluster;
+import org.gavel.node.client.WatchedCluster;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.node.tools.recording.TraceFile;
 import org.gavel.node.web.EventStream;

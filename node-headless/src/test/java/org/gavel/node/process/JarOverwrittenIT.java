@@ -9,8 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class JarOverwrittenIT {
     @Test
     void shouldElectAndBidAndFollowAfterTheJarWasOverwritten() throws Exception {
         Path jar = Files.copy(Path.of(System.getProperty("gavel.nodeJar")), folder.resolve("gavel-node.jar"));
-        OwnProgram program = OwnProgram.of(jar.toString());
+        JvmLauncher program = JvmLauncher.of(jar.toString());
         Path events = folder.resolve("events.txt");
         Path notices = folder.resolve("notices.txt");
         try (ProcessCluster cluster = new ProcessCluster(program)) {

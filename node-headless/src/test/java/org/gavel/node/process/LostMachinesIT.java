@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gavel.node.tools.processes.LocalNode;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

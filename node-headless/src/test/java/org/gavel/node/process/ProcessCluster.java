@@ -15,14 +15,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.WatchedCluster;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.tools.demo.BidLedger;
 import org.gavel.node.tools.demo.Bidder;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
-import org.gavel.node.tools.processes.WatchedCluster;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
@@ -53,15 +53,15 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** @param program that its nodes run */
-    ProcessCluster(OwnProgram program) throws IOException {
+    ProcessCluster(JvmLauncher program) throws IOException {
         processes = new NodeProcesses(program);
         watched = WatchedCluster.open(bind, port, List.of(), name);
     }
 
-    static OwnProgram program() {
+    static JvmLauncher program() {
         String jar = System.getProperty("gavel.nodeJar");
         assertThat(jar).as("system property gavel.nodeJar: the shaded jar").isNotNull();
-        return OwnProgram.of(jar);
+        return JvmLauncher.of(jar);
     }
 
     String name() {

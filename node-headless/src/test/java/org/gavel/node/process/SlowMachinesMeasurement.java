@@ -12,9 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
@@ -40,7 +40,7 @@ class SlowMachinesMeasurement {
 
     @Test
     void shouldKeepTheLeadersAndAnswerEveryBid() throws Exception {
-        OwnProgram program = OwnProgram.of(System.getProperty("gavel.nodeJar", "target/gavel-node.jar"));
+        JvmLauncher program = JvmLauncher.of(System.getProperty("gavel.nodeJar", "target/gavel-node.jar"));
         try (ProcessCluster cluster = new ProcessCluster(program);
                 CpuLimit limit = new CpuLimit()) {
             startNodes(cluster);

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.gavel.node.tools.processes.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmFlags;
 
 /**
  * Creates virtual machines for a test as network namespaces on a bridge, with their own interfaces, addresses and

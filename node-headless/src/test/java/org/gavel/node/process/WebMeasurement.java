@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.process.SimulatedGuest.Answer;
 import org.gavel.node.process.SimulatedGuest.Bid;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebAddress;
 import org.junit.jupiter.api.Test;
@@ -64,7 +64,7 @@ class WebMeasurement {
     }
 
     private void measure(int usedNodes) throws Exception {
-        OwnProgram program = OwnProgram.of(System.getProperty("gavel.nodeJar", "target/gavel-node.jar"));
+        JvmLauncher program = JvmLauncher.of(System.getProperty("gavel.nodeJar", "target/gavel-node.jar"));
         try (ProcessCluster cluster = new ProcessCluster(program);
                 Crowd crowd = new Crowd()) {
             print("%d phones on %d of %d nodes, with the flags %s", Crowd.GUESTS, usedNodes, NODES, FLAGS);

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.output.ExitCode;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.web.EventStream;
 import org.gavel.node.web.Phone;
 import org.junit.jupiter.api.AfterEach;
@@ -42,13 +42,13 @@ class WebNodeIT {
         }
     }
 
-    private Process start(OwnProgram program, List<String> jvmFlags, String options) throws IOException {
+    private Process start(JvmLauncher program, List<String> jvmFlags, String options) throws IOException {
         List<String> flags = new ArrayList<>(JvmFlags.SMALL_FOOTPRINT);
         flags.addAll(jvmFlags);
         return startWithOnly(program, flags, options);
     }
 
-    private Process startWithOnly(OwnProgram program, List<String> flags, String options) throws IOException {
+    private Process startWithOnly(JvmLauncher program, List<String> flags, String options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(("node " + options).split(" ")));
         Path settings = folder.resolve("config");
         arguments.addAll(List.of("--config", Files.exists(settings) ? settings.toString() : "none"));
@@ -111,7 +111,7 @@ class WebNodeIT {
         Path jar = Files.copy(Path.of(System.getProperty("gavel.nodeJar")), folder.resolve("gavel-node.jar"));
         Files.writeString(folder.resolve("config"), "web = 0\n");
         Process node =
-                start(OwnProgram.of(jar.toString()), List.of(), "--founders 1 --port " + NodeProcesses.freePort());
+                start(JvmLauncher.of(jar.toString()), List.of(), "--founders 1 --port " + NodeProcesses.freePort());
         String url = awaitUrls(1).get(0);
         Files.write(jar, new byte[1]);
         Phone phone = new Phone(url).with("Accept-Encoding", "gzip");

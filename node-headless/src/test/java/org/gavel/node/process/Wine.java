@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.gavel.node.tools.processes.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmFlags;
 
 /** Runs the jar with Java for Windows, in a Wine of its own whose code page is Windows-1252. */
 final class Wine implements AutoCloseable {

@@ -18,7 +18,7 @@ import org.gavel.node.client.GavelClient;
 import org.gavel.node.runtime.NodeConfig;
 import org.gavel.node.runtime.NodeOutput;
 import org.gavel.node.runtime.NodeProcess;
-import org.gavel.node.tools.processes.NodeProcesses;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;

@@ -20,11 +20,16 @@ import org.gavel.protocol.wire.Worded;
 public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, boolean leaving) {
     static final int NODES_MAX = 16;
 
-    /** The operating system, which decides what to click in a firewall. */
+    /** An operating system. Any other than Windows and macOS counts as Linux. */
     public enum Platform implements Worded {
         WINDOWS,
         MACOS,
         LINUX;
+
+        /** Returns the system on which this program runs. */
+        public static Platform current() {
+            return of(System.getProperty("os.name"));
+        }
 
         /** Interprets Java's property {@code os.name}. */
         public static Platform of(String osName) {

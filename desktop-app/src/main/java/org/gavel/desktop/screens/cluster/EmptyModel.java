@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 
 /**
  * The view model of the Cluster screen while it has no node to show.
@@ -51,7 +51,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<Strin
 
     /** Returns the command that starts a node which this app would find. */
     String command() {
-        return (OwnProgram.launcher() == null ? "java -jar gavel-node.jar" : "gavel-node")
+        return (JvmLauncher.installedCommand() == null ? "java -jar gavel-node.jar" : "gavel-node")
                 + " node --cluster " + quoted(settings.cluster(), System.getProperty("os.name"))
                 + " --port " + settings.port()
                 + (settings.bind().equals("loopback") ? "" : " --bind " + settings.bind());

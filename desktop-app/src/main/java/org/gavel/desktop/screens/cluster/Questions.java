@@ -10,8 +10,8 @@ import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NumberField;
 import org.gavel.node.client.prompts.DataLossWarning;
+import org.gavel.node.runtime.supervisor.RestartPolicy;
 import org.gavel.node.text.Durations;
-import org.gavel.node.tools.processes.NodeSupervisor;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.text.PlainText;
 
@@ -57,7 +57,7 @@ final class Questions {
         CheckBox keep = new CheckBox("Keep it down until Restart, for " + Durations.brief(DOWN_MS) + " at most");
         keep.setId(ClusterIds.KEEP_DOWN);
         keep.setSelected(keepsDown);
-        Dialogs.confirm(desk, question(NodeAction.KILL, node, "\n\nUnless you keep it down, its machine restarts it after " + Durations.brief(NodeSupervisor.RESTART_DELAY_MS) + "."), keep, () -> {
+        Dialogs.confirm(desk, question(NodeAction.KILL, node, "\n\nUnless you keep it down, its machine restarts it after " + Durations.brief(RestartPolicy.DELAY_MS) + "."), keep, () -> {
             keepsDown = keep.isSelected();
             yes.accept(keepsDown ? DOWN_MS : 0);
         });

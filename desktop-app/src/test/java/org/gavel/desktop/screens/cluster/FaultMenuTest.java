@@ -20,10 +20,10 @@ import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.testing.LiveWindow;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,7 @@ class FaultMenuTest {
     @Test
     void shouldKeepARealNodeDownUntilItIsRestarted() throws IOException {
         try (LiveWindow live = LiveWindow.open(0);
-                NodeProcesses machine = new NodeProcesses(OwnProgram.current())) {
+                NodeProcesses machine = new NodeProcesses(JvmLauncher.current())) {
             window = live.window();
             machine.start(new NodeLaunch(
                     live.settings().cluster(),

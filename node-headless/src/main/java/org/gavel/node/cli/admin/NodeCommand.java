@@ -23,12 +23,13 @@ import org.gavel.node.runtime.NodeOutput;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.NodeProcess;
 import org.gavel.node.runtime.NodeStartException;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.SmallHeap;
+import org.gavel.node.runtime.supervisor.Downtime;
+import org.gavel.node.runtime.supervisor.NodeSupervisor;
+import org.gavel.node.runtime.supervisor.RepeatedCommand;
+import org.gavel.node.runtime.supervisor.RestartPolicy;
 import org.gavel.node.text.BoundedCommand;
-import org.gavel.node.tools.processes.Downtime;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.NodeSupervisor;
-import org.gavel.node.tools.processes.RepeatedCommand;
-import org.gavel.node.tools.processes.SmallHeap;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
@@ -177,7 +178,7 @@ public final class NodeCommand extends BoundedCommand {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
         NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, web == null ? List.of() : JvmFlags.WEB_NODE),
-                NodeSupervisor.RESTART_DELAY_MS, context.lines()::out, context.lines()::err);
+                RestartPolicy.AFTER_CRASH, (number, line) -> context.lines().out(line), context.lines()::err);
         supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
         Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
         if (exitWithParent) {

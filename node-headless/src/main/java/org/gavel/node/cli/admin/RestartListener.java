@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import org.gavel.node.cli.command.Surroundings;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.output.CliException;
+import org.gavel.node.runtime.supervisor.Downtime;
 import org.gavel.node.server.api.DownedNode;
-import org.gavel.node.tools.processes.Downtime;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
 

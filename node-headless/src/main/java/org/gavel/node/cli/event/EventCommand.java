@@ -10,8 +10,8 @@ import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.SavedEvent;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.tools.processes.OwnProgram;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ abstract class EventCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
-        run(new Events(OwnProgram.current(), context.environment(), System.getProperty("os.name"), SystemText.home()));
+        run(new Events(JvmLauncher.current(), context.environment(), System.getProperty("os.name"), SystemText.home()));
         return ExitCode.DONE;
     }
 

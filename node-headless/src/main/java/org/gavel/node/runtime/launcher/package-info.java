@@ -1,9 +1,10 @@
 /**
- * Makes a running program independent of its jar, so that a new version can be copied over the file at any time.
+ * Starts Gavel's JVMs. {@link org.gavel.node.runtime.launcher.JvmLauncher} builds every command line, and
+ * {@link org.gavel.node.runtime.launcher.JvmFlags} has the options of each kind of process.
  *
- * <p>The jar is read once at start-up, and {@link org.gavel.node.runtime.launcher.ProgramInMemory} loads classes and
- * resources from that copy. A jar with 65,535 entries or more, or of 2 GB or more, runs from its file instead.
+ * <p>{@link org.gavel.node.runtime.launcher.ProgramInMemory} reads the jar once at start-up, so that a new version can
+ * be copied over the file at any time. A jar with 65,535 entries or more, or of 2 GB or more, runs from its file.
  *
- * <p>The tests are {@code ProgramInMemoryTest} and, on real processes, {@code JarOverwrittenIT}.
+ * <p>The tests are {@code JvmLauncherTest}, {@code ProgramInMemoryTest} and {@code JarOverwrittenIT}.
  */
 package org.gavel.node.runtime.launcher;

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeFailedException;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeFailedException;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.Terms;
 import org.gavel.protocol.client.ItemInfo;
@@ -39,9 +39,9 @@ final class Bench {
         this.history = history;
     }
 
-    void run(OwnProgram program) throws IOException, InterruptedException {
+    void run(JvmLauncher launcher) throws IOException, InterruptedException {
         List<String> options = settings.hints() ? List.of() : List.of("--no-crash-hints");
-        try (BenchGroup group = new BenchGroup(program, settings.jvmFlags(), options, settings.data(), settings.sealed())) {
+        try (BenchGroup group = new BenchGroup(launcher, settings.jvmFlags(), options, settings.data(), settings.sealed())) {
             report.begin("Gavel bench: 1 manager + 1 auctioneer + 3 followers + 1 client on loopback, replicas " + (settings.data() == null ? "in memory" : "on disk with fsync") + (settings.sealed() ? ", encrypted datagrams" : "") + ", bids of about 200 bytes, " + settings.warmupMs() / 1_000
                 + " s of warm-up, " + settings.measureMs() / 1_000 + " s per measurement" + (settings.hints() ? "" : ", without crash hints")
                 + (settings.freeze() ? ", with frozen auctioneers" : ""), Machine.here(), settings.jvmFlags());

@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.BoundedCommand;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.OwnProgram;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -86,15 +86,15 @@ public final class BenchCommand extends BoundedCommand {
         require(depths.stream().allMatch(depth -> depth >= 1 && depth <= DEPTH_MAX), "each value of --outstanding must be from 1 to " + DEPTH_MAX);
         BenchReport report = new BenchReport(out, json);
         if (mode.equals(SALE)) {
-            new SaleBench(report, seconds * 1_000, flags(JvmFlags.SMALL_FOOTPRINT)).run(OwnProgram.current());
+            new SaleBench(report, seconds * 1_000, flags(JvmFlags.SMALL_FOOTPRINT)).run(JvmLauncher.current());
         } else if (mode.equals(IDLE)) {
-            new IdleBench(report, seconds * 1_000).run(OwnProgram.current());
+            new IdleBench(report, seconds * 1_000).run(JvmLauncher.current());
         } else {
             List<String> flags = flags(JvmFlags.FULL_SPEED);
             try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                     () -> System.currentTimeMillis() * 1_000, "bench", false)) {
                 new Bench(new BenchSettings(warmupSeconds * 1_000, seconds * 1_000, repeats, depths, kills, freeze, !noCrashHints, flags, data, sealed), report,
-                    history == null ? null : recorder).run(OwnProgram.current());
+                    history == null ? null : recorder).run(JvmLauncher.current());
             }
         }
         return 0;

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeFailedException;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeFailedException;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -71,13 +71,13 @@ final class BenchGroup implements AutoCloseable {
      * @param disk   where the nodes keep their copies meanwhile; null: in memory
      * @param sealed whether it is a closed cluster
      */
-    BenchGroup(OwnProgram program, List<String> jvmFlags, List<String> options, Path disk, boolean sealed) throws IOException {
+    BenchGroup(JvmLauncher launcher, List<String> jvmFlags, List<String> options, Path disk, boolean sealed) throws IOException {
         this.jvmFlags = jvmFlags;
         this.options = options;
         data = disk == null ? null : Files.createTempDirectory(disk, "gavel-bench-");
         Phrase words = sealed ? Phrase.draw(new SecureRandom()::nextInt) : null;
         admission = Admission.to(CLUSTER, sealed ? ClusterKey.of(words, CLUSTER) : null, () -> { });
-        processes = new NodeProcesses(program, words);
+        processes = new NodeProcesses(launcher, words);
         operator = client("operator", OPERATOR);
     }
 

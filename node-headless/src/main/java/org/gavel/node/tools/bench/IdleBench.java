@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
@@ -42,10 +42,10 @@ final class IdleBench {
         }
     }
 
-    void run(OwnProgram program) throws IOException, InterruptedException {
+    void run(JvmLauncher launcher) throws IOException, InterruptedException {
         report.begin("Gavel bench idle: " + BenchGroup.NODES + " nodes without an auction, on loopback, " + measureMs / 1_000 + " s",
             Machine.here(), JvmFlags.SMALL_FOOTPRINT);
-        try (BenchGroup group = new BenchGroup(program, JvmFlags.SMALL_FOOTPRINT, List.of(), null, false)) {
+        try (BenchGroup group = new BenchGroup(launcher, JvmFlags.SMALL_FOOTPRINT, List.of(), null, false)) {
             Ear ear = new Ear();
             UdpHost host = UdpHost.open(UdpHostSettings.of(group.bind(), group.port()).withDaemon(true)).start(ear);
             try {

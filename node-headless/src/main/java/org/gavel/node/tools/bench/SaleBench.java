@@ -10,8 +10,8 @@ import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
@@ -48,16 +48,16 @@ final class SaleBench {
         this.measureMs = measureMs;
     }
 
-    void run(OwnProgram program) throws IOException, InterruptedException {
+    void run(JvmLauncher launcher) throws IOException, InterruptedException {
         report.begin(
                 "Gavel bench sale: 1 manager + 1 auctioneer + 3 followers, " + BIDDERS
                         + " bidders in one process, on loopback",
                 Machine.here(),
                 jvmFlags);
-        try (BenchGroup many = new BenchGroup(program, jvmFlags, List.of(), null, false)) {
+        try (BenchGroup many = new BenchGroup(launcher, jvmFlags, List.of(), null, false)) {
             many.startNodes();
             measureLive(many);
-            try (BenchGroup one = new BenchGroup(program, jvmFlags, List.of(), null, false)) {
+            try (BenchGroup one = new BenchGroup(launcher, jvmFlags, List.of(), null, false)) {
                 one.startNodes();
                 measureBids(one, many);
             }

@@ -12,13 +12,13 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.NodeFailedException;
-import org.gavel.node.tools.processes.NodeLaunch;
-import org.gavel.node.tools.processes.NodeProcesses;
-import org.gavel.node.tools.processes.OwnProgram;
-import org.gavel.node.tools.processes.WatchedCluster;
+import org.gavel.node.client.WatchedCluster;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.node.runtime.supervisor.NodeFailedException;
+import org.gavel.node.runtime.supervisor.NodeLaunch;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.RecordedHouse;
 import org.gavel.protocol.client.AuctionInfo;
@@ -71,12 +71,12 @@ final class Demo implements AutoCloseable {
     private AuctionHouse house;
 
     /** @param history of what the bidders and watchers ask and are told */
-    Demo(OwnProgram program, int nodeCount, long durationMs, DemoReport report, HistoryRecorder history) {
+    Demo(JvmLauncher launcher, int nodeCount, long durationMs, DemoReport report, HistoryRecorder history) {
         this.nodeCount = nodeCount;
         this.durationMs = durationMs;
         this.report = report;
         this.history = history;
-        processes = new NodeProcesses(program);
+        processes = new NodeProcesses(launcher);
         ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "bidders");
             thread.setDaemon(true);
@@ -131,7 +131,7 @@ final class Demo implements AutoCloseable {
         List<LocalNode> started = new ArrayList<>();
         for (Cast.Part part : Cast.nodes(nodeCount)) {
             names.put(part.uid().shortForm(), part.name());
-            started.add(processes.start(new NodeLaunch(CLUSTER, port, part.uid(), part.name(), JvmFlags.SMALL_FOOTPRINT, List.of("--allow-faults"))));
+            started.add(processes.start(new NodeLaunch(CLUSTER, port, part.uid(), part.name(), JvmFlags.DEMO_NODE, List.of("--allow-faults"))));
         }
         for (LocalNode node : started) {
             node.awaitReady(READY_MS);

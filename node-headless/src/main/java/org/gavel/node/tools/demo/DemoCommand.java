@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.BoundedCommand;
-import org.gavel.node.tools.processes.OwnProgram;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,7 +58,7 @@ public final class DemoCommand extends BoundedCommand {
         DemoReport report = json ? new JsonReport(out) : new TextReport(out, new Ink(terminal, environment, System.getProperty("os.name")));
         try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                 () -> System.currentTimeMillis() * 1_000, "demo", false);
-             Demo demo = new Demo(OwnProgram.current(), nodes, durationS * 1_000, report, recorder)) {
+             Demo demo = new Demo(JvmLauncher.current(), nodes, durationS * 1_000, report, recorder)) {
             boolean held = demo.run();
             if (trace != null) {
                 Files.write(trace, demo.traceLines());

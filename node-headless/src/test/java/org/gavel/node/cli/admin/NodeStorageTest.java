@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.runtime.storage.FolderTools;
-import org.gavel.node.tools.processes.NodeProcesses;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -29,7 +29,7 @@ import javax.imageio.ImageIO;
 import org.gavel.node.cli.releases.Launcher.Running;
 import org.gavel.node.cli.releases.Step.Detail;
 import org.gavel.node.client.identity.IdentityFile;
-import org.gavel.node.tools.processes.NodeProcesses;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.web.WebCluster;
 
 /** Performs the steps of one script, in a folder and a loopback cluster of its own. */

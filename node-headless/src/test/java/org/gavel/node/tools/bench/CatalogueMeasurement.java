@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.gavel.node.catalogue.postgres.PostgresStore;
 import org.gavel.node.catalogue.postgres.TemporaryPostgres;
 import org.gavel.node.client.GavelClient;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemQuery;
 import org.junit.jupiter.api.Test;
@@ -73,7 +73,7 @@ class CatalogueMeasurement {
                 "--catalogue=" + postgres.url(),
                 "--catalogue-password-file=" + postgres.passwordFile(),
                 "--founders=1");
-        try (BenchGroup group = new BenchGroup(OwnProgram.current(), JvmFlags.SMALL_FOOTPRINT, options, null, false);
+        try (BenchGroup group = new BenchGroup(JvmLauncher.current(), JvmFlags.SMALL_FOOTPRINT, options, null, false);
                 GavelClient client = group.client("searcher", Bench.BIDDER)) {
             LocalNode manager = group.startNode();
             long startNs = System.nanoTime();

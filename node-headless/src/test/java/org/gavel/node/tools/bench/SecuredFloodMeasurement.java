@@ -20,9 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToDoubleFunction;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
-import org.gavel.node.tools.processes.JvmFlags;
-import org.gavel.node.tools.processes.LocalNode;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
@@ -88,7 +88,7 @@ class SecuredFloodMeasurement {
 
     @Test
     void measure() throws IOException, InterruptedException {
-        try (BenchGroup group = new BenchGroup(OwnProgram.current(), JvmFlags.FULL_SPEED, List.of(), null, true);
+        try (BenchGroup group = new BenchGroup(JvmLauncher.current(), JvmFlags.FULL_SPEED, List.of(), null, true);
                 GavelClient client = group.client("bencher", Bench.BIDDER)) {
             Load load;
             try (UdpHost eavesdropper =

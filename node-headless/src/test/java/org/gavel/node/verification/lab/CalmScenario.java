@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import org.gavel.node.tools.processes.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
 import org.gavel.protocol.identity.Uid;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gavel.node.cli.command.HistoryFile;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.Op;
 import org.gavel.node.verification.linearizability.Terms;
@@ -56,7 +56,7 @@ final class LabHistory implements AutoCloseable {
     }
 
     /** Runs {@code check-history}, and passes its output on. A history without an answered operation does not pass. */
-    static void check(OwnProgram program, Path file, Consumer<String> note, Consumer<String> complaint)
+    static void check(JvmLauncher program, Path file, Consumer<String> note, Consumer<String> complaint)
             throws IOException, InterruptedException {
         Path output = Path.of(file + ".verdict");
         Process process = new ProcessBuilder(program.command(List.of(), List.of("check-history", file.toString())))

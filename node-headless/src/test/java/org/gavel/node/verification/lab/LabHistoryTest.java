@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.gavel.node.tools.processes.OwnProgram;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionList;
@@ -57,7 +57,7 @@ class LabHistoryTest {
                         .toList());
         LabHistory.ensureTerms(file, auctionId, lamp);
 
-        LabHistory.check(OwnProgram.current(), file, notes::add, complaints::add);
+        LabHistory.check(JvmLauncher.current(), file, notes::add, complaints::add);
         assertThat(complaints).isEmpty();
         assertThat(notes).singleElement().asString().contains("ok", "12 operations");
 
@@ -66,7 +66,7 @@ class LabHistoryTest {
                 Files.readAllLines(file).stream()
                         .filter(line -> !line.contains(ana.uid() + "-"))
                         .toList());
-        LabHistory.check(OwnProgram.current(), file, notes::add, complaints::add);
+        LabHistory.check(JvmLauncher.current(), file, notes::add, complaints::add);
         assertThat(complaints).singleElement().asString().contains("VIOLATION");
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.node.verification.lab;
 
-import org.gavel.node.tools.processes.OwnProgram;
+import java.util.List;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -20,13 +21,12 @@ public final class LabMain {
     }
 
     /** Returns the program that the nodes run: the jar under test, without the test classes. */
-    static OwnProgram nodeProgram() {
-        return OwnProgram.of(System.getProperty("gavel.nodeJar"));
+    static JvmLauncher nodeProgram() {
+        return JvmLauncher.of(System.getProperty("gavel.nodeJar"));
     }
 
     /** Returns this program, for starting a {@code lab-client} or {@code lab-load}. */
-    static OwnProgram clientProgram() {
-        OwnProgram current = OwnProgram.current();
-        return new OwnProgram(current.java(), current.classPath(), LabMain.class.getName());
+    static JvmLauncher clientProgram() {
+        return new JvmLauncher(JvmLauncher.current().classPath(), LabMain.class.getName(), List.of());
     }
 }

@@ -1,4 +1,4 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.client;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.gavel.node.client.Waiting;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;

@@ -1,9 +1,9 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.gavel.node.tools.processes.FakeNode.FAILING;
-import static org.gavel.node.tools.processes.FakeNode.NODE;
-import static org.gavel.node.tools.processes.FakeNode.STUBBORN;
+import static org.gavel.node.runtime.supervisor.FakeNode.FAILING;
+import static org.gavel.node.runtime.supervisor.FakeNode.NODE;
+import static org.gavel.node.runtime.supervisor.FakeNode.STUBBORN;
 
 import java.io.IOException;
 import java.util.List;
@@ -24,17 +24,34 @@ class NodeSupervisorTest {
     private final BlockingQueue<String> out = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> err = new LinkedBlockingQueue<>();
     private final List<Process> started = new CopyOnWriteArrayList<>();
+    private final List<Integer> failed = new CopyOnWriteArrayList<>();
     private NodeSupervisor supervisor;
 
-    /** Runs two nodes. Each process that is started takes the next behaviour. */
-    private FutureTask<Integer> run(FakeNode... behaviours) {
-        NodeSupervisor.Launcher launcher = (number, restart) -> {
+    /** Each process that is started takes the next behaviour. */
+    private void create(boolean always, FakeNode... behaviours) {
+        NodeSupervisor.Starter starter = (number, restart) -> {
             String label = number + (restart ? "-again" : "");
             Process process = behaviours[started.size()].start(label);
             started.add(process);
             return process;
         };
-        supervisor = new NodeSupervisor(launcher, 0, out::add, err::add);
+        NodeSupervisor.Listener listener = new NodeSupervisor.Listener() {
+            @Override
+            public void onOutput(int number, String line) {
+                out.add(line);
+            }
+
+            @Override
+            public void onFailure(int number) {
+                failed.add(number);
+            }
+        };
+        supervisor = new NodeSupervisor(starter, new RestartPolicy(0, always), listener, err::add);
+    }
+
+    /** Runs two nodes as a terminal does. */
+    private FutureTask<Integer> run(FakeNode... behaviours) {
+        create(false, behaviours);
         FutureTask<Integer> exit = new FutureTask<>(() -> supervisor.run(2));
         new Thread(exit).start();
         return exit;
@@ -104,6 +121,33 @@ class NodeSupervisorTest {
 
         assertThat(exit.get()).isEqualTo(4);
         assertThat(started).hasSize(2);
+    }
+
+    @Test
+    void shouldRestartANodeThatFailsOrIsRefusedIfThePolicySaysAlways() throws Exception {
+        create(true, FAILING, NODE, NODE, NODE);
+        supervisor.start(1);
+        assertThat(out.take()).as("it has not been ready before").isEqualTo("ready 1");
+        exit(1, 4);
+        assertThat(out.take()).isEqualTo("ready 1-again");
+        exit(2, 137);
+        assertThat(out.take()).isEqualTo("ready 1-again");
+        assertThat(failed).as("a crash is no failure").containsExactly(1, 1);
+    }
+
+    @Test
+    void shouldKeepASuspendedNodeDownUntilItIsResumed() throws Exception {
+        run(NODE, NODE, NODE, NODE);
+        awaitBoth();
+
+        supervisor.suspend(1);
+        assertThat(started).extracting(Process::isAlive).containsExactly(false, true);
+        exit(1, 137);
+        assertThat(out.take()).isEqualTo("ready 2-again");
+
+        supervisor.resume(1);
+        assertThat(out.take()).isEqualTo("ready 1-again");
+        assertThat(failed).isEmpty();
     }
 
     @Test

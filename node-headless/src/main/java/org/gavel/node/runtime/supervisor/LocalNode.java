@@ -1,18 +1,13 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Address;
@@ -41,9 +36,11 @@ public final class LocalNode {
     LocalNode(NodeLaunch launch, Process process) {
         this.launch = launch;
         this.process = process;
-        reader("out", process.getInputStream(), this::onLine, this::onOutputEnd).start();
-        errorReader = reader("err", process.getErrorStream(), this::onError, () -> { });
-        errorReader.start();
+        Pipes.daemon("node-" + name() + "-out", () -> {
+            Pipes.readLines(process.getInputStream(), this::onLine);
+            ready.completeExceptionally(new IOException("its standard output was closed"));
+        });
+        errorReader = Pipes.daemon("node-" + name() + "-err", () -> Pipes.readLines(process.getErrorStream(), this::onError));
     }
 
     public NodeLaunch launch() {
@@ -147,10 +144,6 @@ public final class LocalNode {
         }
     }
 
-    private void onOutputEnd() {
-        ready.completeExceptionally(new IOException("its standard output was closed"));
-    }
-
     private void onError(String line) {
         synchronized (errors) {
             errors.add(line);
@@ -158,21 +151,5 @@ public final class LocalNode {
                 errors.remove();
             }
         }
-    }
-
-    private Thread reader(String what, InputStream stream, Consumer<String> onLine, Runnable onEnd) {
-        Thread thread = new Thread(() -> {
-            try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-                for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    onLine.accept(line);
-                }
-            } catch (IOException e) {
-                onError("(its " + what + " can no longer be read: " + e.getMessage() + ")");
-            } finally {
-                onEnd.run();
-            }
-        }, "node-" + name() + "-" + what);
-        thread.setDaemon(true);
-        return thread;
     }
 }

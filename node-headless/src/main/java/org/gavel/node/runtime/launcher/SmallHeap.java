@@ -1,4 +1,4 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.launcher;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
@@ -37,7 +37,7 @@ public final class SmallHeap {
      * Takes charge of the heap, unless the user has tuned Java. Call it before the node starts, since it pauses once.
      */
     public static void keep() {
-        if (JvmFlags.unlessTuned(OwnProgram.machineFlags(), JvmFlags.WEB_NODE).isEmpty()) {
+        if (JvmFlags.unlessTuned(JvmFlags.given(), JvmFlags.WEB_NODE).isEmpty()) {
             return;
         }
         // Only HotSpot has collectors of this name, and only it is sure to have the options.

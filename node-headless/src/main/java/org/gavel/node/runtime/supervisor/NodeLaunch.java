@@ -1,7 +1,8 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.protocol.identity.Uid;
 
 /**

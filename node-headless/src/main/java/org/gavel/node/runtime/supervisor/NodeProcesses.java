@@ -1,14 +1,13 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 
@@ -19,19 +18,19 @@ public final class NodeProcesses implements AutoCloseable {
     /** Where the nodes are. What Java calls the loopback address is another one where it prefers IPv6. */
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
-    private final OwnProgram program;
+    private final JvmLauncher launcher;
     private final Phrase words;
     private final List<LocalNode> nodes = new ArrayList<>();
     private final Thread atShutdown = new Thread(this::end, "end-node-processes");
     private boolean closed;
 
-    public NodeProcesses(OwnProgram program) {
-        this(program, null);
+    public NodeProcesses(JvmLauncher launcher) {
+        this(launcher, null);
     }
 
     /** @param words of the closed cluster to which all nodes belong that are started here; null: it is open */
-    public NodeProcesses(OwnProgram program, Phrase words) {
-        this.program = program;
+    public NodeProcesses(JvmLauncher launcher, Phrase words) {
+        this.launcher = launcher;
         this.words = words;
         Runtime.getRuntime().addShutdownHook(atShutdown);
     }
@@ -50,32 +49,21 @@ public final class NodeProcesses implements AutoCloseable {
             throw new NodeFailedException(PROCESSES_MAX + " node processes are already running", null);
         }
         try {
-            // Standard input stays a pipe with nothing in it but these words, which no other process can see so: its end tells the node that this program is gone.
-            List<String> command = new ArrayList<>(launch.runner());
-            command.addAll(program.command(JvmFlags.beside(OwnProgram.inheritedFlags(System.getenv()), launch.jvmFlags()), launch.arguments()));
+            List<String> arguments = launch.arguments();
             if (words != null) {
-                command.addAll(List.of("--class-file", "-"));
+                arguments.addAll(List.of("--class-file", "-"));
             }
-            ProcessBuilder builder = OwnProgram.process(command);
+            ProcessBuilder builder = launcher.process(launch.jvmFlags(), arguments);
+            builder.command().addAll(0, launch.runner());
             // All that it needs is in its command; a person's own settings are for nodes that they start themselves.
             builder.environment().keySet().removeIf(variable -> variable.startsWith("GAVEL_"));
             builder.environment().put("GAVEL_CONFIG", "none");
-            Process process = builder.start();
-            if (words != null) {
-                tell(process);
-            }
-            LocalNode node = new LocalNode(launch, process);
+            LocalNode node = new LocalNode(launch, JvmLauncher.start(builder, words == null ? null : words.toString()));
             nodes.add(node);
             return node;
         } catch (IOException e) {
             throw new NodeFailedException("cannot start a node process: " + e.getMessage(), e);
         }
-    }
-
-    private void tell(Process process) throws IOException {
-        OutputStream in = process.getOutputStream();
-        in.write((words + "\n").getBytes(StandardCharsets.US_ASCII));
-        in.flush();
     }
 
     /** The living ones, in the order of their start. */
@@ -106,7 +94,7 @@ public final class NodeProcesses implements AutoCloseable {
             closed = true;
             ending = List.copyOf(nodes);
         }
-        GracefulStop.all(ending.stream().map(LocalNode::process).toList());
+        Pipes.stop(ending.stream().map(LocalNode::process).toList());
     }
 
     /**

@@ -1,4 +1,4 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
 /** A node process could not be started, or ended before it was of use; the message says what it said. */
 public final class NodeFailedException extends RuntimeException {

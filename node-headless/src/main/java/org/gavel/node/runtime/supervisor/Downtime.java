@@ -1,4 +1,4 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
 import java.io.Closeable;
 import java.io.IOException;

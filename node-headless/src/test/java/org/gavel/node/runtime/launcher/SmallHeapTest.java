@@ -1,4 +1,4 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

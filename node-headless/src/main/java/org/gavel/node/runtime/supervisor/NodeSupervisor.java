@@ -1,27 +1,25 @@
-package org.gavel.node.tools.processes;
+package org.gavel.node.runtime.supervisor;
 
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.gavel.node.text.Durations;
 
 /**
  * Runs the nodes of one machine, each in a process of its own, so that the crash of one leaves the others running. It
- * relays their output and restarts a node that crashes. A node exits when its standard input closes, so none outlives
- * this process.
+ * relays their output and restarts them by a {@link RestartPolicy}. The nodes are numbered from 1.
  */
 public final class NodeSupervisor {
-    /** Is long enough to watch the failover, and keeps a node that crashes at once from using up a core. */
-    public static final long RESTART_DELAY_MS = 5_000;
     /** A node exits with these codes if its data folder fails, if it is refused, and on Ctrl-C and SIGTERM. */
     private static final Set<Integer> DELIBERATE_EXITS = Set.of(2, 4, 130, 143);
 
@@ -29,14 +27,18 @@ public final class NodeSupervisor {
     private static final int STOPPED_EXIT = 143;
 
     /** Starts the process of a node. */
-    public interface Launcher {
-        /**
-         * Starts a node.
-         *
-         * @param number counts the nodes from 1
-         * @param restart whether this supervisor has started the node before
-         */
+    public interface Starter {
+        /** @param restart whether the node has been ready before */
         Process start(int number, boolean restart) throws IOException;
+    }
+
+    /** Learns how the nodes fare. */
+    public interface Listener {
+        /** Receives a node's line for programs unchanged. */
+        void onOutput(int number, String line);
+
+        /** Is called when a node could not start or gave up, but not when it crashed or was stopped. */
+        default void onFailure(int number) {}
     }
 
     /**
@@ -48,33 +50,49 @@ public final class NodeSupervisor {
         Outcome(int exitCode, boolean wasReady) {
             this(exitCode, wasReady, null);
         }
+
+        boolean isDeliberate() {
+            return wasReady && DELIBERATE_EXITS.contains(exitCode);
+        }
     }
 
-    private final Launcher launcher;
-    private final long restartDelayMs;
-    private final Consumer<String> out;
+    private final Starter starter;
+    private final RestartPolicy policy;
+    private final Listener listener;
     private final Consumer<String> err;
-    private final Set<Process> running = new HashSet<>();
+    private final Map<Integer, Process> running = new HashMap<>();
+    /** Has a future for each suspended node, which completes when the node is resumed. */
+    private final Map<Integer, CompletableFuture<Void>> suspended = new ConcurrentHashMap<>();
+
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private Downtime.Listener restarts = (downtime, restart) -> () -> {};
     private volatile int lastExitCode;
 
-    /**
-     * Creates a supervisor.
-     *
-     * @param out receives the nodes' lines for programs unchanged
-     * @param err receives all other lines, each marked with its node's number
-     */
-    public NodeSupervisor(Launcher launcher, long restartDelayMs, Consumer<String> out, Consumer<String> err) {
-        this.launcher = launcher;
-        this.restartDelayMs = restartDelayMs;
-        this.out = out;
+    /** @param err receives the lines for people, each marked with its node's number */
+    public NodeSupervisor(Starter starter, RestartPolicy policy, Listener listener, Consumer<String> err) {
+        this.starter = starter;
+        this.policy = policy;
+        this.listener = listener;
         this.err = err;
     }
 
     /** Lets users restart a node that is kept down. Call it before {@link #run}. */
-    public void listenForRestarts(Downtime.Listener listener) {
-        restarts = listener;
+    public void listenForRestarts(Downtime.Listener restarts) {
+        this.restarts = restarts;
+    }
+
+    /** Starts the nodes together, and returns at once. */
+    public void start(int nodes) {
+        for (int number = 1; number <= nodes; number++) {
+            start(number, () -> {});
+        }
+    }
+
+    /** Returns a future that completes when the node is first ready, or else when it stays down. */
+    private CompletableFuture<Outcome> start(int number, Runnable onEnd) {
+        CompletableFuture<Outcome> start = new CompletableFuture<>();
+        Pipes.daemon("node-" + number, () -> supervise(number, start, onEnd));
+        return start;
     }
 
     /**
@@ -86,10 +104,7 @@ public final class NodeSupervisor {
     public int run(int nodes) throws InterruptedException {
         CountDownLatch ended = new CountDownLatch(nodes);
         for (int number = 1; number <= nodes; number++) {
-            int own = number;
-            CompletableFuture<Outcome> start = new CompletableFuture<>();
-            daemon("node-" + own, () -> supervise(own, start, ended));
-            Outcome outcome = start.join();
+            Outcome outcome = start(number, ended::countDown).join();
             if (!outcome.wasReady()) {
                 if (number > 1 && !isStopping()) {
                     err.accept("node " + number + " could not start, so the other nodes of this machine are stopped");
@@ -102,20 +117,35 @@ public final class NodeSupervisor {
         return isStopping() ? STOPPED_EXIT : lastExitCode;
     }
 
-    /** Shuts all nodes down gracefully, and returns when they have exited. */
+    /** Shuts one node down, and keeps it down until it is resumed. It returns when the node has exited. */
+    public void suspend(int number) {
+        Process process;
+        synchronized (running) {
+            suspended.putIfAbsent(number, new CompletableFuture<>());
+            process = running.get(number);
+        }
+        Pipes.stop(Stream.ofNullable(process).toList());
+    }
+
+    /** Starts a node again if it is suspended. */
+    public void resume(int number) {
+        Stream.ofNullable(suspended.remove(number)).forEach(resumed -> resumed.complete(null));
+    }
+
+    /** Shuts all nodes down together, so that none starts a failover for another. It returns when they have exited. */
     public void stop() {
-        Set<Process> processes;
+        List<Process> processes;
         synchronized (running) {
             stopping.complete(null);
-            processes = Set.copyOf(running);
+            processes = List.copyOf(running.values());
         }
-        GracefulStop.all(processes);
+        Pipes.stop(processes);
     }
 
     /** Stops the nodes when this stream ends, which it does when the program that holds its other end exits. */
     public void stopAtEndOf(InputStream parent) {
-        daemon("nodes-parent", () -> {
-            relay(parent, line -> {});
+        Pipes.daemon("nodes-parent", () -> {
+            Pipes.readLines(parent, line -> {});
             stop();
         });
     }
@@ -124,37 +154,40 @@ public final class NodeSupervisor {
         return stopping.isDone();
     }
 
-    private void supervise(int number, CompletableFuture<Outcome> start, CountDownLatch ended) {
+    private void supervise(int number, CompletableFuture<Outcome> start, Runnable onEnd) {
         Outcome outcome = new Outcome(1, false);
         try {
-            outcome = runOnce(number, false, () -> start.complete(new Outcome(0, true)));
-            while (start.isDone() && awaitRestart(number, outcome)) {
-                outcome = runOnce(number, true, () -> {});
-            }
+            do {
+                outcome = runOnce(number, start.isDone(), () -> start.complete(new Outcome(0, true)));
+            } while ((start.isDone() || policy.always()) && awaitRestart(number, outcome));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             lastExitCode = outcome.exitCode();
             start.complete(outcome);
-            ended.countDown();
+            onEnd.run();
         }
     }
 
     /** Returns false if the node stays down. A restart that fails is repeated, because the network may return. */
     private boolean awaitRestart(int number, Outcome outcome) {
-        if (isStopping()) {
-            return false;
+        CompletableFuture<Void> resumed = suspended.get(number);
+        if (isStopping() || resumed != null) {
+            return !isStopping() && await(resumed, Long.MAX_VALUE);
         }
         if (outcome.downtime() != null) {
             return keepDown(number, outcome.downtime());
         }
+        if (!outcome.wasReady() || outcome.isDeliberate()) {
+            listener.onFailure(number);
+        }
         String exited = "node " + number + " exited with code " + outcome.exitCode();
-        if (outcome.wasReady() && DELIBERATE_EXITS.contains(outcome.exitCode())) {
+        if (outcome.isDeliberate() && !policy.always()) {
             err.accept(exited + " and stays down until this command is started again");
             return false;
         }
-        err.accept(exited + " and restarts in " + TimeUnit.MILLISECONDS.toSeconds(restartDelayMs) + " s");
-        return await(new CompletableFuture<>(), restartDelayMs);
+        err.accept(exited + " and restarts in " + TimeUnit.MILLISECONDS.toSeconds(policy.delayMs()) + " s");
+        return await(new CompletableFuture<>(), policy.delayMs());
     }
 
     private boolean keepDown(int number, Downtime downtime) {
@@ -182,27 +215,28 @@ public final class NodeSupervisor {
         Consumer<String> notices = line -> err.accept("node " + number + ": " + line);
         Process process;
         synchronized (running) {
-            if (isStopping()) {
+            if (isStopping() || suspended.containsKey(number)) {
                 return new Outcome(0, false);
             }
             try {
-                process = launcher.start(number, restart);
+                process = starter.start(number, restart);
             } catch (IOException e) {
                 notices.accept("its process cannot be started (" + e.getMessage() + ")");
                 return new Outcome(1, false);
             }
-            running.add(process);
+            running.put(number, process);
         }
-        Thread errors = daemon("node-" + number + "-errors", () -> relay(process.getErrorStream(), notices));
+        Thread errors =
+                Pipes.daemon("node-" + number + "-errors", () -> Pipes.readLines(process.getErrorStream(), notices));
         CompletableFuture<Void> ready = new CompletableFuture<>();
         CompletableFuture<Downtime> downtime = new CompletableFuture<>();
-        relay(process.getInputStream(), line -> {
+        Pipes.readLines(process.getInputStream(), line -> {
             if (line.startsWith("ready ")) {
-                out.accept(line);
+                listener.onOutput(number, line);
                 ready.complete(null);
                 onReady.run();
             } else if (line.startsWith("web ") || line.startsWith("problem ")) {
-                out.accept(line);
+                listener.onOutput(number, line);
             } else {
                 // Java reports on standard output why it does not start.
                 Downtime.parse(line).ifPresentOrElse(downtime::complete, () -> notices.accept(line));
@@ -211,25 +245,8 @@ public final class NodeSupervisor {
         int exitCode = process.waitFor();
         errors.join();
         synchronized (running) {
-            running.remove(process);
+            running.remove(number);
         }
         return new Outcome(exitCode, ready.isDone(), downtime.getNow(null));
-    }
-
-    private void relay(InputStream stream, Consumer<String> onLine) {
-        try (BufferedReader lines = new BufferedReader(new InputStreamReader(stream, StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                onLine.accept(line);
-            }
-        } catch (IOException e) {
-            err.accept("a pipe to another process cannot be read (" + e.getMessage() + ")");
-        }
-    }
-
-    private static Thread daemon(String name, Runnable task) {
-        Thread thread = new Thread(task, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
     }
 }

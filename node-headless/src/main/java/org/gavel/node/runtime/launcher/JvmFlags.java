@@ -1,0 +1,111 @@
+package org.gavel.node.runtime.launcher;
+
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The JVM options of each kind of process, and the rules by which they give way to the user's own. */
+public final class JvmFlags {
+    /**
+     * Lets many nodes share a machine, at about 50 MB each. It names the initial heap too, because a larger one from
+     * the environment would keep Java from starting.
+     */
+    public static final List<String> SMALL_FOOTPRINT = List.of(
+            "-Xms64m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
+
+    /** A demo's nodes start together and have little to do, so they do not compile code that runs only at the start. */
+    public static final List<String> DEMO_NODE = Stream.concat(
+                    SMALL_FOOTPRINT.stream(), Stream.of("-XX:CompileThresholdScaling=4"))
+            .toList();
+
+    /** A benchmark's nodes have all compilers, and a young generation in which the garbage of a bid dies. */
+    public static final List<String> FULL_SPEED =
+            List.of("-Xms256m", "-Xmx256m", "-Xmn128m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+
+    /**
+     * For a node that serves the bidding page. Java's defaults let its memory grow with the machine's, to over 300 MB
+     * on one with 24 GB. This heap has no limit either, but it grows only when its live data does.
+     */
+    public static final List<String> WEB_NODE = List.of(
+            "-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=96m");
+
+    /**
+     * For the desktop app, where a ring of 100 nodes uses up to 179 MB of heap. The initial sizes spare the start a
+     * full collection, and the optimising compiler would take a third of its processor time.
+     */
+    public static final List<String> WINDOW = List.of(
+            "-Xms72m",
+            "-Xmx208m",
+            "-XX:MaxNewSize=40m",
+            "-XX:+UseSerialGC",
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:MaxHeapFreeRatio=40",
+            "-XX:MetaspaceSize=96m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:-UsePerfData");
+
+    /** For a node whose jar nobody replaces, so that it need not read the jar into memory first. */
+    public static final String PRIVATE_JAR = "-D" + ProgramInMemory.PRIVATE_JAR + "=true";
+
+    /** Every JVM takes options from these environment variables. */
+    private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
+    private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp\\S*";
+    private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
+    private static final String TUNING =
+            "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
+    private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", "-XX:TieredStopAtLevel=.*");
+
+    private JvmFlags() {}
+
+    /** Returns the options of this JVM, from its command line and its environment. */
+    public static List<String> given() {
+        return ManagementFactory.getRuntimeMXBean().getInputArguments();
+    }
+
+    /** Returns the options on this JVM's command line, except for a debugger, whose port is taken. */
+    public static List<String> typed() {
+        List<String> flags = new ArrayList<>(given());
+        inherited(System.getenv()).forEach(flags::remove);
+        flags.removeIf(flag -> flag.matches(DEBUGGER));
+        return flags;
+    }
+
+    /** Returns the options that a JVM takes from this environment. */
+    static List<String> inherited(Map<String, String> environment) {
+        return VARIABLES.stream()
+                .filter(environment::containsKey)
+                .flatMap(variable -> Stream.of(environment.get(variable).strip().split("\\s+")))
+                .toList();
+    }
+
+    /** Removes a debugger from a new JVM's environment, because this one has taken its port. */
+    static void removeDebugger(Map<String, String> environment) {
+        VARIABLES.forEach(name -> environment.computeIfPresent(name, (same, flags) -> flags.replaceAll(DEBUGGER, "")));
+    }
+
+    public static boolean limitsHeap(List<String> given) {
+        return has(given, HEAP_LIMIT);
+    }
+
+    /** Returns the wanted options, or none if the given ones show that the user has tuned the heap or the compiler. */
+    public static List<String> unlessTuned(List<String> given, List<String> wanted) {
+        return has(given, TUNING) ? List.of() : wanted;
+    }
+
+    /** Returns the wanted options without a collector or a compiler level that the given ones have chosen. */
+    static List<String> beside(List<String> given, List<String> wanted) {
+        List<String> made =
+                CHOICES.stream().filter(choice -> has(given, choice)).toList();
+        return wanted.stream()
+                .filter(flag -> made.stream().noneMatch(flag::matches))
+                .toList();
+    }
+
+    private static boolean has(List<String> flags, String pattern) {
+        return flags.stream().anyMatch(Pattern.compile(pattern).asMatchPredicate());
+    }
+}

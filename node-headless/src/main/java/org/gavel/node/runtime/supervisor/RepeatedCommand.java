@@ -1,0 +1,35 @@
+package org.gavel.node.runtime.supervisor;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+
+/**
+ * Starts a machine's node by repeating the user's {@code node} command with the node's number. The new process inherits
+ * the environment and Java's options, so it reads the same settings.
+ *
+ * @param options the arguments after {@code node}, as the user typed them
+ * @param input a line for each node's standard input, or null for none
+ * @param defaultFlags Java's options for each node, unless the user has tuned Java
+ */
+public record RepeatedCommand(List<String> options, String input, List<String> defaultFlags)
+        implements NodeSupervisor.Starter {
+    /** This hidden option tells a node which of its machine's nodes it is. */
+    public static final String NUMBER_OPTION = "--node-number";
+
+    @Override
+    public Process start(int number, boolean restart) throws IOException {
+        JvmLauncher launcher = JvmLauncher.current().withFlags(JvmFlags.typed());
+        List<String> wanted = JvmFlags.unlessTuned(JvmFlags.given(), defaultFlags);
+        return JvmLauncher.start(launcher.process(wanted, arguments(number, restart)), input);
+    }
+
+    /** Leaves {@code --moved} out of a restart, because it turns the check for copied data folders off. */
+    List<String> arguments(int number, boolean restart) {
+        Stream<String> repeated = options.stream().filter(option -> !restart || !option.equalsIgnoreCase("--moved"));
+        return Stream.concat(Stream.of("node", NUMBER_OPTION + "=" + number), repeated)
+                .toList();
+    }
+}

@@ -1,0 +1,83 @@
+package org.gavel.node.runtime.launcher;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Checks the options and arguments with which a JVM is started. */
+class JvmLauncherTest {
+    private static final List<String> AWKWARD =
+            List.of("--as", "José \"Pepe\" 50% + $1 & more", "", "C:\\Users\\ü\\*.json?", "漢字 🔨");
+
+    /** Prints its arguments, and then the options that it would give to its nodes. */
+    static final class Echo {
+        private Echo() {}
+
+        public static void main(String[] args) throws IOException {
+            String text = String.join("\n", JvmLauncher.arguments(args)) + "\n"
+                    + String.join("\n", JvmLauncher.current().flags());
+            System.out.write(text.getBytes(UTF_8));
+            System.out.flush();
+        }
+    }
+
+    @Test
+    void shouldPassAnyArgumentsAndOptionsForNodesUnchanged() throws IOException {
+        String archive = "-XX:SharedArchiveFile=/Zoë & Co/node.jsa";
+        JvmLauncher launcher = new JvmLauncher(
+                JvmLauncher.current().classPath(),
+                Echo.class.getName(),
+                List.of(JvmLauncher.forItsNodes(List.of(archive, "-Dx=y"))));
+        ProcessBuilder echo = launcher.process(JvmFlags.SMALL_FOOTPRINT, AWKWARD);
+        assertThat(echo.command()
+                        .subList(
+                                echo.command().indexOf(Echo.class.getName()),
+                                echo.command().size()))
+                .allMatch(argument -> argument.matches("[ -~&&[^\"*?]]*"));
+        assertThat(new String(echo.start().getInputStream().readAllBytes(), UTF_8))
+                .isEqualTo(String.join("\n", AWKWARD) + "\n" + archive + "\n-Dx=y");
+    }
+
+    @Test
+    void shouldLeaveAUsersArgumentsUnchanged() {
+        assertThat(JvmLauncher.arguments("node", "--name", "a+%41")).containsExactly("node", "--name", "a+%41");
+    }
+
+    @Test
+    void shouldStartTheSameJavaWithTheGivenClassPath() {
+        assertThat(JvmLauncher.of("/somewhere/gavel-node.jar").command(List.of("-Xmx64m"), List.of("node")))
+                .containsSubsequence("-Xmx64m", "-cp", "/somewhere/gavel-node.jar", JvmLauncher.MAIN_CLASS, "node")
+                .first()
+                .asString()
+                .startsWith(System.getProperty("java.home"));
+    }
+
+    @Test
+    void shouldLeaveTheCollectorAndTheCompilerToAUserWhoHasChosenThem() {
+        assertThat(JvmFlags.beside(List.of("-XX:+UseG1GC", "-XX:TieredStopAtLevel=4"), JvmFlags.SMALL_FOOTPRINT))
+                .contains("-Xmx64m")
+                .doesNotContain("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        assertThat(JvmFlags.beside(List.of("-Dx=y", "-XX:-UseG1GC"), JvmFlags.SMALL_FOOTPRINT))
+                .isEqualTo(JvmFlags.SMALL_FOOTPRINT);
+    }
+
+    @Test
+    void shouldFindTheOptionsThatANewProcessInherits() {
+        assertThat(JvmFlags.inherited(Map.of("JAVA_TOOL_OPTIONS", "-Dx=y  -XX:+UseG1GC", "PATH", "/bin")))
+                .containsExactly("-Dx=y", "-XX:+UseG1GC");
+        assertThat(JvmFlags.inherited(Map.of())).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveJavaAloneIfTheUserHasTunedIt() {
+        assertThat(JvmFlags.unlessTuned(List.of("-Dx=y", "--enable-native-access=ALL-UNNAMED"), JvmFlags.WEB_NODE))
+                .isEqualTo(JvmFlags.WEB_NODE);
+        for (String flag : List.of("-Xmx48m", "-XX:MaxRAMPercentage=5", "-XX:+UseZGC", "-XX:TieredStopAtLevel=4")) {
+            assertThat(JvmFlags.unlessTuned(List.of(flag), JvmFlags.WEB_NODE)).isEmpty();
+        }
+    }
+}
