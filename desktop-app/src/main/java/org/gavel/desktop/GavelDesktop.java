@@ -18,6 +18,7 @@ import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 
 /** The window's program. Not itself a JavaFX application class: those cannot be started from the class path. */
 public final class GavelDesktop {
@@ -31,9 +32,8 @@ public final class GavelDesktop {
     public static void main(String[] given) {
         String[] args = JvmLauncher.arguments(given);
         Map<String, String> environment = SystemText.environment();
-        String osName = System.getProperty("os.name");
-        Optional<String> unfit = Natives.unsupportedReason(osName, System.getProperty("os.arch"));
-        Optional<String> noDisplay = Display.whyNone(environment, osName);
+        Optional<String> unfit = Natives.unsupportedReason();
+        Optional<String> noDisplay = Display.whyNone(environment, Computer.Platform.current());
         if (unfit.isPresent()) {
             withoutWindow(parse(args), "Cannot open a window here (" + unfit.get() + ")", "Use --demo to run the demo in the terminal, or 'gavel-node client' to bid.");
             return;

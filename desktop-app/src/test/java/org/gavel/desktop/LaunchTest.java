@@ -17,6 +17,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.cli.options.Settings;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +36,8 @@ class LaunchTest {
         DesktopOptions options = new DesktopOptions();
 
         new CommandLine(options)
-                .setDefaultValueProvider(new Settings(Map.of("GAVEL_CONFIG", file.toString()), "Linux", "/nowhere"))
+                .setDefaultValueProvider(
+                        new Settings(Map.of("GAVEL_CONFIG", file.toString()), Computer.Platform.LINUX, "/nowhere"))
                 .parseArgs();
 
         assertThat(options.peers).hasSize(2);
@@ -56,7 +58,7 @@ class LaunchTest {
 
     private Settings settings(String name, Path value) throws IOException {
         Path file = Files.writeString(folder.resolve("config"), name + " = " + value + "\n");
-        return new Settings(Map.of("GAVEL_CONFIG", file.toString()), "Linux", "/nowhere");
+        return new Settings(Map.of("GAVEL_CONFIG", file.toString()), Computer.Platform.LINUX, "/nowhere");
     }
 
     @Test
@@ -67,7 +69,9 @@ class LaunchTest {
         DesktopOptions options =
                 CommandLine.populateCommand(new DesktopOptions(), "--bind", "loopback", "--port", "46597");
         Start start = new Start(
-                options, Map.of("XDG_CONFIG_HOME", blocked.toString(), "XDG_STATE_HOME", blocked.toString()), "Linux");
+                options,
+                Map.of("XDG_CONFIG_HOME", blocked.toString(), "XDG_STATE_HOME", blocked.toString()),
+                Computer.Platform.LINUX);
         Stage stage = TestWindow.call(() -> start.open(FakeFeed.ringOf(1)));
         try {
             TestWindow.run(stage::show);

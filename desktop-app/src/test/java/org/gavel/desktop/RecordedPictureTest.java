@@ -26,6 +26,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,7 +49,9 @@ class RecordedPictureTest {
         DesktopOptions options = new DesktopOptions();
         new CommandLine(options).parseArgs(arguments.toArray(String[]::new));
         return new Start(
-                options, Map.of("XDG_CONFIG_HOME", folder.toString(), "XDG_STATE_HOME", folder.toString()), "Linux");
+                options,
+                Map.of("XDG_CONFIG_HOME", folder.toString(), "XDG_STATE_HOME", folder.toString()),
+                Computer.Platform.LINUX);
     }
 
     /**

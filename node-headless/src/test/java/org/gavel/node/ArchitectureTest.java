@@ -193,6 +193,32 @@ class ArchitectureTest {
         assertThat(silent).as("packages without package-info.java").isEmpty();
     }
 
+    /** The exceptions lie below the enum's layer, or need the system's exact name. */
+    @Test
+    void shouldAskOneEnumForTheOperatingSystem() throws IOException {
+        assertThat(sourcesWith("\"os.name\"")).containsExactlyInAnyOrder("Computer.java", "Sockets.java", "Machine.java", "Natives.java");
+    }
+
+    /** The other three start programs of the operating system. */
+    @Test
+    void shouldBuildEveryJvmInTheLauncher() throws IOException {
+        assertThat(sourcesWith("new ProcessBuilder(")).containsExactlyInAnyOrder("JvmLauncher.java", "Browser.java", "InteractiveCheck.java", "StayAwake.java");
+    }
+
+    private static List<String> sourcesWith(String text) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Path root : sourceRoots()) {
+            try (Stream<Path> files = Files.walk(root)) {
+                for (Path file : files.filter(one -> one.toString().endsWith(".java")).toList()) {
+                    if (Files.readString(file).contains(text)) {
+                        names.add(file.getFileName().toString());
+                    }
+                }
+            }
+        }
+        return names;
+    }
+
     private static List<Path> sourceRoots() {
         Path module = Path.of("").toAbsolutePath();
         Path house = Files.isDirectory(module.resolve("shared-protocol")) ? module : module.getParent();

@@ -15,7 +15,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -23,6 +22,7 @@ import java.util.zip.CRC32;
 import org.gavel.desktop.feed.LockedFolder;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 
 /**
  * A {@link PrivateCopy} that stays in the user's cache folder, because a {@link ClassArchives class archive} fits only
@@ -49,11 +49,11 @@ final class CachedCopy implements AutoCloseable {
     /**
      * Returns the app's cache folder. It is a subfolder because on Windows the program's folder also holds nodes' data.
      */
-    static Path cacheFolder(Map<String, String> environment, String osName, String home) {
-        if (osName.toLowerCase(Locale.ROOT).startsWith("mac")) {
+    static Path cacheFolder(Map<String, String> environment, Computer.Platform platform, String home) {
+        if (platform == Computer.Platform.MACOS) {
             return SystemText.path(home).resolve("Library/Caches/gavel/app");
         }
-        return IdentityFile.directory(environment, osName, home, "LOCALAPPDATA", "XDG_CACHE_HOME", ".cache")
+        return IdentityFile.directory(environment, platform, home, "LOCALAPPDATA", "XDG_CACHE_HOME", ".cache")
                 .resolve("app");
     }
 

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gavel.protocol.web.Computer;
 
 /** Whether there is a screen to draw on, and how to draw without one. */
 public final class Display {
@@ -22,9 +22,8 @@ public final class Display {
     private Display() { }
 
     /** Why there is none, as far as this can be told before the toolkit tries; empty if it may try. */
-    public static Optional<String> whyNone(Map<String, String> environment, String osName) {
-        String os = osName.toLowerCase(Locale.ROOT);
-        if (os.contains("win") || os.contains("mac")) {
+    public static Optional<String> whyNone(Map<String, String> environment, Computer.Platform platform) {
+        if (platform != Computer.Platform.LINUX) {
             return Optional.empty();
         }
         String display = environment.getOrDefault("DISPLAY", "");

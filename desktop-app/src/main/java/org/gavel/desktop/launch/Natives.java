@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.gavel.protocol.web.Computer;
 
 /**
  * JavaFX's native libraries, which are specific to an operating system and a processor.
@@ -24,21 +25,34 @@ public final class Natives {
     private static final List<String> PLATFORMS =
             List.of("linux-amd64", "linux-aarch64", "mac-x86_64", "mac-aarch64", "windows-amd64");
 
+    /**
+     * The system's own name is needed, because Linux's libraries do not run on the other systems that count as Linux.
+     */
+    private static final String OS_NAME = System.getProperty("os.name");
+
+    private static final String OS_ARCH = System.getProperty("os.arch");
+
     private Natives() {}
 
-    /** Returns the name of a platform, such as {@code linux-amd64}. */
+    /** Returns the name of this platform, such as {@code linux-amd64}. */
+    static String platform() {
+        return platform(OS_NAME, OS_ARCH);
+    }
+
     static String platform(String osName, String osArch) {
-        String os = osName.toLowerCase(Locale.ROOT);
-        return (os.startsWith("windows") ? "windows" : os.startsWith("mac") ? "mac" : os.replace(' ', '-')) + "-"
-                + osArch;
+        return osName.toLowerCase(Locale.ROOT).split(" ")[0] + "-" + osArch;
     }
 
     /** Returns the reason why this Java cannot open a window at all, or empty if it can. */
-    public static Optional<String> unsupportedReason(String osName, String osArch) {
+    public static Optional<String> unsupportedReason() {
+        return unsupportedReason(OS_NAME, OS_ARCH);
+    }
+
+    static Optional<String> unsupportedReason(String osName, String osArch) {
         if (PLATFORMS.contains(platform(osName, osArch))) {
             return Optional.empty();
         }
-        String remedy = osName.startsWith("Windows")
+        String remedy = Computer.Platform.of(osName) == Computer.Platform.WINDOWS
                 ? "; a 64-bit Java for Intel and AMD processors also works on this machine"
                 : "";
         return Optional.of("the desktop app supports 64-bit Linux, macOS and Windows, but not this Java on " + osName

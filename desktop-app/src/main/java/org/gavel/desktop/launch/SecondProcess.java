@@ -14,13 +14,14 @@ import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.
  *
- * <p>The second process has a memory limit ({@link JvmFlags#WINDOW}) and runs from a copy of the jar: a {@link CachedCopy}
- * with its {@link ClassArchives} if possible, and otherwise a temporary {@link PrivateCopy}. When either process exits,
- * for whatever reason, so does the other.
+ * <p>The second process has a memory limit ({@link JvmFlags#WINDOW}) and runs from a copy of the jar: a
+ * {@link CachedCopy} with its {@link ClassArchives} if possible, and otherwise a temporary {@link PrivateCopy}. When
+ * either process exits, for whatever reason, so does the other.
  */
 public final class SecondProcess {
     /** Without a limit in this variable, each thread would keep a reserve of memory outside the heap. */
@@ -99,18 +100,14 @@ public final class SecondProcess {
     }
 
     private static Optional<CachedCopy> cached(Path jar) {
-        Path cache = CachedCopy.cacheFolder(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
-        return CachedCopy.open(jar, cache, platform());
-    }
-
-    private static String platform() {
-        return Natives.platform(System.getProperty("os.name"), System.getProperty("os.arch"));
+        Path cache = CachedCopy.cacheFolder(SystemText.environment(), Computer.Platform.current(), SystemText.home());
+        return CachedCopy.open(jar, cache, Natives.platform());
     }
 
     private static Optional<PrivateCopy> copy(Path jar) {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         try {
-            return Optional.of(PrivateCopy.of(jar, temporary, platform()));
+            return Optional.of(PrivateCopy.of(jar, temporary, Natives.platform()));
         } catch (IOException e) {
             System.err.println("Cannot copy the program to " + temporary + " (" + FileTrouble.reason(e)
                     + "). Do not replace its jar while the app is running.");
@@ -121,11 +118,13 @@ public final class SecondProcess {
     private static Process start(Class<?> main, String classPath, List<String> copyFlags, List<String> arguments)
             throws IOException {
         List<String> flags = new ArrayList<>(copyFlags);
-        flags.add("-D" + ORIGINAL + "=" + JvmLauncher.encode(JvmLauncher.current().classPath()));
+        flags.add(
+                "-D" + ORIGINAL + "=" + JvmLauncher.encode(JvmLauncher.current().classPath()));
         JvmLauncher launcher = new JvmLauncher(classPath, main.getName(), flags);
         // Standard input stays a pipe that is never written to. When it closes, the second process knows that this one
         // has exited, even if this one is still a zombie.
-        ProcessBuilder second = prepare(launcher, JvmFlags.given(), Runtime.version().feature(), arguments)
+        ProcessBuilder second = prepare(
+                        launcher, JvmFlags.given(), Runtime.version().feature(), arguments)
                 .redirectOutput(Redirect.INHERIT)
                 .redirectError(Redirect.INHERIT);
         second.environment().putIfAbsent(ARENAS, "2");

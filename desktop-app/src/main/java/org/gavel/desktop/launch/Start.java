@@ -47,6 +47,7 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 
 /** From options to a window, or to a picture. */
 public final class Start {
@@ -66,17 +67,17 @@ public final class Start {
     private final Optional<KnownEvent> event;
     private final StorageWarnings warnings = new StorageWarnings();
 
-    public Start(DesktopOptions options, Map<String, String> environment, String osName) {
+    public Start(DesktopOptions options, Map<String, String> environment, Computer.Platform platform) {
         this.options = options;
         String home = SystemText.home();
-        AccountFolders.settingsWarning(environment, osName).ifPresent(warnings);
-        Identities identities = new Identities(IdentityFile.ofPerson(environment, osName, home), warnings);
+        AccountFolders.settingsWarning(environment, platform).ifPresent(warnings);
+        Identities identities = new Identities(IdentityFile.ofPerson(environment, platform, home), warnings);
         Optional<EventAccess> events = options.snapshot != null ? Optional.empty()
-            : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, osName, home)));
+            : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, platform, home)));
         history = options.history == null ? AppHistory.NONE : AppHistory.appendTo(options.history);
         source = new LiveFeedSource(JvmLauncher.current(), identities, options.port, events, history);
         event = events.filter(any -> options.event != null).map(access -> find(access, options.event));
-        PreferencesStore file = new PreferencesFile(IdentityFile.directory(environment, osName, home).resolve(PreferencesFile.NAME),
+        PreferencesStore file = new PreferencesFile(IdentityFile.directory(environment, platform, home).resolve(PreferencesFile.NAME),
             Preferences.defaults(), warnings);
         Preferences kept = file.load();
         Preferences preferences = options.dark == null ? kept : kept.withDark(options.dark);
@@ -97,7 +98,7 @@ public final class Start {
     }
 
     public static void window(DesktopOptions options, Map<String, String> environment) {
-        Start start = new Start(options, environment, System.getProperty("os.name"));
+        Start start = new Start(options, environment, Computer.Platform.current());
         ClusterFeed feed = start.feed();
         if (feed instanceof LiveFeed live) {
             live.beginBesideWindow();
@@ -106,7 +107,7 @@ public final class Start {
     }
 
     public static void snapshot(DesktopOptions options, Map<String, String> environment) {
-        Start start = new Start(options, environment, System.getProperty("os.name"));
+        Start start = new Start(options, environment, Computer.Platform.current());
         ClusterFeed feed = start.feed();
         if (feed instanceof FailedFeed failed) {
             // A window says so and offers another card; nobody could answer a picture.

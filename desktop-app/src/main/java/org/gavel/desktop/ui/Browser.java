@@ -27,7 +27,7 @@ public final class Browser {
     public static void open(Desk desk, Path page) {
         Notice failed = Notice.warning("No browser was found", "Open " + page + " yourself to print it.");
         try {
-            new ProcessBuilder(command(Computer.Platform.of(System.getProperty("os.name")), page))
+            new ProcessBuilder(command(Computer.Platform.current(), page))
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start()

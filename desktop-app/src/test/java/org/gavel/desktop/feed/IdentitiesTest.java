@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,8 +19,8 @@ class IdentitiesTest {
     void shouldTellBiddersApartWhileNothingCanBeSaved(@TempDir Path folder) throws IOException {
         Path blocked = Files.createFile(folder.resolve("blocked"));
         List<String> warnings = new ArrayList<>();
-        Identities identities =
-                new Identities(IdentityFile.ofPerson(Map.of(), "Linux", blocked.toString()), warnings::add);
+        Identities identities = new Identities(
+                IdentityFile.ofPerson(Map.of(), Computer.Platform.LINUX, blocked.toString()), warnings::add);
 
         Uid mika = identities.uidOf("mika");
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gavel.desktop.launch.ClassArchives.Kind;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -164,12 +165,13 @@ class CachedCopyTest {
 
     @Test
     void shouldUseEachSystemsPlaceForCaches() {
-        assertThat(CachedCopy.cacheFolder(Map.of(), "Linux", "/h")).isEqualTo(Path.of("/h/.cache/gavel/app"));
-        assertThat(CachedCopy.cacheFolder(Map.of("XDG_CACHE_HOME", "/c"), "Linux", "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of(), Computer.Platform.LINUX, "/h"))
+                .isEqualTo(Path.of("/h/.cache/gavel/app"));
+        assertThat(CachedCopy.cacheFolder(Map.of("XDG_CACHE_HOME", "/c"), Computer.Platform.LINUX, "/h"))
                 .isEqualTo(Path.of("/c/gavel/app"));
-        assertThat(CachedCopy.cacheFolder(Map.of(), "Mac OS X", "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of(), Computer.Platform.MACOS, "/h"))
                 .isEqualTo(Path.of("/h/Library/Caches/gavel/app"));
-        assertThat(CachedCopy.cacheFolder(Map.of("LOCALAPPDATA", "/l"), "Windows 11", "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of("LOCALAPPDATA", "/l"), Computer.Platform.WINDOWS, "/h"))
                 .isEqualTo(Path.of("/l/gavel/app"));
     }
 }

@@ -15,6 +15,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ class DesktopOptionsTest {
         assertThat(parse("--event", "spring", "--screen", "cluster").screen()).isEqualTo(ScreenId.CLUSTER);
         assertThatThrownBy(parse("--event", "spring", "--snapshot", "a.png")::check).hasMessageContaining("--event cannot be combined");
         Map<String, String> environment = Map.of("XDG_CONFIG_HOME", empty.toString(), "XDG_STATE_HOME", empty.toString());
-        assertThatThrownBy(() -> new Start(parse("--event", "spring"), environment, "Linux")).hasMessageContaining("This computer knows no event 'spring'");
+        assertThatThrownBy(() -> new Start(parse("--event", "spring"), environment, Computer.Platform.LINUX)).hasMessageContaining("This computer knows no event 'spring'");
     }
 
     @Test
@@ -84,7 +85,7 @@ class DesktopOptionsTest {
         Path kept = Files.createDirectories(home.resolve("gavel")).resolve(PreferencesFile.NAME);
         Files.writeString(kept, "{\"dark\":false,\"fontPx\":14,\"place\":\"900x700+20+30\"}");
         TestWindow.open(FakeFeed.ringOf(1)).close();
-        Start start = new Start(parse("--theme", "dark", "--size", "1000x720", "--port", "45999", "--screen", "preferences"), Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", home.toString()), "Linux");
+        Start start = new Start(parse("--theme", "dark", "--size", "1000x720", "--port", "45999", "--screen", "preferences"), Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", home.toString()), Computer.Platform.LINUX);
         TestWindow.run(() -> {
             Stage stage = start.open(FakeFeed.ringOf(1));
             stage.show();

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.Map;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ class DisplayTest {
         "Windows 11, '', '', ''"
     })
     void shouldKnowWhetherThereIsADisplay(String os, String x11, String wayland, String whyNone) {
-        assertThat(Display.whyNone(Map.of("DISPLAY", x11, "WAYLAND_DISPLAY", wayland), os)
+        assertThat(Display.whyNone(Map.of("DISPLAY", x11, "WAYLAND_DISPLAY", wayland), Computer.Platform.of(os))
                         .orElse(""))
                 .contains(whyNone)
                 .hasSizeLessThan(whyNone.isEmpty() ? 1 : 200);
@@ -32,9 +33,11 @@ class DisplayTest {
         String display;
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             display = "127.0.0.1:" + (server.getLocalPort() - 6_000) + ".0";
-            assertThat(Display.whyNone(Map.of("DISPLAY", display), "Linux")).isEmpty();
+            assertThat(Display.whyNone(Map.of("DISPLAY", display), Computer.Platform.LINUX))
+                    .isEmpty();
         }
-        assertThat(Display.whyNone(Map.of("DISPLAY", display), "Linux").orElseThrow())
+        assertThat(Display.whyNone(Map.of("DISPLAY", display), Computer.Platform.LINUX)
+                        .orElseThrow())
                 .contains("DISPLAY is " + display);
     }
 

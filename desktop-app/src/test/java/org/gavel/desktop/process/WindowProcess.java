@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.protocol.web.Computer;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** One run of gavel-desktop.jar. Its output is read on a thread; what is left of it ends with {@link #close}. */
@@ -73,7 +74,7 @@ final class WindowProcess implements AutoCloseable {
 
     /** Returns the folder in which the app looks for its settings on this system. */
     static Path settingsFolder(Path home) {
-        return IdentityFile.directory(settingsVariables(home), System.getProperty("os.name"), cache(home).toString());
+        return IdentityFile.directory(settingsVariables(home), Computer.Platform.current(), cache(home).toString());
     }
 
     private static Map<String, String> settingsVariables(Path home) {

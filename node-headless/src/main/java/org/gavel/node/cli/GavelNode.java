@@ -33,6 +33,7 @@ import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
@@ -64,7 +65,7 @@ public final class GavelNode {
             System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
             StandardStream.install();
             CommandContext context = Surroundings.ofProcess();
-            AccountFolders.settingsWarning(context.environment(), System.getProperty("os.name")).ifPresent(context.lines()::err);
+            AccountFolders.settingsWarning(context.environment(), Computer.Platform.current()).ifPresent(context.lines()::err);
             System.exit(run(context, JvmLauncher.arguments(args)));
         }
     }
@@ -84,7 +85,7 @@ public final class GavelNode {
     private static boolean hasOption(String name, String... args) {
         try {
             return Arrays.stream(args).anyMatch(word -> word.matches("(?i)--" + name + "(=.*)?"))
-                    || new Settings(System.getenv(), System.getProperty("os.name"), SystemText.home(), args).all().containsKey(name);
+                    || new Settings(System.getenv(), Computer.Platform.current(), SystemText.home(), args).all().containsKey(name);
         } catch (CliException e) {
             return false; // the run itself reports the unusable settings
         }
@@ -94,7 +95,7 @@ public final class GavelNode {
     static int run(CommandContext context, String... args) {
         try {
             Mistakes.refuseLostCharacters(args);
-            Settings settings = new Settings(context.environment(), System.getProperty("os.name"), SystemText.home(), args);
+            Settings settings = new Settings(context.environment(), Computer.Platform.current(), SystemText.home(), args);
             settings.refuseUnknown(() -> ConfigCommand.options().keySet());
             String[] words = meant(args);
             return assemble(context, NAME, create(Subcommand.neededFor(words), context), settings).execute(words);

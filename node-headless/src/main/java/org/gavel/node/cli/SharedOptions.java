@@ -10,6 +10,7 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.web.Computer;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -32,8 +33,7 @@ public final class SharedOptions {
         Mistakes.nameFiles(line);
         try {
             Mistakes.refuseLostCharacters(args);
-            Settings settings =
-                    new Settings(SystemText.environment(), System.getProperty("os.name"), SystemText.home());
+            Settings settings = new Settings(SystemText.environment(), Computer.Platform.current(), SystemText.home());
             line.setDefaultValueProvider(option -> setting(settings, option));
             if (CommandLine.printHelpIfRequested(line.parseArgs(args))) {
                 return OptionalInt.of(0);

@@ -26,7 +26,7 @@ public final class EventService {
 
     private final EventFolder folder;
     private final Consumer<String> log;
-    private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
+    private final Computer.Platform platform = Computer.Platform.current();
     private final NetworkChoice networks;
     private volatile EventNodes nodes;
     private volatile SavedEvent event;

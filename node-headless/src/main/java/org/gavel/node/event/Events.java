@@ -17,6 +17,7 @@ import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.ClusterListing;
@@ -35,8 +36,8 @@ public final class Events {
      *
      * @param launcher starts the program that runs in the background, whose jar must outlast this process
      */
-    public Events(JvmLauncher launcher, Map<String, String> environment, String osName, String home) {
-        saved = SavedEvents.ofUser(environment, osName, home);
+    public Events(JvmLauncher launcher, Map<String, String> environment, Computer.Platform platform, String home) {
+        saved = SavedEvents.ofUser(environment, platform, home);
         service = new ServiceControl(launcher, environment);
     }
 

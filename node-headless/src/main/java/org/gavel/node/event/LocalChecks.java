@@ -73,7 +73,7 @@ public final class LocalChecks {
 
     static String notAdmitted() {
         return "The event has not admitted this computer yet. Switch on all its other computers. If they are on, "
-                + Firewalls.advice(platform(), "this computer") + ".";
+                + Firewalls.advice(Computer.Platform.current(), "this computer") + ".";
     }
 
     /** Returns the cause and the remedy of a node's problem, or an empty string if there is none. */
@@ -95,13 +95,10 @@ public final class LocalChecks {
             case REFUSED ->
                 "The other computers have refused this one. Install the same version of Gavel on all of them."
                         + details;
-            case CANNOT_SEND -> "This computer cannot send to the network. " + Firewalls.sendingAdvice(platform());
+            case CANNOT_SEND ->
+                "This computer cannot send to the network. " + Firewalls.sendingAdvice(Computer.Platform.current());
             case UNKNOWN -> "A part of Gavel has stopped on this computer." + details;
         };
-    }
-
-    private static Computer.Platform platform() {
-        return Computer.Platform.of(System.getProperty("os.name"));
     }
 
     private static String diskSentence(long freeMb) {

@@ -20,6 +20,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
 
 /** Finds the events that this user has hosted or joined on this computer, and names new ones. */
 public final class SavedEvents {
@@ -38,9 +39,9 @@ public final class SavedEvents {
     }
 
     /** Returns the events that lie beside the user's default data folders. */
-    public static SavedEvents ofUser(Map<String, String> environment, String osName, String home) {
+    public static SavedEvents ofUser(Map<String, String> environment, Computer.Platform platform, String home) {
         return new SavedEvents(
-                NodeFolders.ofPerson(environment, osName, home).folder().resolve("events"));
+                NodeFolders.ofPerson(environment, platform, home).folder().resolve("events"));
     }
 
     /** Returns a new cluster name for a title. Its random end keeps this year's event apart from last year's. */

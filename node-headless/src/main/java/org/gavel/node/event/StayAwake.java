@@ -20,7 +20,7 @@ public final class StayAwake implements AutoCloseable {
     private static final int ES_DISPLAY_REQUIRED = 2;
     private static final Path GNOME_INHIBIT = Path.of("/usr/bin/gnome-session-inhibit");
 
-    private final Computer.Platform platform = Computer.Platform.of(System.getProperty("os.name"));
+    private final Computer.Platform platform = Computer.Platform.current();
     /** The commands that hold the request on macOS and Linux. */
     private final List<Process> holders = new ArrayList<>();
 

@@ -35,6 +35,7 @@ import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.InjectedFault;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,9 +118,9 @@ public final class NodeProcess {
         if (storage.disabled()) {
             return null;
         }
-        String osName = System.getProperty("os.name");
-        NodeFolders own = NodeFolders.ofPerson(storage.environment(), osName, SystemText.home());
-        NodeFolders accounts = NodeFolders.ofPerson(storage.environment(), osName, SystemText.accountHome());
+        Computer.Platform platform = Computer.Platform.current();
+        NodeFolders own = NodeFolders.ofPerson(storage.environment(), platform, SystemText.home());
+        NodeFolders accounts = NodeFolders.ofPerson(storage.environment(), platform, SystemText.accountHome());
         String machine = FolderLocation.machine(
                 own.orAccounts(accounts, FolderLocation.MACHINE_FILE).folder());
         NodeDataDirectory.Start start =

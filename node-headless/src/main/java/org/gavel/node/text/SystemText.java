@@ -1,6 +1,5 @@
 package org.gavel.node.text;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;
@@ -14,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.protocol.web.Computer;
 
 /**
  * Decodes the arguments, environment variables and file names that the operating system passes to this process. Without
@@ -43,7 +43,7 @@ public final class SystemText {
 
     /** Returns the arguments of {@code main} as they were typed. */
     public static String[] arguments(String... args) {
-        if (System.getProperty("os.name").startsWith("Windows")) {
+        if (Computer.Platform.current() == Computer.Platform.WINDOWS) {
             return WindowsArguments.restore(args);
         }
         return ASCII_ONLY ? restoreArguments(args, texts("cmdline")) : args;
@@ -86,7 +86,9 @@ public final class SystemText {
      */
     public static String home() {
         String variable = environment().getOrDefault("HOME", "");
-        return File.separatorChar == '/' && variable.startsWith("/") ? variable : accountHome();
+        return Computer.Platform.current() != Computer.Platform.WINDOWS && variable.startsWith("/")
+                ? variable
+                : accountHome();
     }
 
     /** Returns the home folder in the system's entry for this account, or an empty string if none is known. */

@@ -20,6 +20,7 @@ import org.gavel.node.runtime.storage.DataFolderException;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -163,17 +164,17 @@ class FilesTest {
         }
         Path blocked = Files.writeString(directory.resolve("blocked"), "x");
         assertUsage(() -> new IdentityFile(blocked.resolve("identities.json")).uidOf("mika"), "cannot be read or written");
-        assertUsage(() -> new IdentityFile(IdentityFile.directory(Map.of(), "Linux", "").resolve("identities.json")).uidOf("mika"), "this user has no home folder");
+        assertUsage(() -> new IdentityFile(IdentityFile.directory(Map.of(), Computer.Platform.LINUX, "").resolve("identities.json")).uidOf("mika"), "this user has no home folder");
         assertThat(Path.of(".config")).doesNotExist();
     }
 
     @Test
     void shouldFindThePersonsDirectoryOnEachSystem() {
-        assertThat(IdentityFile.directory(Map.of(), "Linux", "/home/m")).isEqualTo(Path.of("/home/m/.config/gavel"));
-        assertThat(IdentityFile.directory(Map.of("XDG_CONFIG_HOME", "/x"), "Linux", "/home/m")).isEqualTo(Path.of("/x/gavel"));
-        assertThat(IdentityFile.directory(Map.of("XDG_CONFIG_HOME", "relative"), "Linux", "/home/m")).isEqualTo(Path.of("/home/m/.config/gavel"));
-        assertThat(IdentityFile.directory(Map.of(), "Mac OS X", "/Users/m")).isEqualTo(Path.of("/Users/m/Library/Application Support/gavel"));
-        assertThat(IdentityFile.directory(Map.of("APPDATA", "/appdata"), "Windows 11", "/c")).isEqualTo(Path.of("/appdata/gavel"));
+        assertThat(IdentityFile.directory(Map.of(), Computer.Platform.LINUX, "/home/m")).isEqualTo(Path.of("/home/m/.config/gavel"));
+        assertThat(IdentityFile.directory(Map.of("XDG_CONFIG_HOME", "/x"), Computer.Platform.LINUX, "/home/m")).isEqualTo(Path.of("/x/gavel"));
+        assertThat(IdentityFile.directory(Map.of("XDG_CONFIG_HOME", "relative"), Computer.Platform.LINUX, "/home/m")).isEqualTo(Path.of("/home/m/.config/gavel"));
+        assertThat(IdentityFile.directory(Map.of(), Computer.Platform.MACOS, "/Users/m")).isEqualTo(Path.of("/Users/m/Library/Application Support/gavel"));
+        assertThat(IdentityFile.directory(Map.of("APPDATA", "/appdata"), Computer.Platform.WINDOWS, "/c")).isEqualTo(Path.of("/appdata/gavel"));
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.gavel.node.client.event.ComputerRole;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +43,7 @@ class SavedEventsTest {
     Path home;
 
     private SavedEvents events() {
-        return SavedEvents.ofUser(Map.of(), "Linux", home.toString());
+        return SavedEvents.ofUser(Map.of(), Computer.Platform.LINUX, home.toString());
     }
 
     private EventFolder save(String name, String title) {
@@ -117,8 +118,8 @@ class SavedEventsTest {
     @Test
     void shouldGiveCommandsTheEventsOptionsBeforeAnySetting() {
         EventFolder folder = save("fair-2345", "Fair");
-        Settings settings =
-                new Settings(Map.of("GAVEL_CLUSTER", "other"), "Linux", home.toString(), "sell", "--event=fair");
+        Settings settings = new Settings(
+                Map.of("GAVEL_CLUSTER", "other"), Computer.Platform.LINUX, home.toString(), "sell", "--event=fair");
         Function<Object, Function<String, String>> defaults = command -> option ->
                 settings.defaultValue(new CommandLine(command).getCommandSpec().findOption(option));
 
@@ -149,7 +150,8 @@ class SavedEventsTest {
                         + Settings.name(option).toUpperCase(Locale.ROOT).replace('-', '_'))
                 .collect(Collectors.toMap(name -> name, name -> "other"));
 
-        Settings settings = new Settings(variables, "Linux", home.toString(), "event", "set", "--event=fair");
+        Settings settings =
+                new Settings(variables, Computer.Platform.LINUX, home.toString(), "event", "set", "--event=fair");
 
         assertThat(values)
                 .isNotEmpty()

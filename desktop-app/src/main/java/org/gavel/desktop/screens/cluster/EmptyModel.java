@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.protocol.web.Computer;
 
 /**
  * The view model of the Cluster screen while it has no node to show.
@@ -52,17 +53,17 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<Strin
     /** Returns the command that starts a node which this app would find. */
     String command() {
         return (JvmLauncher.installedCommand() == null ? "java -jar gavel-node.jar" : "gavel-node")
-                + " node --cluster " + quoted(settings.cluster(), System.getProperty("os.name"))
+                + " node --cluster " + quoted(settings.cluster(), Computer.Platform.current())
                 + " --port " + settings.port()
                 + (settings.bind().equals("loopback") ? "" : " --bind " + settings.bind());
     }
 
     /** Quotes a word for the system's shell. The shell of Windows has no single quotes. */
-    static String quoted(String word, String osName) {
+    static String quoted(String word, Computer.Platform platform) {
         if (word.matches("[A-Za-z0-9._-]+")) {
             return word;
         }
-        return osName.startsWith("Windows")
+        return platform == Computer.Platform.WINDOWS
                 ? '"' + word.replace("\"", "\\\"") + '"'
                 : "'" + word.replace("'", "'\\''") + "'";
     }

@@ -20,6 +20,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.node.event.StayAwake;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.web.Computer;
 
 /**
  * The window of the projector view. It opens on another monitor if there is one, so that the clerk can keep working.
@@ -96,7 +97,7 @@ final class ProjectorWindow {
         });
         show(sale);
         boolean hasOwnMonitor = !place.contains(centre(here));
-        cover(stage, hasOwnMonitor && System.getProperty("os.name").startsWith("Windows"));
+        cover(stage, hasOwnMonitor && Computer.Platform.current() == Computer.Platform.WINDOWS);
         if (hasOwnMonitor) {
             mainWindow.requestFocus();
         }

@@ -13,6 +13,7 @@ import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -50,7 +51,7 @@ public final class ConfigCommand implements Callable<Integer> {
     public Integer call() {
         Settings settings = new Settings(
                 context.environment(),
-                System.getProperty("os.name"),
+                Computer.Platform.current(),
                 SystemText.home(),
                 file == null ? new String[0] : new String[] {"--config", file});
         Map<String, OptionSpec> options = options();

@@ -8,6 +8,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.tools.demo.Ink;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -52,7 +53,7 @@ public final class StatusCommand extends ClientCommand {
     }
 
     private void clear() {
-        if (!json() && context.interactive() && Ink.isObeyed(context.environment(), System.getProperty("os.name"))) {
+        if (!json() && context.interactive() && Ink.isObeyed(context.environment(), Computer.Platform.current())) {
             out(HOME_AND_CLEAR);
         }
     }

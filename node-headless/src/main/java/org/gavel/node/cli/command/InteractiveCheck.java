@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.gavel.protocol.web.Computer;
 
 /**
  * Detects whether a person typed this process's command or a script runs it. A script shares the terminal but must
@@ -20,7 +21,7 @@ final class InteractiveCheck {
             Path stat = Path.of("/proc/self/stat");
             return Files.exists(stat)
                     ? isGroupLeader(pid, group(Files.readString(stat, StandardCharsets.ISO_8859_1)))
-                    : System.getProperty("os.name").startsWith("Windows") || isGroupLeader(pid, groupFromPs(pid));
+                    : Computer.Platform.current() == Computer.Platform.WINDOWS || isGroupLeader(pid, groupFromPs(pid));
         } catch (IOException e) {
             return true;
         }

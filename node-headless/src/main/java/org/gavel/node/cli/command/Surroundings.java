@@ -19,6 +19,7 @@ import org.gavel.node.verification.linearizability.RecordedHouse;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
 
 /** The context of a real process. */
 public final class Surroundings {
@@ -29,7 +30,7 @@ public final class Surroundings {
     }
 
     private static AuctionHouse open(ClientOptions options) {
-        Uid bidder = bidder(options, IdentityFile.ofPerson(SystemText.environment(), System.getProperty("os.name"), SystemText.home()));
+        Uid bidder = bidder(options, IdentityFile.ofPerson(SystemText.environment(), Computer.Platform.current(), SystemText.home()));
         ClientSettings settings = ClientSettings.defaults(options.cluster.cluster(), bidder, options.as()).withTimeoutMs(options.timeoutMs);
         try {
             HistoryRecorder recorder = options.history == null ? null : HistoryFile.append(options.history, options.as());

@@ -13,6 +13,7 @@ import org.gavel.node.event.SavedEvent;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
@@ -27,7 +28,7 @@ abstract class EventCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
-        run(new Events(JvmLauncher.current(), context.environment(), System.getProperty("os.name"), SystemText.home()));
+        run(new Events(JvmLauncher.current(), context.environment(), Computer.Platform.current(), SystemText.home()));
         return ExitCode.DONE;
     }
 

@@ -22,6 +22,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
@@ -187,7 +188,7 @@ public final class WebAddressCommand extends PersonalCommand {
     }
 
     private void printCode(String link) {
-        boolean colour = new Ink(context.interactive(), context.environment(), System.getProperty("os.name")).isOn();
+        boolean colour = new Ink(context.interactive(), context.environment(), Computer.Platform.current()).isOn();
         String code = QrCode.of(link).terminalText(colour);
         if (StandardStream.OUT.charset().newEncoder().canEncode(code)) {
             code.lines().forEach(this::out);

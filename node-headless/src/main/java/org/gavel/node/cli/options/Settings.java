@@ -23,6 +23,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -121,14 +122,14 @@ public final class Settings implements IDefaultValueProvider {
      * @param environment the environment variables; empty ones are ignored
      * @param args the whole command line, which may name a settings file
      */
-    public Settings(Map<String, String> environment, String osName, String home, String... args) {
+    public Settings(Map<String, String> environment, Computer.Platform platform, String home, String... args) {
         this.environment = environment.entrySet().stream()
                 .filter(one -> !one.getValue().isBlank())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
         String named = named("--config", args);
         String file = named == null ? environment.getOrDefault(FILE, "") : named;
         if (file.isEmpty()) {
-            Stream.of(IdentityFile.directory(environment, osName, home).resolve("config"), MACHINE_FILE)
+            Stream.of(IdentityFile.directory(environment, platform, home).resolve("config"), MACHINE_FILE)
                     .filter(Files::isRegularFile)
                     .forEach(this::read);
         } else if (!file.equals(NONE)) {
@@ -137,7 +138,7 @@ public final class Settings implements IDefaultValueProvider {
         String event = named("--event", args);
         if (event != null) {
             try {
-                readEvent(SavedEvents.ofUser(environment, osName, home).find(event));
+                readEvent(SavedEvents.ofUser(environment, platform, home).find(event));
             } catch (EventException e) {
                 throw new CliException(ExitCode.USAGE, e.getMessage(), e);
             }

@@ -14,6 +14,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
 import org.jline.reader.Candidate;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -53,7 +54,7 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
 
     /** Returns the history, made private: it may hold maximum bids, and JLine warns if others can read it. */
     private Path historyFile() {
-        Path file = IdentityFile.directory(context.environment(), System.getProperty("os.name"), SystemText.home()).resolve("history");
+        Path file = IdentityFile.directory(context.environment(), Computer.Platform.current(), SystemText.home()).resolve("history");
         try {
             if (Files.isRegularFile(file)) {
                 Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));

@@ -17,6 +17,7 @@ import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.Finding;
 import org.gavel.node.verification.mutation.RuleSearch;
 import org.gavel.node.verification.mutation.ScenarioResult;
+import org.gavel.protocol.web.Computer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -99,7 +100,7 @@ public final class BreakRuleCommand implements Callable<Integer> {
     }
 
     private void print(BrokenRule rule, Finding found) {
-        Ink ink = new Ink(context.interactive(), context.environment(), System.getProperty("os.name"));
+        Ink ink = new Ink(context.interactive(), context.environment(), Computer.Platform.current());
         context.lines().out("The rule: " + rule.rule());
         if (!keep) {
             context.lines().out("Broken:   " + rule.instead());

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.web.Computer;
 
 /**
  * Warns about settings, identities and keys under the account's home folder that go unused because HOME names another
@@ -15,9 +16,9 @@ public final class AccountFolders {
     private AccountFolders() {}
 
     /** Returns the warning for as long as only the account's home folder has a settings folder. */
-    public static Optional<String> settingsWarning(Map<String, String> environment, String osName) {
-        Path used = IdentityFile.directory(environment, osName, SystemText.home());
-        Path unused = IdentityFile.directory(environment, osName, SystemText.accountHome());
+    public static Optional<String> settingsWarning(Map<String, String> environment, Computer.Platform platform) {
+        Path used = IdentityFile.directory(environment, platform, SystemText.home());
+        Path unused = IdentityFile.directory(environment, platform, SystemText.accountHome());
         if (Files.exists(used) || !unused.isAbsolute() || !Files.isDirectory(unused)) {
             return Optional.empty();
         }

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +21,7 @@ import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.MalformedException;
 
 /** The bidders kept on this machine: a name and a lasting uid each, in {@code identities.json} of the person's configuration directory. */
@@ -35,13 +35,13 @@ public final class IdentityFile {
         this.file = file;
     }
 
-    public static IdentityFile ofPerson(Map<String, String> environment, String osName, String home) {
-        return new IdentityFile(directory(environment, osName, home).resolve("identities.json"));
+    public static IdentityFile ofPerson(Map<String, String> environment, Computer.Platform platform, String home) {
+        return new IdentityFile(directory(environment, platform, home).resolve("identities.json"));
     }
 
     /** Where this operating system keeps a person's settings. */
-    public static Path directory(Map<String, String> environment, String osName, String home) {
-        return directory(environment, osName, home, "APPDATA", "XDG_CONFIG_HOME", ".config");
+    public static Path directory(Map<String, String> environment, Computer.Platform platform, String home) {
+        return directory(environment, platform, home, "APPDATA", "XDG_CONFIG_HOME", ".config");
     }
 
     /**
@@ -51,12 +51,11 @@ public final class IdentityFile {
      * @param xdg     the one that names it on other systems but macOS
      * @param usual   below the home, where that one is not set
      */
-    public static Path directory(Map<String, String> environment, String osName, String home, String windows, String xdg, String usual) {
-        String os = osName.toLowerCase(Locale.ROOT);
-        if (os.contains("win")) {
+    public static Path directory(Map<String, String> environment, Computer.Platform platform, String home, String windows, String xdg, String usual) {
+        if (platform == Computer.Platform.WINDOWS) {
             return SystemText.path(environment.getOrDefault(windows, home)).resolve("gavel");
         }
-        if (os.contains("mac")) {
+        if (platform == Computer.Platform.MACOS) {
             return SystemText.path(home).resolve("Library").resolve("Application Support").resolve("gavel");
         }
         String named = environment.getOrDefault(xdg, "");

@@ -15,6 +15,7 @@ import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.seal.IdentityKey;
 import org.gavel.protocol.seal.MissingAlgorithmException;
+import org.gavel.protocol.web.Computer;
 
 /**
  * Stores the key by which a secured cluster recognizes a user. The file holds the private key on its first line and the
@@ -33,8 +34,7 @@ public final class PersonalKeyFile {
 
     /** Returns the key file of the user who runs this program. */
     public static PersonalKeyFile of(Map<String, String> environment) {
-        return new PersonalKeyFile(
-                IdentityFile.directory(environment, System.getProperty("os.name"), SystemText.home()));
+        return new PersonalKeyFile(IdentityFile.directory(environment, Computer.Platform.current(), SystemText.home()));
     }
 
     /** Returns the key, or null if none can be stored. A user without a key owns no name and cannot be an operator. */

@@ -9,14 +9,15 @@ import java.util.function.Consumer;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.Computer;
 
 /** Chooses the default data folders of a user's nodes: one folder per node, named after the node and its cluster. */
 public record NodeFolders(Path folder) {
     private static final int FOLDERS_MAX = 1_000;
 
-    public static NodeFolders ofPerson(Map<String, String> environment, String osName, String home) {
+    public static NodeFolders ofPerson(Map<String, String> environment, Computer.Platform platform, String home) {
         return new NodeFolders(
-                IdentityFile.directory(environment, osName, home, "LOCALAPPDATA", "XDG_STATE_HOME", ".local/state"));
+                IdentityFile.directory(environment, platform, home, "LOCALAPPDATA", "XDG_STATE_HOME", ".local/state"));
     }
 
     /**

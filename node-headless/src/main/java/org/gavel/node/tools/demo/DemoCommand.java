@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.BoundedCommand;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
+import org.gavel.protocol.web.Computer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -55,7 +56,7 @@ public final class DemoCommand extends BoundedCommand {
         require(nodes >= Cast.NODES_MIN && nodes <= Cast.NODES_MAX, "--nodes must be from " + Cast.NODES_MIN + " to " + Cast.NODES_MAX + ", not " + nodes
             + "; the demo needs a manager, an auctioneer and three followers");
         require(durationS >= DURATION_S_MIN && durationS <= DURATION_S_MAX, "--duration must be from " + DURATION_S_MIN + " to " + DURATION_S_MAX + " seconds");
-        DemoReport report = json ? new JsonReport(out) : new TextReport(out, new Ink(terminal, environment, System.getProperty("os.name")));
+        DemoReport report = json ? new JsonReport(out) : new TextReport(out, new Ink(terminal, environment, Computer.Platform.current()));
         try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                 () -> System.currentTimeMillis() * 1_000, "demo", false);
              Demo demo = new Demo(JvmLauncher.current(), nodes, durationS * 1_000, report, recorder)) {

@@ -2,6 +2,7 @@ package org.gavel.node.tools.demo;
 
 import java.util.List;
 import java.util.Map;
+import org.gavel.protocol.web.Computer;
 
 /** Colours, where there is a terminal that shows them and nobody objects (no-color.org). Nothing is said by colour alone. */
 public final class Ink {
@@ -10,13 +11,13 @@ public final class Ink {
 
     private final boolean on;
 
-    public Ink(boolean terminal, Map<String, String> environment, String osName) {
-        on = terminal && environment.getOrDefault("NO_COLOR", "").isEmpty() && isObeyed(environment, osName);
+    public Ink(boolean terminal, Map<String, String> environment, Computer.Platform platform) {
+        on = terminal && environment.getOrDefault("NO_COLOR", "").isEmpty() && isObeyed(environment, platform);
     }
 
     /** Whether a terminal does what escape sequences say, and does not print them. */
-    public static boolean isObeyed(Map<String, String> environment, String osName) {
-        return !"dumb".equals(environment.get("TERM")) && (!osName.startsWith("Windows") || WINDOWS_TERMINALS.stream().anyMatch(environment::containsKey));
+    public static boolean isObeyed(Map<String, String> environment, Computer.Platform platform) {
+        return !"dumb".equals(environment.get("TERM")) && (platform != Computer.Platform.WINDOWS || WINDOWS_TERMINALS.stream().anyMatch(environment::containsKey));
     }
 
     /** Returns true if colours may be used. */

@@ -16,6 +16,7 @@ import org.gavel.node.cli.bidding.ListCommand;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.sale.SellCommand;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +57,8 @@ class SettingsTest {
 
     @Test
     void shouldNameTheNodeButNotASale() throws IOException {
-        Settings settings = new Settings(Map.of(), "Linux", "/nowhere", "--config", file("name = amber"));
+        Settings settings =
+                new Settings(Map.of(), Computer.Platform.LINUX, "/nowhere", "--config", file("name = amber"));
         NodeCommand node = new NodeCommand();
         CommandLine sell = new CommandLine(new SellCommand()).setDefaultValueProvider(settings);
 
@@ -74,7 +76,7 @@ class SettingsTest {
         String all = file(ConfigCommand.options().keySet().stream()
                 .map(name -> name + " = x")
                 .toArray(String[]::new));
-        Settings settings = new Settings(Map.of(), "Linux", "/nowhere", "--config", all);
+        Settings settings = new Settings(Map.of(), Computer.Platform.LINUX, "/nowhere", "--config", all);
         List<OptionSpec> common =
                 new CommandLine(new ListCommand()).getCommandSpec().options();
         CommandContext context = new CommandContext(program, null, false, Map.of(), null, null, null);
@@ -140,7 +142,7 @@ class SettingsTest {
         Files.writeString(folder.resolve("gavel").resolve("config"), "cluster = mine\n");
         program.environment = Map.of("XDG_CONFIG_HOME", folder.toString());
 
-        assertThat(new Settings(program.environment, "Linux", "/nowhere")
+        assertThat(new Settings(program.environment, Computer.Platform.LINUX, "/nowhere")
                         .all()
                         .get("cluster")
                         .value())

@@ -31,6 +31,7 @@ import org.gavel.node.cli.releases.Step.Detail;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.web.WebCluster;
+import org.gavel.protocol.web.Computer;
 
 /** Performs the steps of one script, in a folder and a loopback cluster of its own. */
 abstract class ScriptRunner {
@@ -65,7 +66,7 @@ abstract class ScriptRunner {
 
     /** Returns where the script's commands keep their identities. */
     IdentityFile identities() {
-        return IdentityFile.ofPerson(environment, System.getProperty("os.name"), folder.toString());
+        return IdentityFile.ofPerson(environment, Computer.Platform.current(), folder.toString());
     }
 
     abstract Launcher launcher(Step step);

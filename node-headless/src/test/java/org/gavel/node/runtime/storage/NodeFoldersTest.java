@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,14 +58,16 @@ class NodeFoldersTest {
 
     @Test
     void shouldKeepDataWhereEachSystemDoes() {
-        assertThat(NodeFolders.ofPerson(Map.of(), "Linux", "/home/ada").folder())
+        assertThat(NodeFolders.ofPerson(Map.of(), Computer.Platform.LINUX, "/home/ada")
+                        .folder())
                 .isEqualTo(Path.of("/home/ada/.local/state/gavel"));
-        assertThat(NodeFolders.ofPerson(Map.of("XDG_STATE_HOME", "/state"), "Linux", "/home/ada")
+        assertThat(NodeFolders.ofPerson(Map.of("XDG_STATE_HOME", "/state"), Computer.Platform.LINUX, "/home/ada")
                         .folder())
                 .isEqualTo(Path.of("/state/gavel"));
-        assertThat(NodeFolders.ofPerson(Map.of(), "Mac OS X", "/Users/ada").folder())
+        assertThat(NodeFolders.ofPerson(Map.of(), Computer.Platform.MACOS, "/Users/ada")
+                        .folder())
                 .isEqualTo(Path.of("/Users/ada/Library/Application Support/gavel"));
-        assertThat(NodeFolders.ofPerson(Map.of("LOCALAPPDATA", "/local"), "Windows 11", "/ada")
+        assertThat(NodeFolders.ofPerson(Map.of("LOCALAPPDATA", "/local"), Computer.Platform.WINDOWS, "/ada")
                         .folder())
                 .isEqualTo(Path.of("/local/gavel"));
     }
