@@ -26,6 +26,7 @@ import org.gavel.node.cli.shell.WaitCommand;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.event.EventException;
+import org.gavel.node.runtime.launcher.HotMethods;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
@@ -64,6 +65,9 @@ public final class GavelNode {
             // Jetty would start the JMX server to find this out. It affects only padding, and is right for every heap below 32 GB.
             System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
             StandardStream.install();
+            if (isNode(args)) {
+                HotMethods.restrictCompiler();
+            }
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), Computer.Platform.current()).ifPresent(context.lines()::err);
             System.exit(run(context, JvmLauncher.arguments(args)));

@@ -21,7 +21,10 @@ public final class JvmFlags {
                     SMALL_FOOTPRINT.stream(), Stream.of("-XX:CompileThresholdScaling=4"))
             .toList();
 
-    /** A benchmark's nodes have all compilers, and a young generation in which the garbage of a bid dies. */
+    /**
+     * A benchmark's nodes choose their compilers as any node does, and have a young generation in which the garbage of
+     * a bid dies.
+     */
     public static final List<String> FULL_SPEED =
             List.of("-Xms256m", "-Xmx256m", "-Xmn128m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
 
@@ -55,6 +58,7 @@ public final class JvmFlags {
 
     private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp\\S*";
     private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
+    private static final String COMPILERS = "-Xint|-XX:[+-]?(Tiered|CompilerDirectivesFile|CompilationMode).*";
     private static final String TUNING =
             "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
     private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", "-XX:TieredStopAtLevel=.*");
@@ -85,6 +89,10 @@ public final class JvmFlags {
     /** Removes a debugger from a new JVM's environment, because this one has taken its port. */
     static void removeDebugger(Map<String, String> environment) {
         VARIABLES.forEach(name -> environment.computeIfPresent(name, (same, flags) -> flags.replaceAll(DEBUGGER, "")));
+    }
+
+    static boolean choosesCompilers(List<String> given) {
+        return has(given, COMPILERS);
     }
 
     public static boolean limitsHeap(List<String> given) {
