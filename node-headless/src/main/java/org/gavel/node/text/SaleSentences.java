@@ -32,7 +32,7 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
                         ? ""
                         : outcome.name() + " buys " + outcome.purchased() + " of " + lot + " for "
                                 + money.apply(outcome.purchased() * outcome.priceCents());
-            case LOTS -> "the list of lots has changed";
+            case LOTS, EDIT, REMOVE -> "the list of lots has changed";
             case BEGIN, NEXT ->
                 outcome.lot().isEmpty()
                         ? "the sale begins"

@@ -122,6 +122,8 @@ public enum ReasonCode {
             "too-many-lots", "a sale has at most {0} lots, and this one would have {1}; split it into several sales"),
     LIST_TOO_LARGE(
             "list-too-large", "the list is too large ({0} kB, and the limit is {1} kB); shorten the descriptions"),
+    LOT_CHANGED("lot-changed", "somebody else has just changed lot {0}; check it, and try again"),
+    LOT_PRICES_FIXED("lot-prices-fixed", "lot {0} has a bid, so its prices cannot change; leave them as they are"),
     ALREADY_BEGUN("already-begun", "the sale has already begun"),
     NOT_BEGUN("not-begun", "the sale has not begun; enter 'begin'"),
     NO_LOTS("no-lots", "the sale has no lots yet; load a list of lots first"),

@@ -121,6 +121,8 @@ final class Sale {
             case BID, MAXIMUM, BUY_NOW -> bid(id, word, timeMs);
             case CLERK -> desk.volunteer(id.client());
             case LOTS -> list(word.lots(), timeMs);
+            case EDIT -> edit(word.lots(), timeMs);
+            case REMOVE -> remove(word.lot(), word.lots());
             case BEGIN -> begin(word.sentAtMs(), timeMs);
             case NEXT -> next(word.lot(), timeMs);
             case CALL -> call();
@@ -164,6 +166,36 @@ final class Sale {
             openAll(closesAtMs == 0 ? fullTimeFrom(timeMs) : endOfSingleLot(timeMs));
         }
         return rejection.isEmpty() ? CommandResult.done(null) : CommandResult.rejected(rejection.get());
+    }
+
+    /** @param given the wanted lot, followed by the one that the clerk saw unless the lot is new */
+    private CommandResult edit(List<SaleLot> given, long timeMs) {
+        if (given.isEmpty()) {
+            return CommandResult.rejected(ReasonCode.EMPTY_LIST);
+        }
+        Optional<Reason> rejection = lots.checkEdit(given.get(0), given.size() > 1 ? given.get(1) : null);
+        CommandResult result =
+                rejection.map(CommandResult::rejected).orElseGet(() -> list(given.subList(0, 1), timeMs));
+        return result.accepted() ? CommandResult.announce(SaleAction.LOTS, null) : result;
+    }
+
+    /** Only a lot that has never been open can go without a trace, because no bid or bill refers to it. */
+    private CommandResult remove(String number, List<SaleLot> seen) {
+        LotState lot = lots.lot(number);
+        if (lot == null) {
+            return CommandResult.rejected(unknown(number));
+        }
+        if (begun) {
+            return CommandResult.rejected(ReasonCode.ALREADY_BEGUN);
+        }
+        if (lot.phase() != LotPhase.WAITING) {
+            return CommandResult.rejected(alreadyOver(lot));
+        }
+        if (!seen.equals(List.of(lot.lot()))) {
+            return CommandResult.rejected(ReasonCode.LOT_CHANGED, lot.lot().number());
+        }
+        lots.remove(lot);
+        return CommandResult.announce(SaleAction.LOTS, null);
     }
 
     private CommandResult describe(SaleAction action, String title, String currency) {

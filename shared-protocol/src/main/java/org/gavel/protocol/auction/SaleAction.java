@@ -34,6 +34,8 @@ public enum SaleAction implements Worded {
     ADMIT,
     CLOSE_DESK,
     OPEN_DESK,
+    EDIT,
+    REMOVE,
     /** Any other word, which a sale rejects. */
     UNKNOWN;
 

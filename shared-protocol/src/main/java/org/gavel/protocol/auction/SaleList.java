@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -21,6 +22,10 @@ final class SaleList {
     LotState put(LotState lot) {
         lots.put(lot.lot().key(), lot);
         return lot;
+    }
+
+    void remove(LotState lot) {
+        lots.remove(lot.lot().key());
     }
 
     void change(UnaryOperator<LotState> change) {
@@ -94,6 +99,25 @@ final class SaleList {
         }
         replaceAll(order.stream().map(all::get).toList());
         return Optional.empty();
+    }
+
+    /**
+     * Returns why a lot cannot become exactly as wanted, or an empty result.
+     *
+     * @param seen the lot on which the change is based, or null if it is meant to be new
+     */
+    Optional<Reason> checkEdit(SaleLot wanted, SaleLot seen) {
+        LotState known = lots.get(wanted.key());
+        if (!Objects.equals(seen, known == null ? null : known.lot())) {
+            return Optional.of(ReasonCode.LOT_CHANGED.with(wanted.number()));
+        }
+        if (known != null && known.phase() == LotPhase.SOLD) {
+            return Optional.of(
+                    ReasonCode.LOT_OVER.with(wanted.number(), known.phase().word()));
+        }
+        return known == null || corrected(known, wanted).lot().pricing().equals(wanted.pricing())
+                ? Optional.empty()
+                : Optional.of(ReasonCode.LOT_PRICES_FIXED.with(wanted.number()));
     }
 
     private static LotState corrected(LotState known, SaleLot listed) {

@@ -15,7 +15,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param amountCents the amount of a bid of any kind, or the price that an {@code accept} expects; otherwise 0
  * @param text the name for a paddle, the reason for an undo or a withdrawal, a bid's note, the ID of a new clerk, or
  *     the sale's new title or currency; may be empty
- * @param lots the lots of a {@code lots} command, otherwise empty
+ * @param lots the lots of a {@code lots} command, or those that {@link #edit} and {@link #remove} name; otherwise empty
  * @param byMs how much later (or, if negative, earlier) {@code move-end} makes a lot end; otherwise 0
  * @param count how many a {@code buy-now} buys of a lot with a fixed price; otherwise 1
  * @param atMs the closing time that {@code closes} sets, in ms since 1970; otherwise 0
@@ -76,6 +76,24 @@ public record SaleWord(
     /** Adds these lots to the sale. A lot whose number already exists is corrected instead. */
     public static SaleWord lots(List<SaleLot> lots) {
         return new SaleWord(SaleAction.LOTS, "", 0, 0, "", lots);
+    }
+
+    /**
+     * Adds or changes one lot, unless somebody else has done so since the sender looked. Unlike {@link #lots}, it is
+     * rejected if only a part of the change is possible. Its outcome has the type {@code lots}.
+     *
+     * @param seen the lot as the sender knows it, or null if it is new
+     */
+    public static SaleWord edit(SaleLot wanted, SaleLot seen) {
+        return new SaleWord(SaleAction.EDIT, "", 0, 0, "", seen == null ? List.of(wanted) : List.of(wanted, seen));
+    }
+
+    /**
+     * Deletes a lot from a sale that has not begun, unless somebody else has changed it since the sender looked. Its
+     * outcome has the type {@code lots}.
+     */
+    public static SaleWord remove(SaleLot seen) {
+        return new SaleWord(SaleAction.REMOVE, seen.number(), 0, 0, "", List.of(seen));
     }
 
     /**

@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -42,6 +43,7 @@ import org.gavel.protocol.wire.Worded;
  * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
  * @param boughtAtOnce the numbers of the lots that were sold at their buy-now price while it was offered
+ * @param listed for a clerk, the lots as they were entered, with their reserves and increments; otherwise empty
  */
 public record SaleInfo(
         String saleId,
@@ -61,10 +63,54 @@ public record SaleInfo(
         @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
         @JsonAdapter(NotInJson.class) SaleTerms terms,
         Long plannedCloseMs,
-        @JsonAdapter(NotInJson.class) Set<String> boughtAtOnce) {
+        @JsonAdapter(NotInJson.class) Set<String> boughtAtOnce,
+        @JsonAdapter(NotInJson.class) List<SaleLot> listed) {
     public SaleInfo {
         acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
         boughtAtOnce = boughtAtOnce == null ? Set.of() : boughtAtOnce;
+        listed = listed == null ? List.of() : listed;
+    }
+
+    /** Creates a sale that does not show how its lots were entered. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed,
+            Map<String, Long> acceptPrices,
+            SaleTerms terms,
+            Long plannedCloseMs,
+            Set<String> boughtAtOnce) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                acceptPrices,
+                terms,
+                plannedCloseMs,
+                boughtAtOnce,
+                List.of());
     }
 
     /** Creates a sale in which no lot was bought at once. */
@@ -253,7 +299,10 @@ public record SaleInfo(
                 clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of(),
                 terms,
                 phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
-                terms.way() == SaleWay.LIVE ? Set.of() : boughtAtOnce(sale));
+                terms.way() == SaleWay.LIVE ? Set.of() : boughtAtOnce(sale),
+                clerks.contains(you.toString())
+                        ? sale.lots().stream().map(LotState::lot).toList()
+                        : List.of());
     }
 
     /**
@@ -318,7 +367,8 @@ public record SaleInfo(
                 acceptPrices,
                 terms,
                 plannedCloseMs,
-                boughtAtOnce);
+                boughtAtOnce,
+                listed);
     }
 
     /** Returns the {@link #state} as a constant. */
@@ -337,6 +387,12 @@ public record SaleInfo(
                 .filter(one -> one.lot().equalsIgnoreCase(number.strip()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the lot with this number as it was entered. It is null if there is none, and for anybody but a clerk. */
+    public SaleLot listed(String number) {
+        String key = SaleLot.key(number);
+        return listed.stream().filter(one -> one.isKey(key)).findFirst().orElse(null);
     }
 
     /** Returns true if this client is winning the lot or has bought it. */

@@ -53,6 +53,58 @@ class SaleTest {
     }
 
     @Test
+    void shouldRejectAnEditThatIsBasedOnAnOutdatedLot() {
+        open(SaleWay.LIVE);
+        SaleLot seen = lot("2").lot();
+
+        assertThat(send(CLERK, SaleWord.edit(lot("2", 6_00, 50_00), seen)).type())
+                .isEqualTo("lots");
+        assertThat(send(CLERK, SaleWord.edit(lot("2", 5_00, 0), seen)).reason()).contains("changed lot 2");
+        assertThat(send(CLERK, SaleWord.edit(lot("2", 5_00, 0), null)).reason()).contains("changed lot 2");
+        assertThat(send(CLERK, SaleWord.remove(seen)).reason()).contains("changed lot 2");
+
+        assertThat(sale.snapshot().sale().lots())
+                .extracting(LotState::lot)
+                .containsExactly(lot("1", 10_00, 0), lot("2", 6_00, 50_00), lot("12a", 0, 0));
+    }
+
+    @Test
+    void shouldRemoveALotOnlyBeforeTheSaleBegins() {
+        open(SaleWay.LIVE);
+        SaleLot second = lot("2").lot();
+
+        assertThat(send(ANNA, SaleWord.remove(second)).reason()).contains("only a clerk");
+        assertThat(send(CLERK, SaleWord.remove(second)).type()).isEqualTo("lots");
+        assertThat(send(CLERK, SaleWord.edit(second.withValue(1), second)).reason())
+                .contains("changed lot 2");
+        send(CLERK, SaleWord.begin());
+        assertThat(send(CLERK, SaleWord.remove(lot("12a").lot())).reason()).contains("already begun");
+
+        assertThat(sale.snapshot().sale().lots())
+                .extracting(one -> one.lot().number())
+                .containsExactly("1", "12a");
+    }
+
+    @Test
+    void shouldRejectAnEditThatWouldApplyOnlyInPart() {
+        open(SaleWay.LIVE);
+        SaleLot seen = lot("1").lot();
+        send(CLERK, SaleWord.begin());
+        send(ANNA, SaleWord.bid("1", 10_00, 0));
+
+        assertThat(send(CLERK, SaleWord.edit(lot("1", 20_00, 0).withValue(1), seen))
+                        .reason())
+                .contains("its prices cannot change");
+        assertThat(send(CLERK, SaleWord.edit(seen.withValue(30_00), seen)).accepted())
+                .isTrue();
+        send(CLERK, SaleWord.sold(""));
+        assertThat(send(CLERK, SaleWord.edit(seen, seen.withValue(30_00))).reason())
+                .isEqualTo("lot 1 is sold");
+
+        assertThat(lot("1").lot()).isEqualTo(seen.withValue(30_00));
+    }
+
+    @Test
     void aClerkRunsALiveSaleLotByLot() {
         open(SaleWay.LIVE);
         assertThat(send(ANNA, SaleWord.bid("1", 10_00, 0)).reason()).contains("lot 1 is not open yet");

@@ -23,6 +23,8 @@ public enum Op {
     AMEND,
     /** To a sale: these lots, or other words and prices for them. */
     LOTS,
+    /** A lot is deleted before the sale begins. */
+    REMOVE,
     /** The first lot comes; of a silent sale all. */
     BEGIN,
     /** A lot comes. */

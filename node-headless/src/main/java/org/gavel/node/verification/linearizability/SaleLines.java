@@ -2,7 +2,9 @@ package org.gavel.node.verification.linearizability;
 
 import com.google.gson.JsonObject;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
@@ -32,7 +34,9 @@ final class SaleLines {
                     RESUME,
                     WITHDRAW,
                     RESTORE,
+                    REMOVE,
                     REOFFER -> Op.ofWord(command.type());
+            case EDIT -> Op.LOTS;
             case CALL,
                     CLOSE_LOTS,
                     MOVE_END,
@@ -55,6 +59,12 @@ final class SaleLines {
     }
 
     static JsonObject asked(SaleWord command) {
+        List<SaleLot> listed =
+                switch (command.action()) {
+                    case EDIT -> command.lots().stream().limit(1).toList();
+                    case REMOVE -> List.of();
+                    default -> command.lots();
+                };
         return Json.object(
                 "amountCents",
                 command.bidKind() != null ? command.amountCents() : null,
@@ -63,9 +73,7 @@ final class SaleLines {
                 "count",
                 command.count() == 1 ? null : command.count(),
                 "lots",
-                command.lots().isEmpty()
-                        ? null
-                        : command.lots().stream().map(LotTerms::toJson).toList());
+                listed.isEmpty() ? null : listed.stream().map(LotTerms::toJson).toList());
     }
 
     /**

@@ -217,6 +217,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 sale.way() != SaleWay.SILENT
                         ? open(at)
                         : at.terms() != null && at.is(Phase.WAITING) ? at.opened() : at.asBegun();
+            case REMOVE -> at.is(Phase.WAITING) ? LotPosition.before().withPaused(at.paused()) : null;
             case NEXT -> open(at);
             case SOLD -> at.is(Phase.OPEN) && isSellable(at) ? at.withPhase(Phase.SOLD) : null;
             case PASSED -> at.is(Phase.OPEN) ? at.withoutMaximum().withPhase(Phase.PASSED) : null;

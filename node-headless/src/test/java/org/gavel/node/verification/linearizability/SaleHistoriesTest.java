@@ -115,6 +115,22 @@ class SaleHistoriesTest {
     }
 
     @Test
+    void shouldFindABidOnALotThatWasRemoved() throws Exception {
+        lines.set(0, lines.get(0).replace("live", "silent"));
+        addCall("clara", "lots", "evening-1", ",\"lots\":[{\"lot\":\"12\"},{\"lot\":\"13\"}]", "accepted");
+        clerk("remove", "12");
+        clerk("remove", "13");
+        addCall("clara", "lots", "evening-1", ",\"lots\":[{\"lot\":\"13\"}]", "accepted");
+        clerk("begin", "");
+        bid("ana", "13", 10, "accepted");
+        bid("ana", "12", 10, "rejected");
+        assertValid();
+
+        bid("bo", "12", 10, "accepted");
+        assertViolation("12", "was accepted");
+    }
+
+    @Test
     void shouldAcceptARestoreWithoutAnAnswer() throws Exception {
         listAndOpen("live");
         bid("ana", "12", 10, "accepted");

@@ -21,6 +21,9 @@ final class LotModel {
     /** This many of the most recent bids can be undone. */
     private static final int UNDO_DEPTH_MAX = 3;
 
+    private static final List<String> PRICES =
+            List.of("startPriceCents", "incrementCents", "reserveCents", "buyNowCents", "fixedPriceCents", "quantity");
+
     /** Is the state after a command that can be undone, or before the first one. */
     private record Stage(Lead lead, Uid sender, String runnerUp) {}
 
@@ -77,13 +80,7 @@ final class LotModel {
         JsonObject before = terms;
         terms = now.deepCopy();
         if (bids() > 0 && (is(LotPhase.OPEN) || isFixed())) {
-            for (String price : List.of(
-                    "startPriceCents",
-                    "incrementCents",
-                    "reserveCents",
-                    "buyNowCents",
-                    "fixedPriceCents",
-                    "quantity")) {
+            for (String price : PRICES) {
                 terms.addProperty(price, before.has(price) ? before.get(price).getAsLong() : 0);
             }
         } else if (is(LotPhase.OPEN)) {
@@ -91,6 +88,21 @@ final class LotModel {
             open(endsAtMs);
             closedEarly = closed;
         }
+    }
+
+    boolean hasTerms(JsonObject other) {
+        JsonObject own = terms.deepCopy();
+        PRICES.stream().filter(price -> cents(price) == 0).forEach(own::remove);
+        return own.equals(other);
+    }
+
+    /** Returns true if {@link #correct} would leave out no part of these terms. */
+    boolean takesWhole(JsonObject now) {
+        boolean keepsPrices = bids() > 0 && (is(LotPhase.OPEN) || now.has("fixedPriceCents"));
+        boolean samePrices = PRICES.stream()
+                .allMatch(price ->
+                        cents(price) == (now.has(price) ? now.get(price).getAsLong() : 0));
+        return !is(LotPhase.SOLD) && (samePrices || !keepsPrices);
     }
 
     void open(long untilMs) {

@@ -295,6 +295,8 @@ final class ReferenceSale {
             case CLERK -> volunteer(by);
             case CLOSE_DESK, OPEN_DESK -> by.equals(organiser) ? desk(action == SaleAction.CLOSE_DESK) : REFUSED;
             case LOTS -> list(command.getAsJsonArray("lots"), nowMs);
+            case EDIT -> edit(command.getAsJsonArray("lots"), nowMs);
+            case REMOVE -> remove(lot(text(command, "lot")), command.getAsJsonArray("lots"));
             case BEGIN -> begin(closesAtMs - number(command, "sentAtMs"), nowMs);
             case NEXT -> next(text(command, "lot").isEmpty() ? waiting() : target, nowMs);
             case CALL -> front != null && front.is(LotPhase.OPEN) ? act(front, LotModel::call) : REFUSED;
@@ -383,6 +385,28 @@ final class ReferenceSale {
 
     private boolean isCountdown(long leftMs, long nowMs) {
         return leftMs > 0 && nowMs + leftMs <= lastsUntilMs;
+    }
+
+    private Ruling edit(JsonArray given, long nowMs) {
+        JsonObject wanted = given.get(0).getAsJsonObject();
+        LotModel known = lot(text(wanted, "lot"));
+        boolean possible = known == null
+                ? given.size() == 1
+                : given.size() > 1 && known.hasTerms(given.get(1).getAsJsonObject()) && known.takesWhole(wanted);
+        JsonArray one = new JsonArray();
+        one.add(wanted);
+        return possible ? list(one, nowMs) : REFUSED;
+    }
+
+    private Ruling remove(LotModel lot, JsonArray seen) {
+        if (begun
+                || lot == null
+                || !lot.is(LotPhase.WAITING)
+                || !lot.hasTerms(seen.get(0).getAsJsonObject())) {
+            return REFUSED;
+        }
+        lots.remove(lot);
+        return DONE;
     }
 
     private Ruling list(JsonArray given, long nowMs) {
