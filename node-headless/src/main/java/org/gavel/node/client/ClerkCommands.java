@@ -1,6 +1,7 @@
 package org.gavel.node.client;
 
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -12,6 +13,16 @@ public final class ClerkCommands {
     /** Makes the client a clerk if it is none, and sends the command. A refusal of either fails the future. */
     public static CompletableFuture<Void> send(AuctionHouse house, SaleInfo sale, SaleWord command) {
         return becomeClerk(house, sale).thenCompose(done -> require(house, sale.saleId(), command));
+    }
+
+    /** Makes the client a clerk if it is none, and returns the sale as a clerk sees it. */
+    public static CompletableFuture<SaleInfo> read(AuctionHouse house, String saleId) {
+        return house.sale(saleId).thenCompose(sale -> {
+            if (sale.phase() == SalePhase.FINISHED) {
+                throw new RefusedException("this sale has ended, so its lots cannot be changed");
+            }
+            return becomeClerk(house, sale).thenCompose(done -> house.sale(saleId));
+        });
     }
 
     static CompletableFuture<Void> becomeClerk(AuctionHouse house, SaleInfo sale) {

@@ -167,6 +167,6 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     String risk(LongFunction<String> money) {
         return "Lot " + lot.number() + (before.hasFixedPrice() ? " has purchases at " : " has a bid of ")
                 + money.apply(before.priceCents()) + " for '" + before.title()
-                + "', and the list may make it a different thing (" + details.get(0) + ").";
+                + "', and the change may make it a different thing (" + details.get(0) + ").";
     }
 }

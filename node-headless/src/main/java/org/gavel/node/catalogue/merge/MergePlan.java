@@ -28,20 +28,23 @@ public record MergePlan(List<LotChange> changes) {
     }
 
     public static MergePlan of(SaleInfo sale, LotList list, LongFunction<String> money) {
-        List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
+        return of(sale, list.lots().stream().map(Lot::toSell).toList(), list.hasLotNumbers(), money);
+    }
+
+    static MergePlan of(SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, LongFunction<String> money) {
         Map<String, Long> lotsByTitle = sale.lots().stream()
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
         boolean live = sale.saleWay() == SaleWay.LIVE;
         List<LotChange> changes = new ArrayList<>();
-        for (SaleLot row : list.hasLotNumbers() ? rows : TitleMatching.numbered(rows, sale.lots())) {
+        for (SaleLot row : hasLotNumbers ? rows : TitleMatching.numbered(rows, sale.lots())) {
             LotInfo before = sale.lot(row.number());
             String title = Titles.key(row.title());
             boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
             changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle, live, money));
         }
-        if (!list.hasLotNumbers()) {
+        if (!hasLotNumbers) {
             // A sale inserts a new lot after the row above it, and appends the new lots that lead the list.
             changes.sort(Comparator.comparing(change -> change.kind() != Kind.ADD));
         }

@@ -35,9 +35,7 @@ final class TitleMatching {
     static List<SaleLot> numbered(List<SaleLot> rows, List<LotInfo> lots) {
         List<String> numbers = new ArrayList<>(Collections.nCopies(rows.size(), null));
         KEYS.forEach(key -> match(rows, lots, key, numbers));
-        BigInteger last = lots.stream()
-                .map(lot -> new BigInteger("0" + lot.lot().replaceFirst("\\D.*", "")))
-                .reduce(BigInteger.ZERO, BigInteger::max);
+        BigInteger last = highestNumber(lots);
         List<SaleLot> numbered = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             if (numbers.get(i) == null) {
@@ -47,6 +45,12 @@ final class TitleMatching {
             numbered.add(rows.get(i).withNumber(numbers.get(i)));
         }
         return numbered;
+    }
+
+    static BigInteger highestNumber(List<LotInfo> lots) {
+        return lots.stream()
+                .map(lot -> new BigInteger("0" + lot.lot().replaceFirst("\\D.*", "")))
+                .reduce(BigInteger.ZERO, BigInteger::max);
     }
 
     /** Fills in the numbers of unmatched rows that have the same key as an unmatched lot. */

@@ -2,21 +2,23 @@ package org.gavel.node.catalogue.merge;
 
 import java.text.Normalizer;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Decides whether two titles name the same thing. In doubt, they do not. */
-final class Titles {
+public final class Titles {
     /** One letter often turns a shorter word into another, as in horse and house. */
     private static final int CORRECTED_WORD_CHARS_MIN = 6;
+
+    private static final Pattern GAP = Pattern.compile("[\\p{P}\\s]+");
 
     private Titles() {}
 
     /** Returns the title without differences of letter case, punctuation and spacing. */
-    static String key(String title) {
-        return Normalizer.normalize(title, Normalizer.Form.NFKC)
-                .toLowerCase(Locale.ROOT)
-                .replaceAll("['\u2019]", "")
-                .replaceAll("[\\p{P}\\s]+", " ")
+    public static String key(String title) {
+        String plain = Normalizer.normalize(title, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
+        return GAP.matcher(plain.replace("'", "").replace("\u2019", ""))
+                .replaceAll(" ")
                 .strip();
     }
 

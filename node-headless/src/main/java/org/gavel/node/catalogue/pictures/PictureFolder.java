@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,12 +17,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.node.catalogue.merge.Titles;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.LotInfo;
 
 /**
- * Matches the pictures in a folder to lots. A file is named by the list's photo column or by the lot's number, as in
- * 12.jpg, 12a.png or lot_012.jpeg. Case and the extension do not matter.
+ * Matches the pictures in a folder to lots. A file is named by the list's photo column, by the lot's number, as in
+ * 12.jpg, 12a.png or lot_012.jpeg, or by the lot's title. Case and the extension do not matter.
  */
 public final class PictureFolder {
     private static final Pattern NUMBERED =
@@ -99,27 +101,40 @@ public final class PictureFolder {
 
     /** Returns the picture files of a sale's lots, by lot number. */
     public Map<String, Path> filesOf(List<LotInfo> lots) {
-        return match(lots.stream()
-                .map(lot -> new PictureTarget.Lot(lot.lot(), lot.photo()))
-                .toList());
+        return match(PictureTarget.Lot.of(lots));
+    }
+
+    /** Returns a line with cause and remedy for each file that no lot of a sale gets, and each that is missing. */
+    public List<String> problems(List<LotInfo> lots) {
+        return PictureMatches.of(this, new PictureTarget("", PictureTarget.Lot.of(lots), false))
+                .problems();
     }
 
     /**
      * Returns the picture files by lot number. A file that the list names belongs only to the lots that name it, and a
-     * file that is called exactly like a lot, such as 1.10.jpg, is not lot 1's. A lot's file is in a format that Gavel
-     * cannot read only if the lot has no other.
+     * file that is called exactly like a lot, such as 1.10.jpg, is not lot 1's. A file whose name fits several lots by
+     * their titles belongs to none. A lot's file is in a format that Gavel cannot read only if the lot has no other.
      */
     Map<String, Path> match(List<PictureTarget.Lot> lots) {
         Set<String> named = new HashSet<>();
         lots.forEach(lot -> named(lot).forEach(entry -> named.add(stem(entry.name))));
         Set<String> numbers = new HashSet<>();
         lots.forEach(lot -> numbers.add(key(lot.number())));
+        Map<Path, List<String>> titled = lotsByTitle(lots);
         Map<String, Entry> byNumber = new HashMap<>();
+        Map<String, Entry> byTitle = new HashMap<>();
         for (Entry entry : entries) {
             String stem = stem(entry.name);
-            if (!named.contains(stem)) {
-                (numbers.contains(stem) ? Optional.of(plainNumber(stem)) : number(stem))
-                        .ifPresent(number -> byNumber.merge(number, entry, PictureFolder::preferReadable));
+            if (named.contains(stem)) {
+                continue;
+            }
+            List<String> fitting = titled.getOrDefault(entry.file, List.of());
+            if (numbers.contains(stem)) {
+                byNumber.merge(plainNumber(stem), entry, PictureFolder::preferReadable);
+            } else if (fitting.isEmpty()) {
+                number(stem).ifPresent(number -> byNumber.merge(number, entry, PictureFolder::preferReadable));
+            } else if (fitting.size() == 1) {
+                byTitle.merge(fitting.get(0), entry, PictureFolder::preferReadable);
             }
         }
         Map<String, Path> files = new HashMap<>();
@@ -128,12 +143,43 @@ public final class PictureFolder {
             Entry exact = named.contains(key(lot.number())) ? null : byStem.get(key(lot.number()));
             Stream.concat(
                             named(lot),
-                            Stream.of(exact, byNumber.get(plainNumber(lot.number())))
+                            Stream.of(exact, byNumber.get(plainNumber(lot.number())), byTitle.get(lot.number()))
                                     .flatMap(Stream::ofNullable))
                     .reduce(PictureFolder::preferReadable)
                     .ifPresent(entry -> files.put(lot.number(), entry.file));
         }
         return files;
+    }
+
+    /**
+     * Returns the numbers of the lots whose title a file has, apart from case, spaces and punctuation. If "2 tickets"
+     * is one lot's title and lot 2 is called "Tickets", a file of that name fits both.
+     */
+    Map<Path, List<String>> lotsByTitle(List<PictureTarget.Lot> lots) {
+        Map<String, List<String>> numbers = new HashMap<>();
+        Map<String, String> numbered = new HashMap<>();
+        for (PictureTarget.Lot lot : lots) {
+            String title = titleKey(lot.title());
+            if (!title.isEmpty()) {
+                numbers.computeIfAbsent(title, first -> new ArrayList<>()).add(lot.number());
+                numbered.put(key(lot.number()) + title, lot.number());
+            }
+        }
+        Map<Path, List<String>> fitting = new HashMap<>();
+        for (Entry entry : entries) {
+            String name = titleKey(stem(entry.name));
+            if (numbers.containsKey(name)) {
+                fitting.put(
+                        entry.file,
+                        Stream.concat(Stream.ofNullable(numbered.get(name)), numbers.get(name).stream())
+                                .toList());
+            }
+        }
+        return fitting;
+    }
+
+    private static String titleKey(String title) {
+        return Titles.key(title).replace(" ", "");
     }
 
     /** Returns a file's name without its folder. */

@@ -39,20 +39,30 @@ record PictureMatches(Map<Path, List<String>> lotsByFile, List<String> problems)
         // An original beside its export needs no remark, and neither do the pictures of other items.
         Set<String> usedStems = new HashSet<>();
         lotsByFile.keySet().forEach(file -> usedStems.add(PictureFolder.stemOf(file)));
+        Map<Path, List<String>> titled = folder.lotsByTitle(target.lots());
         for (Path file : target.isItem() ? List.<Path>of() : folder.files()) {
             if (!usedStems.contains(PictureFolder.stemOf(file))) {
-                problems.add(PictureFolder.nameOf(file) + ": " + whyUnused(file, fileByNumber));
+                problems.add(PictureFolder.nameOf(file) + ": "
+                        + whyUnused(file, titled.getOrDefault(file, List.of()), fileByNumber));
             }
         }
         return new PictureMatches(lotsByFile, problems);
     }
 
-    private static String whyUnused(Path file, Map<String, Path> fileByNumber) {
-        return PictureFolder.numberIn(file)
+    private static String whyUnused(Path file, List<String> lotsByTitle, Map<String, Path> fileByNumber) {
+        if (lotsByTitle.size() > 1) {
+            return "not used, because this name fits lots " + String.join(", ", lotsByTitle)
+                    + "; rename it to the number of its lot, as in " + lotsByTitle.get(0) + ".jpg";
+        }
+        return lotsByTitle.stream()
+                .findFirst()
+                .map(PictureFolder::plainNumber)
+                .or(() -> PictureFolder.numberIn(file))
                 .filter(fileByNumber::containsKey)
                 .map(number -> "not used, because a lot has one picture and lot " + number + " has "
                         + PictureFolder.nameOf(fileByNumber.get(number)))
-                .orElse("no lot matches this name; rename it to the lot's number, as in 12.jpg, or put its name into"
-                        + " the list's photo column");
+                .orElse(
+                        "no lot matches this name; rename it to the lot's title or number, as in 12.jpg, or put its name"
+                                + " into the list's photo column");
     }
 }

@@ -8,6 +8,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.web.LotPicture;
 
@@ -18,7 +19,18 @@ import org.gavel.protocol.web.LotPicture;
  */
 record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
     /** A lot, with its cell of the photo column or null. */
-    record Lot(String number, String photo) {}
+    record Lot(String number, String photo, String title) {
+        /** Creates a lot that no file finds by its title. */
+        Lot(String number, String photo) {
+            this(number, photo, "");
+        }
+
+        static List<Lot> of(List<LotInfo> lots) {
+            return lots.stream()
+                    .map(lot -> new Lot(lot.lot(), lot.photo(), lot.title()))
+                    .toList();
+        }
+    }
 
     /** Finds the sale, single auction or available item with this ID. */
     static PictureTarget find(AuctionHouse house, String id) throws InterruptedException {
@@ -32,10 +44,7 @@ record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
         if (running.isEmpty() && isAvailable(house, list, id)) {
             return ofItem(id);
         }
-        List<Lot> lots = Waiting.on(house.sale(id)).lots().stream()
-                .map(lot -> new Lot(lot.lot(), lot.photo()))
-                .toList();
-        return new PictureTarget(id, lots, false);
+        return new PictureTarget(id, Lot.of(Waiting.on(house.sale(id)).lots()), false);
     }
 
     private static boolean isAvailable(AuctionHouse house, AuctionList firstPage, String id)

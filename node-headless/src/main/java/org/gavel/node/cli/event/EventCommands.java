@@ -2,6 +2,7 @@ package org.gavel.node.cli.event;
 
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.cli.sale.EditLotCommand;
 import org.gavel.node.event.EventException;
 import org.gavel.protocol.client.NoClusterException;
 import picocli.CommandLine;
@@ -32,6 +33,7 @@ public final class EventCommands {
                 .addSubcommand(new ListEventsCommand())
                 .addSubcommand(new EventStatusCommand())
                 .addSubcommand(new EventSettingsCommand())
+                .addSubcommand(new EditLotCommand())
                 .addSubcommand(new RemoveComputerCommand())
                 .addSubcommand(new SavedEventCommand.Serve());
     }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "pictures",
         description = {
             "Gives lots their pictures for phones. They are scaled down, and their metadata is dropped.",
-            "A file is named by the lot's number, as in 12.jpg, or by the list's photo column."
+            "A file is named by the lot's number, as in 12.jpg, by its title, or by the list's photo column."
         },
         footer = {
             "",

@@ -150,7 +150,7 @@ public final class SellCommand extends BidderCommand {
     @Option(
             names = "--pictures",
             paramLabel = "FOLDER",
-            description = "the lots' pictures for phones, named by lot number or by the list's photo column")
+            description = "the lots' pictures for phones, named by lot number, by title or by the list's photo column")
     Path pictureFolder;
 
     @Option(names = "--prepare", description = "create the sale without opening it; 'clerk SALE begin' opens it")

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.gavel.node.text.SystemText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -105,6 +106,33 @@ class PictureFolderTest {
                         path.resolve("5 vase.png"), List.of("5"),
                         path.resolve("5.png"), List.of("6")));
         assertThat(matches.problems()).singleElement().asString().startsWith("04-11-2026 hall.png: no lot matches");
+    }
+
+    @Test
+    void shouldMatchAFileByATitleThatOnlyOneLotHas() throws IOException {
+        PictureFolder folder =
+                folder("ANNAS_oak-table.JPG", "2 zoo tickets.png", "Cake.jpg", "7 candles.jpg", "6.jpg", "Vase.jpg");
+        List<String> titles = List.of(
+                "Anna\u2019s oak table", "Lamp", "2 zoo tickets", "Cake", "cake!", "Vase", "Candles", "7 candles");
+        List<PictureTarget.Lot> lots = IntStream.range(0, titles.size())
+                .mapToObj(i -> new PictureTarget.Lot(String.valueOf(i + 1), null, titles.get(i)))
+                .toList();
+
+        PictureMatches matches = PictureMatches.of(folder, new PictureTarget("evening-1", lots, false));
+
+        assertThat(matches.lotsByFile())
+                .isEqualTo(Map.of(
+                        path.resolve("ANNAS_oak-table.JPG"), List.of("1"),
+                        path.resolve("2 zoo tickets.png"), List.of("3"),
+                        path.resolve("6.jpg"), List.of("6")));
+        assertThat(matches.problems())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .startsWith("7 candles.jpg: not used, because this name fits lots 7, 8;"),
+                        line -> assertThat(line).startsWith("Cake.jpg: not used, because this name fits lots 4, 5;"),
+                        line -> assertThat(line)
+                                .startsWith("Vase.jpg: not used")
+                                .endsWith("lot 6 has 6.jpg"));
     }
 
     @Test

@@ -108,6 +108,23 @@ class PicturesCommandTest {
     }
 
     @Test
+    void shouldGiveAnEditedLotItsPhotoAndDeleteItWithTheLot() throws IOException {
+        PictureNode node = startWebNode();
+        Path quilt = photo(folder.resolve("any.jpg"), 41);
+        photo(photos.resolve("chair.jpg"), 42);
+        sell("--prepare", "--pictures", photos);
+
+        assertThat(run("event", "lot", "sale-1", "--title", "Quilt", "--photo", quilt))
+                .isZero();
+        assertThat(servedWidth(node, "sale-1", "4")).isEqualTo(41);
+        assertThat(run("event", "lot", "sale-1", "--lot", 1, "--photo", folder.resolve("list.csv")))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(run("event", "lot", "sale-1", "--lot", 4, "--remove")).isZero();
+
+        assertThat(recorded("sale-1")).containsOnlyKeys("3");
+    }
+
+    @Test
     void shouldUploadOnlyWhatANodeLacks() throws IOException {
         startWebNode();
         photo(photos.resolve("1.jpg"), 41);

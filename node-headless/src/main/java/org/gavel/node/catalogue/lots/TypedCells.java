@@ -1,0 +1,33 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.Objects;
+import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.PlainText;
+
+/**
+ * Reads what a person types for one lot, with the words that a list's cells may have. A mistake throws an
+ * {@link IllegalArgumentException} that says what to type.
+ */
+public final class TypedCells {
+    private TypedCells() {}
+
+    public static String line(String typed) {
+        return TableHeader.oneLine(typed);
+    }
+
+    public static String lines(String typed) {
+        return PlainText.lines(typed.replace("\r\n", "\n").replace('\t', ' ')).strip();
+    }
+
+    /** Returns an amount such as 12,50, +5 or '$5 each', or 0 for words such as 'no reserve'. */
+    public static long cents(String typed, String currency) {
+        Row.Cell cell = new Row.Cell(line(typed).replaceFirst("^\\+(?=.)", ""), null);
+        return Prices.isEmpty(cell) ? 0 : Money.parse(Prices.withoutUnit(cell).text(), currency);
+    }
+
+    /** Returns a quantity, or 0 if there is no limit. */
+    public static long quantity(String typed) {
+        return Objects.requireNonNullElse(Quantities.parse(line(typed), true), 0);
+    }
+}
