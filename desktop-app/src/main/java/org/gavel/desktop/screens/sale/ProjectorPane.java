@@ -9,6 +9,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.TextAlignment;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.ledger.EventTotals;
@@ -44,18 +45,21 @@ final class ProjectorPane extends VBox {
     /** The code's side is at most this multiple of its share of the width, which leaves room on a 4:3 screen. */
     private static final double CODE_WIDTH_FACTOR = 0.7;
 
+    /** A closing time with a date wraps at this share of the width, which leaves room for the heading. */
+    private static final double CLOSES_SHARE_MAX = 0.24;
+
     private final Pictures pictures;
-    private final Label head = Labels.of("", "room-head");
+    private final FittedLabel head = new FittedLabel("room-head", 1.5, 30);
     private final Label clock = Labels.untruncated("", "room-clock");
-    private final Label title = Labels.of("", "room-title");
+    private final FittedLabel title = new FittedLabel("room-title", 5, 30);
     private final Label price = Labels.untruncated("", "room-price");
     private final Label paddle = Labels.untruncated("", "room-paddle");
     private final Label bidder = Labels.of("", "room-bidder");
     private final Label call = Labels.of("", "room-call");
-    private final Label next = Labels.of("", "room-next");
+    private final FittedLabel next = new FittedLabel("room-next", 2, 50);
     private final ImageView picture = new ImageView();
     private final StackPane frame = new StackPane(picture);
-    private final Label closes = Labels.untruncated("", "room-quiet");
+    private final Label closes = Labels.wrapping("", "room-quiet");
     private final HBox top = new HBox(head, closes, clock);
     private final ProjectorTable table = new ProjectorTable();
     private final ProjectorTotal total = new ProjectorTotal();
@@ -67,9 +71,8 @@ final class ProjectorPane extends VBox {
         getStyleClass().addAll("gavel", "room-screen");
         getStylesheets().add(ProjectorPane.class.getResource("projector.css").toExternalForm());
         price.setId(Ids.Sale.ROOM_PRICE);
-        head.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(head, Priority.ALWAYS);
-        title.setWrapText(true);
+        next.setMinHeight(USE_PREF_SIZE);
         bidder.setWrapText(true);
         picture.setPreserveRatio(true);
         picture.setSmooth(true);
@@ -77,7 +80,10 @@ final class ProjectorPane extends VBox {
         frame.setMinWidth(0);
         VBox.setVgrow(table, Priority.ALWAYS);
         top.getStyleClass().add("room-top");
-        top.setAlignment(Pos.BASELINE_LEFT);
+        top.setAlignment(Pos.CENTER_LEFT);
+        top.setMinHeight(USE_PREF_SIZE);
+        closes.setTextAlignment(TextAlignment.RIGHT);
+        closes.maxWidthProperty().bind(widthProperty().multiply(CLOSES_SHARE_MAX));
         VBox details = new VBox(title, price, new VBox(paddle, bidder), call);
         details.getStyleClass().add("room-told");
         details.setAlignment(Pos.CENTER_LEFT);
@@ -124,15 +130,15 @@ final class ProjectorPane extends VBox {
     }
 
     private void show(ProjectorView view, Image image) {
-        head.setText(ReadingOrder.leftToRight(view.head()));
+        head.setText(view.head());
         closes.setText(view.closes());
         clock.setText(view.clock());
-        title.setText(ReadingOrder.leftToRight(view.title()));
+        title.setText(view.title());
         price.setText(view.price());
         paddle.setText(view.paddle());
         bidder.setText(ReadingOrder.leftToRight(view.name()));
         call.setText(view.call());
-        next.setText(ReadingOrder.leftToRight(view.next()));
+        next.setText(view.next());
         picture.setImage(image);
         Visibility.show(image != null, frame);
         getStyleClass().remove(NO_PICTURE);

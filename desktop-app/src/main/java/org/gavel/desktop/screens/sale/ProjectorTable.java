@@ -36,7 +36,7 @@ final class ProjectorTable extends VBox {
     private static final double PHOTO_ASPECT = 1.5;
     private static final double PHOTO_CORNER = 0.16;
 
-    private final Label caption = Labels.of("", "room-caption");
+    private final FittedLabel caption = new FittedLabel("room-caption", 2, 50);
     private final Label bidderHeading = Labels.untruncated("", "room-caption");
     private final List<LotLine> rows =
             Stream.generate(LotLine::new).limit(ProjectorPage.LINES).toList();
@@ -44,7 +44,6 @@ final class ProjectorTable extends VBox {
 
     ProjectorTable() {
         getStyleClass().addAll("room-card", "room-table");
-        caption.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(caption, Priority.ALWAYS);
         HBox head = new HBox(caption, bidderHeading, priceCell(Labels.untruncated("Price", "room-caption")));
         head.getStyleClass().addAll("room-row", "room-headings");
@@ -83,7 +82,7 @@ final class ProjectorTable extends VBox {
 
     /** @param hasPhotos whether any lot of the sale has a photo, so that every page has a column for them */
     void show(ProjectorPage page, Function<LotInfo, Photo> photos, boolean hasPhotos, long nowMs) {
-        caption.setText(ReadingOrder.leftToRight(page.caption()));
+        caption.setText(page.caption());
         bidderHeading.setText(page.bidderHeading());
         boolean hasClocks = page.lines().stream().anyMatch(line -> !line.clock().isEmpty());
         for (int i = 0; i < rows.size(); i++) {
@@ -110,7 +109,9 @@ final class ProjectorTable extends VBox {
         private final Rectangle corners = new Rectangle();
         private final Region frame = new Pane(picture);
         private final Label number = Labels.untruncated("", "room-cell-lot");
-        private final Label title = Labels.of("", "room-cell-name");
+        /** Below half its size, the beginning of a title is of more use to the room than all of it. */
+        private final FittedLabel title = new FittedLabel("room-cell-name", 2, 50);
+
         private final Label clock = Labels.untruncated("", "room-cell-clock");
         private final Label bidder = Labels.of("", "room-cell-paddle");
         private final Label prefix = Labels.untruncated("", "room-cell-prefix");
@@ -126,9 +127,6 @@ final class ProjectorTable extends VBox {
             setMinHeight(0);
             setPrefHeight(0);
             VBox.setVgrow(this, Priority.ALWAYS);
-            title.setMaxWidth(Double.MAX_VALUE);
-            title.setPrefWidth(0);
-            title.setWrapText(true);
             HBox.setHgrow(title, Priority.ALWAYS);
             picture.setSmooth(true);
             frame.setClip(corners);
@@ -161,7 +159,7 @@ final class ProjectorTable extends VBox {
             pseudoClassStateChanged(QUIET, line.isQuiet());
             pseudoClassStateChanged(LONG, line.lot().title().length() > SHORT_TITLE_CHARS);
             number.setText(ReadingOrder.leftToRight(line.lot().lot()));
-            title.setText(ReadingOrder.leftToRight(line.lot().title()));
+            title.setText(line.lot().title());
             clock.setText(line.clock());
             bidder.setText(ReadingOrder.leftToRight(line.bidder()));
             bidder.setMinWidth(line.lot().isOpen() ? USE_PREF_SIZE : 0); // Only a winner's name may be cut.
