@@ -376,6 +376,6 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
 
     @Override
     public void help() {
-        HelpSheet.show(this);
+        HelpSheet.show(this, front().id());
     }
 }

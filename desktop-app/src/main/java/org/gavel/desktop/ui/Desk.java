@@ -132,6 +132,14 @@ public interface Desk {
         return Optional.ofNullable(chooser.showSaveDialog(window())).map(File::toPath);
     }
 
+    /** Asks which file to open, and returns nothing if the user cancels. */
+    default Optional<Path> chooseFileToOpen(String title, FileChooser.ExtensionFilter... filters) {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(title);
+        chooser.getExtensionFilters().setAll(filters);
+        return Optional.ofNullable(chooser.showOpenDialog(window())).map(File::toPath);
+    }
+
     /** Opens a saved page in the user's browser. */
     default void openInBrowser(Path page) {
         Browser.open(this, page);

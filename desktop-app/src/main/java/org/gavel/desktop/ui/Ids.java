@@ -151,11 +151,16 @@ public final class Ids {
         public static final String SEARCH = "lots-search";
         public static final String LOTS = "lots";
         public static final String LOT_TITLE = "lot-title";
+        public static final String LOT_ADD = "lot-add";
+        public static final String LOT_EDIT = "lot-edit";
+        /** The dialog. A control's ID adds its name, as in lot-editor-start-price. */
+        public static final String LOT_EDITOR = "lot-editor";
 
         public static final String NEW = "new-sale";
         public static final String EMPTY_NEW = "sales-empty-new";
         public static final String FORM = "sale-form";
         public static final String FORM_LIST = "sale-form-list";
+        public static final String FORM_TITLE = "sale-form-title";
         public static final String FORM_LOTS = "sale-form-lots";
         public static final String FORM_UNDERSTOOD = "sale-form-understood";
         public static final String FORM_MESSAGE = "sale-form-message";

@@ -115,6 +115,8 @@ class HostedEventIT {
         host.click("Choose lot list…");
         host.chooseFile("Choose the lot list", list);
         host.awaitText("Picnic hamper");
+        host.awaitFocus("sale-form-title");
+        host.type(title);
         host.click(kind);
         host.click("Add the sale");
         host.awaitText("Get ready");

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import javafx.scene.control.TextField;
 import org.gavel.desktop.screens.sale.SaleForm;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -31,9 +30,9 @@ class SaleFormTest {
             TestWindow.run(() -> studio.app().newAuction());
             studio.press(Ids.Sale.NEW);
             TestWindow.run(() -> ((SaleForm) studio.app().scene().lookup("#" + Ids.Sale.FORM)).read(list));
+            studio.type(Ids.Sale.FORM_TITLE, "Fair");
             studio.press(Ids.Sale.way("silent"));
-            TestWindow.run(
-                    () -> ((TextField) studio.app().scene().lookup("#sale-form-closes")).setText(day + " 21:30"));
+            studio.type("sale-form-closes", day + " 21:30");
             TestWindow.await(
                     "the list is read",
                     () -> !studio.app().scene().lookup("#" + Ids.Sale.FORM_OPEN).isDisabled());

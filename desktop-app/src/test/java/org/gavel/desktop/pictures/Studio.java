@@ -12,6 +12,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.TextInputControl;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
@@ -163,6 +164,12 @@ final class Studio implements AutoCloseable {
 
     void awaitText(String selector, String part) {
         passUntil(part, () -> texts(selector).stream().anyMatch(text -> text.contains(part)));
+    }
+
+    /** Replaces the text of a field as soon as it is on show. */
+    void type(String id, String text) {
+        passUntil("#" + id + " is on show", () -> shows(id));
+        TestWindow.run(() -> window.find(id, TextInputControl.class).setText(text));
     }
 
     /** Presses a button as soon as it is on show and enabled. */

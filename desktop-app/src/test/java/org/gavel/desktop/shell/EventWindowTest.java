@@ -216,6 +216,20 @@ class EventWindowTest {
     }
 
     @Test
+    void shouldListAnOrganisersKeysOutsideTheTechnicalView() {
+        openEvent();
+        TestWindow.run(app::help);
+        assertThat(TestWindow.call(() -> texts("#" + Ids.HELP_SHEET)))
+                .contains("Add a sale", "Going once", "Paid cash")
+                .noneMatch(text -> text.matches("(?i).*(node|ring|election|cluster|glossary).*"));
+        robot.type(KeyCode.ESCAPE);
+
+        open(ScreenId.CLUSTER);
+        TestWindow.run(app::help);
+        awaitText("#" + Ids.HELP_SHEET, "Inspect the node");
+    }
+
+    @Test
     void shouldGiveEachWorkspaceItsOwnRail() {
         assertThat(rail())
                 .containsExactlyInAnyOrder("Cluster", "Auctions", "Timeline", "Charts", "Learn", "Preferences");
@@ -283,6 +297,7 @@ class EventWindowTest {
         awaitText("#bidding-chip", "Bidding open");
 
         TestWindow.run(() -> ((OverviewScreen) app.front()).drop(List.of(list)));
+        type(Ids.Sale.FORM_TITLE, "Live sale");
         press("sale-form-open");
 
         awaitText(

@@ -52,7 +52,7 @@ final class EmptyBoard extends VBox {
         if (inEvent) {
             message.setText(
                     start.isVisible()
-                            ? "No sales yet. Add one from your list of lots, or drop the spreadsheet here."
+                            ? "No sales yet. Add one, or drop your spreadsheet of lots here."
                             : "Waiting for the event…");
         }
     }

@@ -101,7 +101,10 @@ final class OpenSale {
 
     private void started(String saleId) {
         opened = saleId;
-        if (desk.event().isPresent()) {
+        if (!form.hasList()) {
+            page.openLotsTab();
+            changed.run();
+        } else if (desk.event().isPresent()) {
             // The Overview has the next steps: photos, cards and the start.
             preparing = false;
             form = emptyForm();

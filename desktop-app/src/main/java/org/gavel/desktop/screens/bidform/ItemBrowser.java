@@ -147,7 +147,7 @@ public final class ItemBrowser extends VBox {
             }
         }
         if (wanted == grid) {
-            grid.show(matching(all), selectedKey);
+            grid.show(matching(all), selectedKey, total > 0);
         } else {
             table.show(matching(all), selectedKey);
         }

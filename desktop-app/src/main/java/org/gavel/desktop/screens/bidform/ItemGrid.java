@@ -22,7 +22,7 @@ public final class ItemGrid extends ScrollPane {
     private final Consumer<String> onSelect;
     private final Map<ItemView.Section, SectionBox> sections = new EnumMap<>(ItemView.Section.class);
     private final Map<String, ItemCard> cards = new HashMap<>();
-    private final Label nothing = Labels.wrapping("Nothing matches the search or the filter.", "subtle");
+    private final Label nothing = Labels.wrapping("", "subtle");
     private final VBox content = new VBox(nothing);
     private String selected = "";
 
@@ -70,7 +70,9 @@ public final class ItemGrid extends ScrollPane {
                 .toList();
     }
 
-    void show(List<ItemView> items, String selectedKey) {
+    /** @param hasAny whether there are items at all, before the search and the filter */
+    void show(List<ItemView> items, String selectedKey, boolean hasAny) {
+        nothing.setText(hasAny ? "Nothing matches the search or the filter." : "No " + noun + "s yet.");
         cards.keySet().retainAll(items.stream().map(ItemView::key).toList());
         items.forEach(item -> cards.computeIfAbsent(item.key(), this::card)
                 .show(item, item.key().equals(selectedKey)));

@@ -8,7 +8,7 @@ import javafx.scene.input.KeyEvent;
 import org.gavel.desktop.ui.KeyNames;
 
 /** The checkout's commands. None has a plain letter for its key, so that typing a name can never pay a bill. */
-enum CheckoutKey {
+public enum CheckoutKey {
     CASH("Paid cash", KeyCode.F6),
     CARD("Paid by card", KeyCode.F7),
     OTHER("Other", KeyCode.F8),
@@ -29,7 +29,7 @@ enum CheckoutKey {
         this.keys = new KeyCodeCombination(code, modifiers);
     }
 
-    String title() {
+    public String title() {
         return title;
     }
 
@@ -38,7 +38,7 @@ enum CheckoutKey {
     }
 
     /** Returns the key's name as this operating system writes it. */
-    String keyName() {
+    public String keyName() {
         return KeyNames.in(
                 (keys.getCode().isFunctionKey() ? "" : "Ctrl+") + keys.getCode().getName());
     }

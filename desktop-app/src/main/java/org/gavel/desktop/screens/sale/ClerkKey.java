@@ -6,7 +6,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 
 /** The clerk's single-key commands. They are letters, because paddles and amounts are digits. */
-enum ClerkKey {
+public enum ClerkKey {
     GOING('G', "Going once"),
     SOLD('S', "Sold"),
     PASSED('P', "Passed"),
@@ -22,7 +22,12 @@ enum ClerkKey {
         this.title = title;
     }
 
-    char letter() {
+    /** Returns the command's usual name. */
+    public String title() {
+        return title;
+    }
+
+    public char letter() {
         return letter;
     }
 

@@ -2,7 +2,10 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
@@ -13,6 +16,9 @@ import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.ListingTable;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
+import org.kordamp.ikonli.feather.Feather;
+import org.kordamp.ikonli.javafx.FontIcon;
 
 /** A bidder's view of a sale: all lots as cards or a table, and the selected lot with its bid controls. */
 final class LotsPane extends HBox implements SaleTab {
@@ -24,10 +30,15 @@ final class LotsPane extends HBox implements SaleTab {
     private final ItemBrowser browser;
     private final TextField search;
     private final LotDetail card;
+    private final Button add = new Button("Add a lot", new FontIcon(Feather.PLUS));
+    private final Button edit = new Button("Edit", new FontIcon(Feather.EDIT_2));
     private SaleModel sale;
     private String chosen = "";
     /** Whether the selection follows the current lot. It does so until the user selects another lot. */
     private boolean follows = true;
+
+    /** Whether the chosen lot has been shown. One that was just added may not have arrived yet. */
+    private boolean chosenWasShown;
 
     LotsPane(Desk desk, Pictures pictures, Function<String, SaleModel> sales) {
         super();
@@ -47,6 +58,28 @@ final class LotsPane extends HBox implements SaleTab {
         card.prefWidthProperty().bind(widthProperty().multiply(CARD_SHARE));
         getChildren().addAll(browser, card);
         browser.area().addEventFilter(KeyEvent.KEY_PRESSED, this::onListKey);
+        addEditButton(add, Ids.Sale.LOT_ADD, "Add a lot (A)", () -> "");
+        addEditButton(edit, Ids.Sale.LOT_EDIT, "Change or remove the selected lot (F2)", () -> chosen);
+    }
+
+    private void addEditButton(Button button, String id, String help, Supplier<String> number) {
+        button.setId(id);
+        button.setMinWidth(USE_PREF_SIZE);
+        button.setTooltip(new Tooltip(help));
+        button.setOnAction(event -> {
+            if (mayEdit()) {
+                LotEditor.open(desk, sale.info().saleId(), number.get(), this::choose);
+            }
+        });
+        browser.addAction(button);
+    }
+
+    /** All staff of an event may become clerks. */
+    private boolean mayEdit() {
+        return sale != null
+                && !desk.readOnly()
+                && !sale.isOver()
+                && (sale.isClerk() || desk.event().isPresent());
     }
 
     @Override
@@ -70,11 +103,17 @@ final class LotsPane extends HBox implements SaleTab {
         }
         LotRow front = sale.currentLot();
         String before = chosen;
+        if (chosenWasShown && sale.row(chosen) == null) {
+            chosen = "";
+        }
         if (follows && front != null || chosen.isEmpty() && !sale.rows().isEmpty()) {
             chosen = front != null ? front.number() : sale.rows().get(0).number();
         }
-        browser.show(items(), chosen);
         LotRow row = sale.row(chosen);
+        chosenWasShown = row != null;
+        Visibility.show(mayEdit(), add, edit);
+        edit.setDisable(row == null || row.lot().isSold());
+        browser.show(items(), chosen);
         card.setVisible(row != null);
         if (row != null) {
             card.showLot(sale, row, item(row));
@@ -128,6 +167,8 @@ final class LotsPane extends HBox implements SaleTab {
         switch (event.getCode()) {
             case S -> star(chosen);
             case B -> card.focusBid();
+            case A -> add.fire();
+            case F2 -> edit.fire();
             case ESCAPE -> {
                 follows = true;
                 refresh();
@@ -165,6 +206,7 @@ final class LotsPane extends HBox implements SaleTab {
         LotRow front = sale.currentLot();
         follows = front != null && front.number().equals(number);
         chosen = number;
+        chosenWasShown = false;
         refresh();
     }
 

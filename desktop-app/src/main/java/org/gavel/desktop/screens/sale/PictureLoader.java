@@ -70,9 +70,14 @@ final class PictureLoader {
                         : sale.isClerk() || desk.event().isPresent() ? "" : "only a clerk can publish them";
         if (lots == 0) {
             desk.notify(Notice.warning(
-                    "No picture matches a lot",
-                    "Pictures in the folder: " + folder.size()
-                            + ". Name them by lot number, such as 12.jpg or 12a.png."));
+                            "No picture matches a lot",
+                            "Pictures in the folder: " + folder.size()
+                                    + ". Name each by its lot's number, such as 12.jpg, or by a title that only one lot has.")
+                    .withAction(
+                            "Show why",
+                            () -> showProblems(
+                                    "No picture matches a lot",
+                                    folder.problems(sale.info().lots()))));
         } else if (obstacle.isEmpty()) {
             publish(folder);
         } else {

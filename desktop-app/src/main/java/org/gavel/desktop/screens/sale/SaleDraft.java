@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -19,6 +21,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.text.ClockTimes;
 
@@ -32,6 +35,7 @@ final class SaleDraft {
 
     private Path file;
     private LotList list;
+    private List<AuctionInfo> others = List.of();
     private String title = "";
     private SaleWay way = SaleWay.LIVE;
     private String each = "";
@@ -68,7 +72,7 @@ final class SaleDraft {
     }
 
     List<SaleLot> lots() {
-        return list.lots().stream().map(Lot::toSell).toList();
+        return list == null ? List.of() : list.lots().stream().map(Lot::toSell).toList();
     }
 
     // ---------------------------------------------------------------- terms
@@ -130,16 +134,26 @@ final class SaleDraft {
         currency = text.strip();
     }
 
-    /** Returns the typed title, or the file's name if no title was typed. */
-    String titleOrFile() {
-        return !title.isEmpty()
-                ? title
-                : file == null ? "Evening sale" : file.getFileName().toString().replaceFirst("\\.[^.]*$", "");
+    /** Takes note of the auctions that exist, because no two unfinished ones can have the same short name. */
+    void beside(List<AuctionInfo> auctions) {
+        others = auctions;
     }
 
-    /** Derives a short name that is easy to say aloud. */
+    /** Derives a short name that is easy to say aloud. An earlier attempt with this title had the same. */
     private String name() {
-        String plain = Normalizer.normalize(titleOrFile(), Normalizer.Form.NFKD)
+        Set<String> taken = others.stream()
+                .filter(other -> !other.status().isOver() && !other.title().equals(title))
+                .map(AuctionInfo::itemId)
+                .collect(Collectors.toSet());
+        String name = titleAsName();
+        for (char letter = 'b'; taken.contains(name) && letter <= 'z'; letter++) {
+            name = titleAsName() + "-" + letter;
+        }
+        return name;
+    }
+
+    private String titleAsName() {
+        String plain = Normalizer.normalize(title, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]+", "-");
@@ -150,18 +164,21 @@ final class SaleDraft {
 
     /** Returns the first error, or an empty string if the sale can be opened. */
     String firstError() {
-        if (list == null) {
-            return file == null ? "Choose the lot list first." : "The sale can open when the list is in order.";
+        if (list == null && file != null) {
+            return "The sale can open when the list is in order.";
+        }
+        if (title.isEmpty()) {
+            return "Give the sale a title, which the guests will see.";
         }
         try {
-            return Item.ofSale(name(), titleOrFile(), terms()).complaint().orElse("");
+            return Item.ofSale(name(), title, terms()).complaint().orElse("");
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
     }
 
     SaleRequest request() {
-        return SaleRequest.of(name(), titleOrFile(), terms());
+        return SaleRequest.of(name(), title, terms());
     }
 
     private SaleTerms terms() {

@@ -207,6 +207,9 @@ public final class SaleForm extends VBox {
     public void read(Path file) {
         preview.preferResult(false);
         model.open(file);
+        if (title.getText().isBlank()) {
+            title.requestFocus();
+        }
     }
 
     /** Uses the cluster's catalogue as the lot list, so that a sale can be tried without a file. */
@@ -228,6 +231,9 @@ public final class SaleForm extends VBox {
             showMessage("The cluster's catalogue has no items available. Choose your own lot list.", true);
         } else {
             model.use(new LotList(items, List.of()));
+            if (title.getText().isBlank()) {
+                title.setText("Evening sale");
+            }
         }
     }
 
@@ -235,7 +241,6 @@ public final class SaleForm extends VBox {
         LotList list = model.list().orElse(null);
         draft.setList(model.file(), list);
         each.setDisable(draft.hasClosingTime());
-        title.setPromptText(draft.titleOrFile());
         lots.getItems().setAll(list == null ? List.of() : list.lots());
         lots.refresh(); // The currency may have changed.
         List<String> notes = new ArrayList<>(model.notes());
@@ -249,7 +254,11 @@ public final class SaleForm extends VBox {
         }
         String complaint = draft.firstError();
         boolean inFlight = !progress.isEmpty();
-        showMessage(inFlight ? progress : complaint, !inFlight && list != null);
+        showMessage(
+                inFlight ? progress : complaint,
+                !inFlight
+                        && (list != null
+                                || model.file() == null && !title.getText().isBlank()));
         open.setDisable(inFlight || !complaint.isEmpty());
     }
 
@@ -272,6 +281,11 @@ public final class SaleForm extends VBox {
         progress = "";
         refresh();
         showMessage(sentence, true);
+    }
+
+    /** Returns false if the lots are to be added one by one. */
+    public boolean hasList() {
+        return model.list().isPresent();
     }
 
     SaleDraft draft() {

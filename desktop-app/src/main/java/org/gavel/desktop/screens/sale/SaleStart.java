@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -9,13 +10,15 @@ import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.node.catalogue.merge.SaleOpening;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleRequest;
 
 /**
- * Creates a sale in two steps: it starts the sale's group and then sends the lot list. The clerk starts the bidding
+ * Creates a sale in two steps: it starts the sale's group and then sends any lot list. The clerk starts the bidding
  * later, when everyone is present.
  */
 public final class SaleStart {
@@ -43,6 +46,8 @@ public final class SaleStart {
 
     public void start(SaleForm form) {
         desk.feeds().withName(() -> {
+            ClusterStatus status = desk.view().get().market().status();
+            form.draft().beside(status == null ? List.of() : status.auctions());
             String complaint = form.draft().firstError();
             if (!complaint.isEmpty()) { // The closing time may have passed while the form was open.
                 form.failed(complaint);
@@ -92,24 +97,22 @@ public final class SaleStart {
     /** Sends the closing time and the list. A sale that refuses them is ended; one that did not answer is not. */
     private void sendLots(Attempt attempt, String saleId) {
         AuctionHouse house = desk.house();
-        attempt.closing()
-                .map(closing -> house.say(saleId, closing)
-                        .thenCompose(result -> result.accepted()
-                                ? house.say(saleId, attempt.lots())
-                                : CompletableFuture.completedFuture(result)))
-                .orElseGet(() -> house.say(saleId, attempt.lots()))
+        CompletableFuture<Void> closing = attempt.closing()
+                .map(command -> ClerkCommands.require(house, saleId, command))
+                .orElse(CompletableFuture.completedFuture(null));
+        closing.thenCompose(done -> attempt.lots().lots().isEmpty()
+                        ? closing
+                        : ClerkCommands.require(house, saleId, attempt.lots()))
                 .whenCompleteAsync(
-                        (result, failure) -> {
-                            if (failure == null && result.accepted()) {
+                        (done, failure) -> {
+                            if (failure == null) {
                                 onStarted.accept(saleId);
-                            } else if (failure != null && Failures.cause(failure) instanceof NoAnswerException) {
+                            } else if (Failures.cause(failure) instanceof NoAnswerException) {
                                 attempt.form().failed(NO_ANSWER);
                             } else {
                                 desk.notifyFailure(
                                         desk.house().say(saleId, SaleWord.end()), "The empty sale could not be ended");
-                                attempt.form()
-                                        .failed("The sale was not opened: "
-                                                + (failure == null ? result.reason() : Failures.message(failure)));
+                                attempt.form().failed("The sale was not opened: " + Failures.message(failure));
                             }
                         },
                         desk.ui());

@@ -1,17 +1,22 @@
 package org.gavel.desktop.shell.help;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.checkout.CheckoutKey;
+import org.gavel.desktop.screens.sale.ClerkKey;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
+import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.glossary.GlossarySheet;
 
 /** The list of keyboard shortcuts, which F1 and the question mark open. */
@@ -66,6 +71,42 @@ public final class HelpSheet {
                     new Key("B or .", "Black out the full screen"),
                     new Key("Esc", "Leave the full screen")));
 
+    private static final List<Section> EVENT_LEFT = List.of(
+            new Section(
+                    "Overview",
+                    new Key("N", "Add a sale"),
+                    new Key("P", "Print cards"),
+                    new Key("S", "Start bidding"),
+                    new Key("R", "Resume the event")),
+            new Section(
+                    "Lots and guests",
+                    new Key("A / F2", "Add a lot / edit the selected lot"),
+                    new Key("N", "Add a guest, on Guests")),
+            new Section(
+                    "Clerk",
+                    Stream.concat(
+                                    Stream.of(new Key("17 130 Enter", "Paddle 17 bids 130")),
+                                    Stream.of(ClerkKey.values())
+                                            .map(key -> new Key(String.valueOf(key.letter()), key.title())))
+                            .toArray(Key[]::new)));
+    private static final List<Section> EVENT_RIGHT = List.of(
+            new Section(
+                    "Everywhere",
+                    new Key(
+                            Stream.of(ScreenId.OVERVIEW, ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT)
+                                    .map(screen -> String.valueOf(screen.ordinal() + 1))
+                                    .collect(Collectors.joining(" ", "Ctrl+", "")),
+                            "Overview, Sales, Guests, Checkout"),
+                    new Key("Ctrl+F", "Search"),
+                    new Key("F11", "Projector view, from Overview or a sale"),
+                    new Key("Ctrl+ + - 0", "Change or reset the font size"),
+                    new Key("Ctrl+Q", "Close the window, but not the event")),
+            new Section(
+                    "Checkout",
+                    Stream.of(CheckoutKey.values())
+                            .map(key -> new Key(key.keyName(), key.title().replace("…", "")))
+                            .toArray(Key[]::new)));
+
     /** This width gives every shortcut a single line. */
     private static final double WIDTH_EM = 54;
 
@@ -73,17 +114,20 @@ public final class HelpSheet {
 
     private HelpSheet() {}
 
-    /** Opens the list above the current screen. */
-    public static void show(Desk desk) {
+    /** Opens the list above the current screen. An event has the lab's keys only in its technical view. */
+    public static void show(Desk desk, ScreenId front) {
+        boolean forStaff = desk.event().isPresent() && !front.isTechnical();
         GridPane columns = new GridPane();
         columns.getStyleClass().add("help-columns");
         ColumnConstraints half = new ColumnConstraints();
         half.setPercentWidth(HALF_PERCENT);
         columns.getColumnConstraints().addAll(half, half);
         Label note = Labels.of("Single-letter shortcuts are off while you type.", "caption", "help-note");
-        columns.addRow(0, new VBox(column(LEFT), note), column(RIGHT));
+        columns.addRow(0, new VBox(column(forStaff ? EVENT_LEFT : LEFT), note), column(forStaff ? EVENT_RIGHT : RIGHT));
         Overlay sheet = new Overlay(Ids.HELP_SHEET, "Keyboard shortcuts", columns, WIDTH_EM);
-        sheet.addButton("Glossary", () -> GlossarySheet.show(desk));
+        if (!forStaff) {
+            sheet.addButton("Glossary", () -> GlossarySheet.show(desk));
+        }
         sheet.setInitialFocus(sheet.addButton("Close", () -> {}));
         desk.overlays().show(sheet);
     }

@@ -231,6 +231,11 @@ class SaleOnBoardTest extends AuctionsWindow {
         TestWindow.await("the list's summary", () -> window.find(Ids.Sale.FORM_UNDERSTOOD, Label.class)
                 .getText()
                 .startsWith("2 lots, start prices total 25.00"));
+        assertThat(TestWindow.call(this::focused)).isEqualTo(Ids.Sale.FORM_TITLE);
+        assertThat(window.find(Ids.Sale.FORM_OPEN, Button.class).isDisabled())
+                .as("without a title")
+                .isTrue();
+        enterTitle("Spring fair");
         robot.clickOn("#" + Ids.Sale.FORM_OPEN);
         TestWindow.await("the request is sent", () -> house.sales.size() == 1);
         assertThat(house.sales.get(0).request().name()).isEqualTo("spring-fair");
@@ -240,12 +245,17 @@ class SaleOnBoardTest extends AuctionsWindow {
         house.said.get(0).answer().complete(answer(2, "accepted", 0, ""));
     }
 
+    private void enterTitle(String title) {
+        TestWindow.run(() -> window.find(Ids.Sale.FORM_TITLE, TextField.class).setText(title));
+    }
+
     @Test
     void shouldEndANewSaleThatRefusesItsList(@TempDir Path folder) {
         open(false);
         robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
         SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
         TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        enterTitle("Evening");
         Button open = window.find(Ids.Sale.FORM_OPEN, Button.class);
         TestWindow.await("it can be opened", () -> !open.isDisabled());
         TestWindow.run(open::fire);
@@ -265,6 +275,7 @@ class SaleOnBoardTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
         SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
         TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        enterTitle("Evening");
         Button open = window.find(Ids.Sale.FORM_OPEN, Button.class);
         Label message = window.find(Ids.Sale.FORM_MESSAGE, Label.class);
         TestWindow.await("it can be opened", () -> !open.isDisabled());
@@ -292,6 +303,7 @@ class SaleOnBoardTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
         SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
         TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        enterTitle("Evening");
         TestWindow.await("it can be opened", () -> !window.find(Ids.Sale.FORM_OPEN, Button.class)
                 .isDisabled());
         robot.clickOn("#" + Ids.Sale.FORM_OPEN);

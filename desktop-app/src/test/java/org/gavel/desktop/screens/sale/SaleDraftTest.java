@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,10 +24,34 @@ class SaleDraftTest {
         draft.setList(
                 Path.of("Frühlingsfest 2026.xlsx"),
                 new LotList(List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null)), List.of()));
+        draft.title("Frühlingsfest 2026");
     }
 
     @Test
-    void shouldNameTheSaleAfterItsTitleOrItsFile() {
+    void shouldAskForATitleButNotForAList() {
+        draft.title(" ");
+        assertThat(draft.firstError()).startsWith("Give the sale a title");
+
+        draft.title("Raffle");
+        draft.setList(null, null);
+        assertThat(draft.firstError()).isEmpty();
+        assertThat(draft.lots()).isEmpty();
+    }
+
+    @Test
+    void shouldGiveTwoSalesWithSimilarTitlesDifferentNames() {
+        draft.title("Spring auction of 2026, silent");
+        String name = draft.request().name();
+        draft.beside(List.of(new AuctionInfo(
+                name + "-1", 1, name, draft.request().title(), "running", "", List.of(), 0, null, 0, 0, null)));
+        assertThat(draft.request().name()).as("a second attempt").isEqualTo(name);
+
+        draft.title("Spring auction of 2026, live");
+        assertThat(draft.request().name()).isEqualTo(name + "-b");
+    }
+
+    @Test
+    void shouldNameTheSaleAfterItsTitle() {
         assertThat(draft.request().name()).isEqualTo("fruhlingsfest-2026");
         assertThat(draft.request().title()).isEqualTo("Frühlingsfest 2026");
         draft.title("Ёлка");
