@@ -302,7 +302,7 @@ class EventWindowTest {
 
         awaitText(
                 "#sale-form-message",
-                "The connected computers have no room for another sale. Connect another computer, or end a sale first.");
+                "A part of Gavel is not running at the moment. Check the Overview, and try again.");
         assertThat(TestWindow.call(
                         () -> window.find("sale-form-currency", TextField.class).getText()))
                 .isEqualTo("€");

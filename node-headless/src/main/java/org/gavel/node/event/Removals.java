@@ -113,9 +113,6 @@ public final class Removals {
             case SALE_STRANDED ->
                 "A sale is waiting for a computer that has been removed. " + EventSentences.STRANDED_ADVICE;
             case RECONNECTING -> "The computers are reconnecting. Try again in a few seconds.";
-            case NO_ROOM ->
-                "Each sale needs a computer until it has ended. End a sale or add a computer before you remove " + names
-                        + ".";
             case UNFINISHED ->
                 "The event has not confirmed the removal of " + names
                         + ". Check that the other computers are on and connected, and try again.";

@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import java.util.List;
+import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.membership.Membership;
@@ -110,7 +111,24 @@ public final class NodeInspection {
         return inm() != null && !isRingPaused() ? "" : node.api().health().notice();
     }
 
-    // ---------------------------------------------------------------- its auction
+    // ---------------------------------------------------------------- its auctions
+
+    /** Returns all auctions that this node serves. */
+    public List<AuctionGroup> auctions() {
+        return node.auctions().all();
+    }
+
+    /** Returns this node's part in an auction, if it serves that one. */
+    public Optional<AuctionGroup> auction(String auctionId) {
+        return Optional.ofNullable(node.auctions().byAuctionId(auctionId));
+    }
+
+    /** Returns true if this node is a member of a ring and may be given one more auction. */
+    public boolean hasRoom() {
+        return node.auctions().current() == null || isMember() && ringState().sharesNodes();
+    }
+
+    // ---------------------------------------------------------------- the auction that gives it its role
 
     /** Id of the auction that this node serves, or null. */
     public String auctionId() {

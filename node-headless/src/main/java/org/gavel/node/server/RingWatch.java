@@ -1,5 +1,6 @@
 package org.gavel.node.server;
 
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,16 +73,23 @@ final class RingWatch {
             ring.group().lastIndex(), ring.group().committedIndex(), 0, List.of()));
     }
 
-    /** Returns who has a say on an overdue peer: the members of the auction that it shares with this node, or else of the ring. */
+    /** Returns who has a say on an overdue peer: the members of the auctions that it shares with this node, or else of the ring. */
     List<NodeRef> witnesses(NodeRef suspect) {
-        AuctionGroup auction = auctions.current();
         Stream<NodeRef> group;
-        if (auction != null && auction.isMember(suspect.peer())) {
-            group = auction.livingMembers().stream();
+        if (auctions.isMember(suspect.peer())) {
+            group = livingMembers(sharedWith(suspect).sorted(Comparator.comparing(auction -> !auction.isLedBy(suspect))));
         } else {
             group = seat.view() == null ? Stream.empty() : seat.view().nodes().stream().filter(n -> !seat.ring().isDead(n.uid()));
         }
         return group.filter(n -> !context.isSelf(n) && !n.sameStart(suspect)).limit(WITNESSES_MAX).toList();
+    }
+
+    private Stream<AuctionGroup> sharedWith(NodeRef node) {
+        return auctions.all().stream().filter(auction -> auction.isMember(node.peer()));
+    }
+
+    private static Stream<NodeRef> livingMembers(Stream<AuctionGroup> groups) {
+        return groups.flatMap(auction -> auction.livingMembers().stream()).distinct();
     }
 
     /** Acts as a witness: probes the suspect, and tells the asker once this node cannot reach it either. */
@@ -96,9 +104,8 @@ final class RingWatch {
 
     /** The groups remember a verdict after the detector has stopped watching the node. */
     private boolean hasDeclaredDead(NodeRef node) {
-        AuctionGroup auction = auctions.current();
-        if (auction != null && auction.isMember(node.peer())) {
-            return !auction.roster().isLiving(node.peer());
+        if (auctions.isMember(node.peer())) {
+            return sharedWith(node).noneMatch(auction -> auction.roster().isLiving(node.peer()));
         }
         RingGroup ring = seat.ring();
         return ring != null && (ring.isMember(node.peer()) ? ring.isDead(node.uid()) : ring.deadOutside(node.peer()).isPresent());
@@ -126,7 +133,7 @@ final class RingWatch {
         context.watchlist().set(wanted.keySet());
         if (view != null) {
             // An auction may run on nodes that a ring without a quorum cannot admit again.
-            Stream<NodeRef> ofAuction = auctions.current() == null ? Stream.empty() : auctions.current().livingMembers().stream();
+            Stream<NodeRef> ofAuction = livingMembers(auctions.all().stream());
             context.links().relays(Stream.concat(view.nodes().stream(), ofAuction.filter(n -> !view.contains(n.peer()))).toList());
         }
     }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.api.NodeApi;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeContext;
@@ -146,14 +147,12 @@ public final class ServerNode {
         return api.status().summary();
     }
 
-    /** Adds the names of the ring's members and of this node's auction to the index, for use in messages. */
+    /** Adds the names of the ring's members and of this node's auctions to the index, for use in messages. */
     public void addNamesTo(NodeNameIndex names) {
         if (participant.view() != null) {
             participant.view().nodes().forEach(member -> names.learn(member.uid(), member.name()));
         }
-        if (auctions.current() != null) {
-            names.learnAuction(auctions.current().number(), auctions.current().auctionId());
-        }
+        auctions.all().forEach(auction -> names.learnAuction(auction.number(), auction.auctionId()));
     }
 
     /** Returns the ring's catalogue, including sold items, or an empty list while it is unknown. */
@@ -307,9 +306,7 @@ public final class ServerNode {
         /** A slow manager is not worth replacing, because the highest node ID gets that role back. */
         @Override
         public boolean couldReplace(NodeRef node) {
-            NodeRef auctioneer =
-                    auctions.current() == null ? null : auctions.current().auctioneer();
-            return auctioneer != null && auctioneer.sameStart(node);
+            return auctions.all().stream().anyMatch(auction -> auction.isLedBy(node));
         }
 
         @Override
@@ -412,9 +409,14 @@ public final class ServerNode {
         }
 
         @Override
-        public void onCopy() {
-            auctions.current().group().measure(meter);
+        public void onCopy(AuctionGroup auction) {
+            auction.group().measure(meter);
             control.onReplicaAssigned();
+        }
+
+        @Override
+        public void onClientCut(PeerId client) {
+            auctions.onPeerGone(client);
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.EventSettings;
 import org.gavel.node.client.PrintedAddress;
@@ -16,11 +17,12 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
+import org.gavel.node.server.state.RingState;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
@@ -210,21 +212,18 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldStayIfTheSalesNeedItsNodes() {
+    void shouldHandSeveralSalesOverToOneComputer() {
         Laptop first = host(15);
         Laptop second = event.add();
         first.client("robin").start(StartRequest.of("globe", 3_600_000)).join();
         event.world.run(5_000);
-        assertThatThrownBy(() -> Removals.plan(first.house, second.computer()).join())
-                .hasMessageContaining("Each sale needs a computer");
-        first.house.changeEvent(second.computer().setLeaving(true)).join();
-        event.world.run(1_000);
+        first.run(first.plan(second.computer()));
 
-        assertThat(second.handOver()).isEqualTo(ComputerRole.MEMBER);
+        assertThat(second.handOver()).isEqualTo(ComputerRole.DESK);
 
-        first.await("Two computers: if either fails, bidding pauses");
-        assertThat(second.nodes()).allMatch(SimulatedNode::isAlive);
+        first.await(ALONE);
         assertThat(takesABid(first)).isTrue();
+        assertThat(first.client("ada").bid("globe-2", 900_000, null).join().accepted()).isTrue();
     }
 
     @Test
@@ -363,15 +362,42 @@ class HostedEventTest {
         assertThat(house.status().join().auctions().get(0).endsInMs()).isGreaterThan(TimeUnit.DAYS.toMillis(29));
     }
 
-    /** The app recognises this refusal by its code, and tells the organiser to connect another computer. */
-    @Test
-    void shouldRefuseASecondSaleOnOneComputerForLackOfIdleNodes() {
-        AuctionHouse house = host(16).client("robin");
+    private List<String> startSales(Laptop laptop, int count) {
+        AuctionHouse house = laptop.client("robin");
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(number -> house.startSale(SaleRequest.of("sale" + number, "Sale " + number, terms)).join().auctionId())
+                .toList();
+    }
 
-        assertThatThrownBy(() -> house.start(StartRequest.of("globe", 60_000)).join())
+    @Test
+    void shouldKeepSixSalesOnOneComputerThroughAPowerCutAndSpreadThemWhenOthersJoin() {
+        event = new SimulatedEvent(16);
+        Laptop first = event.add();
+        List<String> sales = startSales(first, 6);
+        first.switchOff();
+        first.switchOn();
+        first.await(ALONE);
+        Laptop second = event.add();
+        event.add();
+        second.await(PROTECTED);
+
+        first.switchOff();
+
+        AuctionHouse clerk = second.client("sam");
+        assertThat(sales).allSatisfy(sale -> assertThat(clerk.say(sale, SaleWord.paddle(7, "Ada")).join().accepted()).isTrue());
+    }
+
+    @Test
+    void shouldRefuseASaleBeyondTheLimit() {
+        event = new SimulatedEvent(17);
+        Laptop first = event.add();
+        startSales(first, RingState.SHARED_AUCTIONS_MAX);
+
+        assertThatThrownBy(() -> first.client("robin").start(StartRequest.of("globe", 60_000)).join())
                 .cause()
-                .isInstanceOfSatisfying(RefusedException.class, refusal -> assertThat(refusal.code())
-                        .isEqualTo(RefusalCode.NO_IDLE_NODES));
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("16 unfinished sales at a time; end or cancel one first");
     }
 
     @Test

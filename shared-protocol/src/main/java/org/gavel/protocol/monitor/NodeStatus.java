@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.InjectedFault;
  * @param uid             16 hex digits
  * @param phase           searching, founding, joining, member; bound: it keeps a copy of an auction, searches for that auction's ring, and joins no other
  * @param role            idle, inm, active, follower
- * @param auctionId       the auction it serves, or empty
+ * @param auctionId       the auction it serves, or empty; of several, one that it leads or else the oldest
  * @param view            installed view, as text
  * @param epoch           the ring's epoch as far as known
  * @param inm             uid of the INM that it believes in, or empty
@@ -51,7 +51,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      *
      * @param allowFaults   it accepts injected faults
      * @param heartbeatMs   period of its heartbeats
-     * @param elections     of the ring and, where it serves one, of its auction
+     * @param elections     of the ring and of the auctions that it serves
      * @param link          its link layer
      * @param ringLog       null while it is in no ring
      * @param auctionLog    null while it serves no auction

@@ -23,8 +23,8 @@ public record EventStatus(
         KnownEvent local, String title, EventProfile profile, Optional<EventHealth> health, List<String> problems) {
     private static final Protection CONNECTING = Protection.of(Protection.Kind.CONNECTING);
     private static final Protection STOPPED = Protection.of(Protection.Kind.STOPPED);
-    private static final String NO_ROOM =
-            "The connected computers have no room for another sale. Connect another computer, or end a sale first.";
+    private static final String PARTLY_RUNNING =
+            "A part of Gavel is not running at the moment. Check the Overview, and try again.";
 
     /** Returns the currency of new sales. */
     public String currency() {
@@ -60,7 +60,7 @@ public record EventStatus(
     public Optional<String> explain(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof RefusedException refusal) {
-            return refusal.code() == RefusalCode.NO_IDLE_NODES ? Optional.of(NO_ROOM) : Optional.empty();
+            return refusal.code() == RefusalCode.NO_IDLE_NODES ? Optional.of(PARTLY_RUNNING) : Optional.empty();
         }
         return cause instanceof ClientException && protection().level() == Protection.Level.PAUSED
                 ? alarm()

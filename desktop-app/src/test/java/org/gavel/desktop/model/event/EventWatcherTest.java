@@ -83,7 +83,7 @@ class EventWatcherTest {
                 .isEmpty();
         assertThat(check().explain(new RefusedException(RefusalCode.NO_IDLE_NODES, "any wording"))
                         .orElseThrow())
-                .contains("no room for another sale");
+                .contains("A part of Gavel is not running");
     }
 
     @Test

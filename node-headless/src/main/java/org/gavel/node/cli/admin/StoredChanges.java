@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.gavel.node.server.context.PersistentState;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalChange;
@@ -50,7 +50,7 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
                 for (JournalChange change = reader.next(); change != null; change = reader.next()) {
                     if (change.kind() == JournalChange.Kind.FACT
                             && change.parts().size() > 1) {
-                        PersistentState.auctionIn(change.text(0), change.text(1))
+                        StoredAuctions.auctionIn(change.text(0), change.text(1))
                                 .ifPresent(auction -> auctions.put(auction.getKey(), auction.getValue()));
                     }
                 }
@@ -91,7 +91,7 @@ record StoredChanges(Path file, Consumer<JsonObject> out) {
                         "auctionId",
                         value == null
                                 ? null
-                                : PersistentState.auctionIn(change.text(0), value)
+                                : StoredAuctions.auctionIn(change.text(0), value)
                                         .map(Map.Entry::getValue)
                                         .orElse(null));
             }

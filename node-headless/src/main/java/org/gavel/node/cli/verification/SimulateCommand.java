@@ -36,7 +36,7 @@ public final class SimulateCommand extends BoundedCommand {
     private static final double MINUTES_MAX = 24 * 60;
     private static final int EVENTS_MAX = 1_000_000;
     private static final int SHRINK_RUNS = 400;
-    private static final List<String> NOT_FOR_EVENTS = List.of("--nodes", "--nodes-per-machine", "--auctions", "--clients", "--sales", "--catalogue", "--guests", "--history");
+    private static final List<String> NOT_FOR_EVENTS = List.of("--nodes", "--nodes-per-machine", "--auctions", "--clients", "--sales", "--catalogue", "--guests", "--shared-nodes", "--history");
 
     @Option(names = "--seeds", paramLabel = "A..B", converter = RangeConverter.class, defaultValue = "1..100", description = "the random seeds to run, one run each (default: ${DEFAULT-VALUE})")
     RangeConverter.Range seeds;
@@ -64,6 +64,9 @@ public final class SimulateCommand extends BoundedCommand {
 
     @Option(names = "--guests", description = "add guests who bid through web nodes that crash and who may be blocked, and let all bidders use maximum bids and buy now")
     boolean guests;
+
+    @Option(names = "--shared-nodes", description = "let each node serve several auctions, as in a hosted event")
+    boolean sharedNodes;
 
     @Option(names = "--mode", paramLabel = "MODE", description = {"faults: faults come and go, and the cluster must recover (default)",
         "disasters: most machines are wiped or removed; the cluster may stop, but must neither destroy data nor hide that some is missing",
@@ -149,7 +152,7 @@ public final class SimulateCommand extends BoundedCommand {
         require(threads >= 1 && threads <= Campaign.JOBS_MAX, "--jobs must be 1 to " + Campaign.JOBS_MAX);
         require(history == null || seeds.first() == seeds.last(), "--history needs a single seed, such as --seeds 17, because different runs use the same auction names");
         return new CampaignSettings(seeds.first(), seeds.last(), Math.round(minutes * 60_000), (int) nodes.first(), (int) nodes.last(), auctions, clients, faultNumbers(),
-            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests, mode, secured);
+            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests, mode, secured, sharedNodes);
     }
 
     private List<Integer> faultNumbers() {

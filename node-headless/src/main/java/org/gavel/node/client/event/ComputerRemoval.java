@@ -77,7 +77,6 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales
     private static ComputerRemoval planWhileRunning(Presence presence, List<Computer> all, Computer chosen) {
         List<Computer> others =
                 all.stream().filter(one -> !one.id().equals(chosen.id())).toList();
-        List<Computer> othersOn = others.stream().filter(presence::isUp).toList();
         if (!presence.isWritable() || !presence.sales().stream().allMatch(presence::hasQuorum)) {
             throw new RemovalException(Obstacle.RECONNECTING, List.of(chosen));
         }
@@ -87,9 +86,6 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales
         List<Computer> leaving = others.stream().filter(Computer::leaving).toList();
         if (!leaving.isEmpty()) {
             throw new RemovalException(Obstacle.OTHER_LEAVING, leaving);
-        }
-        if (presence.sales().size() > othersOn.size()) {
-            throw new RemovalException(Obstacle.NO_ROOM, List.of(chosen));
         }
         return new ComputerRemoval(Kind.HAND_OVER, chosen);
     }

@@ -23,7 +23,7 @@ import org.gavel.protocol.wire.ClusterListing;
  * {@link #stoppedNodes}. Last, it waits for {@link #pauseMs}.
  */
 public final class Enrolment {
-    /** A manager and the three nodes of a sale let one computer work alone. */
+    /** A manager and three nodes, which serve all sales, let one computer work alone. */
     public static final int NODES_PER_COMPUTER = 4;
 
     private static final long JOINING_PAUSE_MS = 200;

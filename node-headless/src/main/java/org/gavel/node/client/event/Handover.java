@@ -62,8 +62,6 @@ final class Handover {
                 && presence.missing().isEmpty()
                 && stoppedNodes().stream().noneMatch(presence::isMember)
                 && presence.hasAcceptors(Presence.ACCEPTORS)
-                && staying
-                        >= (long) Presence.ACCEPTORS
-                                * Math.max(1, presence.sales().size());
+                && staying >= Presence.ACCEPTORS;
     }
 }

@@ -19,8 +19,6 @@ public final class RemovalException extends RuntimeException {
         RECONNECTING,
         /** A sale is waiting for a computer that has been removed, so a running one cannot hand over. */
         SALE_STRANDED,
-        /** The other computers have too few nodes for the sales. */
-        NO_ROOM,
         /** The removal was confirmed, but the event did not complete it in time. */
         UNFINISHED
     }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.AuctionStage;
@@ -77,17 +78,21 @@ final class NodeSample {
                         EventMeter.RING,
                         node.isRingPaused() ? 1 : 0,
                         EventMeter.AUCTION,
-                        node.isAuctionPaused() ? 1 : 0));
+                        node.auctions().stream().anyMatch(AuctionGroup::isPaused) ? 1 : 0));
         gauge(
                 "gavel_copies_behind",
                 "Replicas that are unreachable or lack committed entries, as seen by their leader",
                 EventMeter.GROUP,
-                Map.of(EventMeter.RING, behind(node.ringGroup()), EventMeter.AUCTION, behind(node.auctionGroup())));
+                Map.of(EventMeter.RING, behind(node.ringGroup()), EventMeter.AUCTION, logs(node).mapToLong(NodeSample::behind).sum()));
         gauge(
                 "gavel_copy_lag_entries",
                 "Committed entries that the slowest replica lacks, as seen by its leader",
                 EventMeter.GROUP,
-                Map.of(EventMeter.RING, lag(node.ringGroup()), EventMeter.AUCTION, lag(node.auctionGroup())));
+                Map.of(EventMeter.RING, lag(node.ringGroup()), EventMeter.AUCTION, logs(node).mapToLong(NodeSample::lag).max().orElse(0)));
+    }
+
+    private static Stream<ReplicatedGroup> logs(NodeInspection node) {
+        return node.auctions().stream().map(AuctionGroup::group);
     }
 
     private static long behind(ReplicatedGroup group) {

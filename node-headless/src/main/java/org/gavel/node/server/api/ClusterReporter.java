@@ -155,7 +155,7 @@ final class ClusterReporter {
             }
         }
         List<NodeRef> idle =
-                state.idleNodes().stream().filter(health::isReachable).toList();
+                state.availableNodes().stream().filter(health::isReachable).toList();
         List<MachineId> lost = lostMachines.find(reachable);
         return new MachineRisks(context::machineOf, current.view().size(), reachable, idle, lost).find(auctions);
     }

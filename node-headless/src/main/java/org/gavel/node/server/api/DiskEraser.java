@@ -1,5 +1,6 @@
 package org.gavel.node.server.api;
 
+import java.util.HashSet;
 import java.util.Set;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
@@ -44,15 +45,15 @@ public final class DiskEraser {
             return;
         }
         Task task = new Task(ring, ring.state().erasure());
-        AuctionGroup auction = auctions.current();
         // All auctions were freed before the erasure, so a busy one is newer. The node is about to drop any other.
-        if (task.equals(started) || auction != null && !isBusy(ring, auction)) {
+        if (task.equals(started) || !auctions.all().stream().allMatch(auction -> isBusy(ring, auction))) {
             return;
         }
         started = task;
         ring.group().compact();
         watchers.forgetAllButElections();
-        Set<Long> kept = auction == null ? Set.of(Links.RING_GROUP) : Set.of(Links.RING_GROUP, auction.number());
+        Set<Long> kept = new HashSet<>(Set.of(Links.RING_GROUP));
+        auctions.all().forEach(auction -> kept.add(auction.number()));
         PersistentState stored = new PersistentState(context.host().store());
         // A log that was set aside after this erasure belongs to a later event, and waits for the next one.
         if (!stored.hasErased(task.erasure())) {

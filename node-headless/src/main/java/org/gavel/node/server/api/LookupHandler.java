@@ -279,8 +279,8 @@ public final class LookupHandler {
      * Sends the result to a client that tries to attach to a finished auction without a quorum. Returns true if it did.
      */
     public boolean answerAttachWithResult(NodeRef client, long group) {
-        AuctionGroup auction = auctions.current();
-        if (!isFinishedWithoutQuorum(auction) || auction.number() != group) {
+        AuctionGroup auction = auctions.byNumber(group);
+        if (!isFinishedWithoutQuorum(auction)) {
             return false;
         }
         context.links()

@@ -27,14 +27,16 @@ public final class ReplicaReports {
     /** A report is valid for this many heartbeats. It is repeated at every heartbeat. */
     private static final int VALID_BEATS = 3;
 
+    private record Replica(PeerId node, String auctionId) {}
+
     private record Received(NodeRef from, Message.CopyReport content, long atMs) {}
 
     private final NodeContext context;
     private final CurrentRing current;
     private final Auctions auctions;
     private final RingHealth health;
-    /** The latest report of each node. A node serves one auction at a time. */
-    private final Map<PeerId, Received> reports = new HashMap<>();
+    /** The latest report of each replica. */
+    private final Map<Replica, Received> reports = new HashMap<>();
 
     ReplicaReports(NodeContext context, CurrentRing current, Auctions auctions, RingHealth health) {
         this.context = context;
@@ -43,25 +45,25 @@ public final class ReplicaReports {
         this.health = health;
     }
 
-    /** Drops outdated reports, and sends this node's report to the node that answers clients. */
+    /** Drops outdated reports, and sends this node's reports to the node that answers clients. */
     public void beat() {
         NodeRef responder = health.responder();
         long staleMs = context.host().nowMs() - VALID_BEATS * context.settings().heartbeatMs();
         reports.values().removeIf(report -> report.atMs < staleMs);
         if (responder != null && !context.isSelf(responder)) {
-            ownReport().ifPresent(report -> context.links()
-                    .sendUnreliable(responder, auctions.current().number(), report));
+            for (AuctionGroup auction : auctions.all()) {
+                ownReport(auction).ifPresent(report -> context.links().sendUnreliable(responder, auction.number(), report));
+            }
         }
     }
 
     public void onReport(NodeRef from, Message.CopyReport report) {
         if (current.isKnownServer(from.peer())) {
-            reports.put(from.peer(), new Received(from, report, context.host().nowMs()));
+            reports.put(new Replica(from.peer(), report.auctionId()), new Received(from, report, context.host().nowMs()));
         }
     }
 
-    private Optional<Message.CopyReport> ownReport() {
-        AuctionGroup auction = auctions.current();
+    private Optional<Message.CopyReport> ownReport(AuctionGroup auction) {
         boolean unknownToManager = auction != null
                 && current.ring() != null
                 && (auction.isOver()
@@ -82,7 +84,7 @@ public final class ReplicaReports {
 
     private Stream<Received> reports(DirectoryEntry auction) {
         return Stream.concat(
-                        ownReport()
+                        ownReport(auctions.byAuctionId(auction.auctionId()))
                                 .map(report -> new Received(
                                         context.self(), report, context.host().nowMs()))
                                 .stream(),

@@ -9,7 +9,6 @@ import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.node.server.manager.StartArguments;
 import org.gavel.protocol.client.requests.ReplicaState;
-import org.gavel.protocol.client.requests.ReplicaSummary;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
@@ -140,7 +139,7 @@ public final class RequestHandler {
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
-            case SURVIVOR -> reply(client, request, ReplyCode.OK, replicaSummary());
+            case SURVIVOR -> reply(client, request, ReplyCode.OK, replicaSummaries());
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }
@@ -151,9 +150,8 @@ public final class RequestHandler {
 
     private String replicaState(Message.Request request) {
         ReplicaState.Question question = ReplicaState.Question.parse(request.argument());
-        AuctionGroup auction = auctions.current();
+        AuctionGroup auction = auctions.byNumber(question.group());
         boolean knowsMore = auction != null
-                && auction.number() == question.group()
                 && auction.group().committedIndex() > question.knownIndex();
         return (knowsMore
                         ? new ReplicaState(
@@ -163,9 +161,10 @@ public final class RequestHandler {
                 .encode();
     }
 
-    private String replicaSummary() {
-        AuctionGroup auction = auctions.current();
-        return GSON.toJson(auction == null ? ReplicaSummary.NONE : auction.summary(health::isReachable));
+    private String replicaSummaries() {
+        return GSON.toJson(auctions.all().stream()
+                .flatMap(auction -> auction.summary(health::isReachable).stream())
+                .toList());
     }
 
     private void recover(NodeRef client, Message.Request request) {

@@ -44,7 +44,7 @@ enum RequestKind {
     ERASED("erased"),
     /** Asks a node for the committed state of its replica of an auction. Every node answers it. */
     REPLICA("replica"),
-    /** Asks a node whether its auction has lost its quorum, and what its replica contains. Every node answers it. */
+    /** Asks a node which of its auctions have lost their quorum, and what it has of them. Every node answers it. */
     SURVIVOR("survivor"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");

@@ -1,8 +1,10 @@
 package org.gavel.node.server.api;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.protocol.election.ElectionStatus;
@@ -19,14 +21,14 @@ import org.gavel.protocol.ring.RingView;
 final class StatusDetails {
     private StatusDetails() { }
 
-    static NodeStatus.Details of(NodeContext context, CurrentRing current, AuctionGroup auction, FailureDetector detector, LinkCounters counters, FaultHandler faults) {
+    static NodeStatus.Details of(NodeContext context, CurrentRing current, Auctions auctions, FailureDetector detector, LinkCounters counters, FaultHandler faults) {
         List<NodeStatus.ElectionReport> elections = new ArrayList<>();
         if (current.ring() != null) {
             elections.add(election(Links.RING_GROUP, current.ring().election().status()));
         }
-        if (auction != null) {
-            elections.add(election(auction.number(), auction.electionStatus()));
-        }
+        AuctionGroup auction = auctions.current();
+        // A watcher takes the first auction's election for that of the auction in the status.
+        auctions.all().stream().sorted(Comparator.comparing(other -> other != auction)).forEach(one -> elections.add(election(one.number(), one.electionStatus())));
         List<NodeStatus.Doubt> doubts = detector.suspicions().stream().map(s -> new NodeStatus.Doubt(s.peer().uid().toString(), s.why())).toList();
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
             current.ring() == null ? null : log(current.ring().group().status()), auction == null ? null : log(auction.group().status()),

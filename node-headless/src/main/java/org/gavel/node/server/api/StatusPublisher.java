@@ -128,7 +128,7 @@ public final class StatusPublisher {
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(context, current, auction, detector, links.counters(), faults));
+                StatusDetails.of(context, current, auctions, detector, links.counters(), faults));
     }
 
     /** Returns a short summary for the terminal in which the node runs. */

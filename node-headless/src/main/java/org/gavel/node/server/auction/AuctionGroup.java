@@ -176,6 +176,11 @@ public final class AuctionGroup {
         return election.auctioneer();
     }
 
+    /** Returns true if that node is the auctioneer, as far as this node knows. */
+    public boolean isLedBy(NodeRef other) {
+        return auctioneer() != null && auctioneer().sameStart(other);
+    }
+
     public boolean isOver() {
         return replica.isOver();
     }
@@ -226,18 +231,18 @@ public final class AuctionGroup {
         return reachable.committedReport();
     }
 
-    /** Describes this replica to an operator who considers a recovery. */
-    public ReplicaSummary summary(Predicate<NodeRef> isReachable) {
+    /** Describes this replica to an operator who considers a recovery, unless it has received nothing yet. */
+    public Optional<ReplicaSummary> summary(Predicate<NodeRef> isReachable) {
         if (log.committedConfiguration() == null) {
-            return ReplicaSummary.NONE;
+            return Optional.empty();
         }
         if (isOver()) {
-            return ReplicaSummaries.of(replica, ReplicaSummary.Quorum.PRESENT);
+            return Optional.of(ReplicaSummaries.of(replica, ReplicaSummary.Quorum.PRESENT));
         }
         ReplicaSummary.Quorum unlessLost =
                 isAuctioneer() ? ReplicaSummary.Quorum.PRESENT : ReplicaSummary.Quorum.UNKNOWN;
-        return ReplicaSummaries.of(
-                replica, awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost);
+        return Optional.of(ReplicaSummaries.of(
+                replica, awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost));
     }
 
     // ---------------------------------------------------------------- the ring's decisions

@@ -376,6 +376,7 @@ public final class Auctioneer {
                 client.uid(),
                 "disconnected a participant that fell too far behind; it will rejoin and catch up");
         context.links().close(client);
+        node.onClientCut(client.peer());
         context.links()
                 .sendUnreliable(
                         client,

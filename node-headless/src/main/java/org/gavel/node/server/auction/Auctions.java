@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.context.PersistentState;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.context.Strays;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.Configuration;
@@ -26,8 +26,8 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
 /**
- * The auction that this node serves, if any: takes assignments, and leaves when its duty is over. A node serves one
- * auction at a time; its own word on its duty wins (protocol.md section 8).
+ * The auctions that this node serves: it takes assignments, and leaves when a duty is over. A node serves one auction
+ * at a time unless its ring shares its nodes; its own word on its duty wins (protocol.md section 8).
  */
 public final class Auctions {
     /** After this an assignment that no active has confirmed may be left over. */
@@ -58,14 +58,17 @@ public final class Auctions {
         void onChanged();
 
         /** This node has a copy of an auction from now on. */
-        void onCopy();
+        void onCopy(AuctionGroup auction);
+
+        /** One auction has closed the link to a client, which the others use too. */
+        void onClientCut(PeerId client);
     }
 
     private final NodeContext context;
     private final Listener listener;
     private final Map<Long, AuctionGroup> groups = new LinkedHashMap<>();
     private final Map<Long, Boolean> confirmed = new LinkedHashMap<>();
-    private final PersistentState remembered;
+    private final StoredAuctions remembered;
     private final Strays strays;
     private final NoReplicaResponder withoutCopy;
     private long foundation;
@@ -74,7 +77,7 @@ public final class Auctions {
     public Auctions(NodeContext context, Listener listener) {
         this.context = context;
         this.listener = listener;
-        remembered = new PersistentState(context.host().store());
+        remembered = new StoredAuctions(context.host().store());
         strays = new Strays(context);
         withoutCopy = new NoReplicaResponder(context, listener);
     }
@@ -83,9 +86,23 @@ public final class Auctions {
         return strays;
     }
 
-    /** The one that this node serves, or null. */
+    /** Returns the auctions that this node serves, the oldest first. */
+    public List<AuctionGroup> all() {
+        return List.copyOf(groups.values());
+    }
+
+    /** Returns the auction that gives this node its role: one that it leads, or else its oldest, or null. */
     public AuctionGroup current() {
-        return groups.isEmpty() ? null : groups.values().iterator().next();
+        AuctionGroup chosen = null;
+        for (AuctionGroup group : groups.values()) {
+            chosen = chosen == null || group.isAuctioneer() && !chosen.isAuctioneer() ? group : chosen;
+        }
+        return chosen;
+    }
+
+    /** Returns the auction with this group number, or null. */
+    public AuctionGroup byNumber(long number) {
+        return groups.get(number);
     }
 
     /** The foundation of the ring whose auctions this node keeps copies of; 0 if it keeps none. */
@@ -101,9 +118,9 @@ public final class Auctions {
         return groups.values().stream().anyMatch(g -> g.isMember(peer));
     }
 
-    /** True if this node is a follower: its active speaks for it to the INM. */
+    /** True if this node is only a follower: its active speaks for it to the INM. */
     public boolean follows() {
-        return groups.values().stream().anyMatch(g -> g.auctioneer() != null && !g.isAuctioneer());
+        return groups.values().stream().anyMatch(g -> g.auctioneer() != null) && !current().isAuctioneer();
     }
 
     /** Whom this node watches because of its auction. */
@@ -149,7 +166,7 @@ public final class Auctions {
         long logId = assign.acceptors().stream().filter(a -> context.isSelf(a.node())).map(Acceptor::logId).findFirst().orElseGet(context::randomId);
         Configuration base = assign.acceptors().isEmpty() ? null
             : new Configuration(0, 0, assign.acceptors(), GroupMembers.payload(assign.ring()));
-        remembered.enterAuction(foundation, number, logId, assign);
+        remembered.enter(foundation, number, logId, assign);
         AuctionGroup group = new AuctionGroup(context, listener, number, terms, assign.ring(), logId, base, assign.acceptors().isEmpty());
         open(group);
         context.trace("auction", TraceKind.ASSIGNED, number, inm.uid(), "is assigned to " + assign.auctionId());
@@ -159,7 +176,7 @@ public final class Auctions {
 
     /** All that makes this copy is stored before this is: an auction may count on it from then on, though all its nodes lose power. */
     private void acceptOnceStored(NodeRef inm, AuctionGroup group) {
-        remembered.storeTime(group.logId(), group.clock().heardEpoch(), group.clock().heardMs(), () -> {
+        remembered.storeTime(group.number(), group.logId(), group.clock().heardEpoch(), group.clock().heardMs(), () -> {
             if (groups.get(group.number()) == group) {
                 reply(inm, group.number(), new Message.AssignReply(group.auctionId(), true, "", group.logId()));
             }
@@ -169,27 +186,27 @@ public final class Auctions {
     private void open(AuctionGroup group) {
         groups.put(group.number(), group);
         confirmed.put(group.number(), false);
-        listener.onCopy();
+        listener.onCopy(group);
         context.host().schedule(LEFT_OVER_MS, () -> giveUpIfLeftOver(group));
     }
 
-    /** Goes on with the auction whose copy an earlier process of this memory kept. */
+    /** Continues the auctions whose replicas an earlier process has stored. */
     public void resume() {
-        PersistentState.Auction kept = remembered.auction().orElse(null);
-        if (kept == null) {
-            return;
-        }
+        remembered.load().forEach(this::resume);
+    }
+
+    private void resume(StoredAuctions.Auction kept) {
         try {
             foundation = kept.foundation();
             AuctionGroup group = new AuctionGroup(context, listener, kept.number(), terms(kept.terms()), kept.terms().ring(), kept.logId(), null,
                 kept.terms().acceptors().isEmpty());
             if (group.group().configurations().isEmpty()) {
-                remembered.leaveAuction(kept.logId());
+                remembered.discard(kept.logId());
                 close(group, "no longer has a log on this node"); // what it had promised is forgotten: whoever counts on this copy has to hear that it is gone
                 return;
             }
             open(group);
-            group.clock().heard(remembered.timeEpoch(kept.logId(), group.group().lastEpoch()), remembered.timeMs(kept.logId()));
+            group.clock().heard(remembered.timeEpoch(kept, group.group().lastEpoch()), remembered.timeMs(kept));
             group.resume();
         } catch (MalformedException e) {
             throw new IllegalStateException("the terms of " + kept.terms().auctionId() + " were valid when stored but cannot be read: " + e.getMessage(), e);
@@ -211,7 +228,8 @@ public final class Auctions {
     }
 
     private String refusal(Message.Assign assign) {
-        if (!groups.isEmpty()) {
+        RingState ring = listener.lastKnownRingState();
+        if (ring != null && ring.sharesNodes() ? remembered.isFull() : !groups.isEmpty()) {
             return "busy with " + current().auctionId();
         }
         if (assign.inmEpoch() < highestInmEpoch) {
@@ -244,13 +262,13 @@ public final class Auctions {
         groups.remove(group.number());
         confirmed.remove(group.number());
         group.close();
-        remembered.leaveAuction(group.logId());
+        remembered.leave(group.number(), group.logId());
         if (group.group().lastIndex() == 0 || isResultKept(group)) {
             context.host().store().drop(group.number(), () -> { }); // no group has its number again, so nothing else would ever take its place
         } else {
             context.host().store().setAside(group.number(), group.number(), () -> { });
         }
-        context.trace("auction", TraceKind.LEFT, group.number(), context.self().uid(), "is idle again: " + group.auctionId() + " " + why);
+        context.trace("auction", TraceKind.LEFT, group.number(), context.self().uid(), (groups.isEmpty() ? "is idle again: " : "drops a replica: ") + group.auctionId() + " " + why);
         listener.onChanged();
     }
 
@@ -398,7 +416,7 @@ public final class Auctions {
         onRingChanged();
         groups.values().forEach(this::remindOfDeaths);
         List.copyOf(groups.values()).forEach(AuctionGroup::onHeartbeatTick);
-        groups.values().stream().filter(g -> g.machine().state().phase() == AuctionPhase.RUNNING).forEach(g -> remembered.storeTime(g.logId(), g.clock().heardEpoch(), g.clock().heardMs(), () -> { }));
+        groups.values().stream().filter(g -> g.machine().state().phase() == AuctionPhase.RUNNING).forEach(g -> remembered.storeTime(g.number(), g.logId(), g.clock().heardEpoch(), g.clock().heardMs(), () -> { }));
     }
 
     /** A configuration may make a member of one that was found dead before, and is watched already for another duty: no second verdict follows. */

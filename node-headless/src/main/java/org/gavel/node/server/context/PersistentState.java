@@ -1,45 +1,34 @@
 package org.gavel.node.server.context;
 
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.Envelope;
-import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.MessageCodec;
 
 /**
- * What a node stores beside its logs so that it can resume after a restart: its incarnation, the ring that it belongs
- * to and the auction that it serves. An in-memory store holds the same facts and loses them when the process exits.
+ * What a node stores beside its logs so that it can resume after a restart: its incarnation and the ring that it
+ * belongs to. {@link StoredAuctions} has the auctions that it serves. An in-memory store holds the same facts and loses them when the process exits.
  */
 public final class PersistentState {
     private static final String INCARNATION = "life";
     private static final String ADDRESS = "address";
     private static final String MOVED = "moved";
     private static final String RING = "ring";
-    private static final String AUCTION = "auction";
     private static final String DROPPED = "left";
-    private static final String TIME = "time";
     private static final String BOUND = "bound";
     private static final String ERASURES = "erasures";
     /**
      * This many dropped replicas, and erasures, are remembered. A partitioned manager may repeat an old assignment, but
      * none this old.
      */
-    private static final int MAX_LISTED = 32;
+    private static final int MAX_LISTED = 64;
 
-    private static final String SEPARATOR = " ";
+    static final String SEPARATOR = " ";
 
     /** Identifies a replica of a ring's log. */
     public record Ring(long foundation, long logId) {}
-
-    /** Identifies a replica of an auction's log, together with the assignment that created it. */
-    public record Auction(long foundation, long number, long logId, Message.Assign terms) {}
 
     private final Store store;
 
@@ -111,17 +100,11 @@ public final class PersistentState {
         return list(ERASURES).contains(erasure);
     }
 
-    public void enterAuction(long foundation, long number, long logId, Message.Assign terms) {
-        String frame = Base64.getEncoder().encodeToString(new MessageCodec().encode(number, terms));
-        store.storeFact(AUCTION, hex(foundation) + SEPARATOR + hex(logId) + SEPARATOR + frame, () -> {});
-    }
-
     /**
      * Records that the replica is dropped or lost, so that no later process creates another one with the same log ID.
      */
-    public void leaveAuction(long logId) {
+    void storeLeft(long logId) {
         addToList(DROPPED, hex(logId));
-        store.storeFact(AUCTION, null, () -> {});
     }
 
     public boolean hasLeft(long logId) {
@@ -143,65 +126,11 @@ public final class PersistentState {
         return store.fact(key).map(text -> List.of(text.split(SEPARATOR))).orElse(List.of());
     }
 
-    /** Returns the stored auction, even if its log has been lost. */
-    public Optional<Auction> auction() {
-        return store.fact(AUCTION).map(PersistentState::auction);
-    }
-
-    /**
-     * Returns the group number and auction ID in a stored fact, or empty for other facts. Inspection tools use this.
-     */
-    public static Optional<Map.Entry<Long, String>> auctionIn(String key, String value) {
-        return key.equals(AUCTION) && value != null
-                ? Optional.of(auction(value))
-                        .map(stored -> Map.entry(stored.number(), stored.terms().auctionId()))
-                : Optional.empty();
-    }
-
-    private static Auction auction(String text) {
-        String[] parts = text.split(SEPARATOR);
-        byte[] frame = Base64.getDecoder().decode(parts[2]);
-        try {
-            Envelope envelope = new MessageCodec().decode(frame, 0, frame.length);
-            return new Auction(
-                    number(parts[0]), envelope.group(), number(parts[1]), (Message.Assign) envelope.message());
-        } catch (MalformedException e) {
-            throw new IllegalStateException("cannot read this node's stored auction assignment: " + e.getMessage(), e);
-        }
-    }
-
-    /** Stores the auction's current time, because the last entry of its log may be hours old. */
-    public void storeTime(long logId, long epoch, long ms, Runnable onStored) {
-        store.storeFact(TIME, hex(logId) + SEPARATOR + hex(ms) + SEPARATOR + hex(epoch), onStored);
-    }
-
-    /** Returns the stored auction time for this log, or 0 if there is none. */
-    public long timeMs(long logId) {
-        return store.fact(TIME)
-                .map(text -> text.split(SEPARATOR))
-                .filter(parts -> number(parts[0]) == logId)
-                .map(parts -> number(parts[1]))
-                .orElse(0L);
-    }
-
-    /**
-     * Returns the epoch of the leader that supplied the stored auction time.
-     *
-     * @param fallback the result if no epoch is stored, as in data written by an earlier version
-     */
-    public long timeEpoch(long logId, long fallback) {
-        return store.fact(TIME)
-                .map(text -> text.split(SEPARATOR))
-                .filter(parts -> number(parts[0]) == logId && parts.length > 2)
-                .map(parts -> number(parts[2]))
-                .orElse(fallback);
-    }
-
-    private static String hex(long value) {
+    static String hex(long value) {
         return Long.toHexString(value);
     }
 
-    private static long number(String hex) {
+    static long number(String hex) {
         return Long.parseUnsignedLong(hex, 16);
     }
 }

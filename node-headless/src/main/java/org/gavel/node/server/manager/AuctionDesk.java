@@ -87,11 +87,14 @@ public final class AuctionDesk {
 
     /** True if that node is a follower of an auction whose living active answers for it, and names it: one that was only assigned may never get there. */
     public boolean isAnsweredFor(NodeRef node) {
-        DirectoryEntry auction = state().auctionOf(node.uid()).orElse(null);
-        NodeRef active = auction == null ? null : auction.group().activeNode();
-        Message.ActiveReport report = auction == null ? null : reports.get(auction.auctionId());
-        boolean unnamed = report != null && !report.members().contains(node.uid());
-        return active != null && !unnamed && !active.sameStart(node) && lives(active);
+        List<DirectoryEntry> served = state().auctionsOf(node);
+        return served.stream().noneMatch(auction -> auction.group().active().equals(node.uid())) && served.stream().anyMatch(auction -> answersFor(auction, node));
+    }
+
+    private boolean answersFor(DirectoryEntry auction, NodeRef follower) {
+        NodeRef active = auction.group().activeNode();
+        Message.ActiveReport report = reports.get(auction.auctionId());
+        return active != null && (report == null || report.members().contains(follower.uid())) && lives(active);
     }
 
     public Strays strays() {
@@ -216,8 +219,7 @@ public final class AuctionDesk {
             return "epoch " + report.epoch() + " is older than the current epoch " + known;
         }
         boolean another = report.epoch() == known && !isActive(from, auction);
-        String serves = state().auctionOf(from).map(DirectoryEntry::auctionId).orElse(auction.auctionId());
-        return another ? "another node leads epoch " + known : serves.equals(auction.auctionId()) ? null : "the sender serves " + serves;
+        return another ? "another node leads epoch " + known : state().busyElsewhere(from, auction).map(other -> "the sender serves " + other.auctionId()).orElse(null);
     }
 
     /** By its newest report, else by the ring's log, which may have given its place away. */

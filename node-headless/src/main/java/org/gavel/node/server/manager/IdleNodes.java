@@ -1,11 +1,13 @@
 package org.gavel.node.server.manager;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
@@ -14,7 +16,7 @@ import org.gavel.protocol.ring.RingView;
 
 /**
  * Which nodes the INM may give to an auction now: idle in the ring's log, not dead, not picked a moment ago by a command that is still on its way through the log,
- * and not one that has just said no. A node's own word on its duty wins (protocol.md section 8).
+ * and not one that has just said no. A node's own word on its duty wins (protocol.md section 8). Where nodes are shared, they need not be idle.
  */
 final class IdleNodes {
     /** A node that refused an assignment is not asked again before this. */
@@ -37,16 +39,21 @@ final class IdleNodes {
         refusedUntil.clear();
     }
 
-    /** In ring order. */
+    /** Returns the nodes for a new auction: those with the fewest auctions first, and otherwise in ring order. */
     List<NodeRef> free() {
-        List<NodeRef> free = new ArrayList<>(ring.state().idleNodes());
-        free.removeIf(n -> context.isSelf(n) || ring.isDead(n.uid()) || hasRefused(n) || picked.values().stream().anyMatch(p -> p.contains(n)));
+        List<NodeRef> free = new ArrayList<>(ring.state().availableNodes());
+        free.removeIf(n -> context.isSelf(n) || ring.isDead(n.uid()) || hasRefused(n) || !ring.state().sharesNodes() && load(n) > 0);
+        free.sort(Comparator.comparingLong(this::load));
         return free;
     }
 
-    /** Leaves out the suspected nodes, which may be as lost as the ones that they would replace. */
-    List<NodeRef> unsuspected() {
-        return free().stream().filter(n -> !context.watchlist().isDoubted(n)).toList();
+    private long load(NodeRef node) {
+        return ring.state().auctionsOf(node).size() + picked.values().stream().filter(p -> p.contains(node)).count();
+    }
+
+    /** Returns the nodes that may join an auction. A suspected node may be as lost as the one that it would replace. */
+    List<NodeRef> candidatesFor(DirectoryEntry auction) {
+        return free().stream().filter(n -> ring.state().mayJoin(n, auction) && !context.watchlist().isDoubted(n)).toList();
     }
 
     private boolean hasRefused(NodeRef node) {

@@ -317,6 +317,9 @@ public final class ManagerRole {
             RingCommand first = context.database() == null ? new RingCommand.Catalogue(items) : new RingCommand.Connect();
             ring.group().propose(first.toBytes(), 0);
         }
+        if (context.settings().eventTitle() != null && !ring.state().sharesNodes()) {
+            ring.group().propose(new RingCommand.Share().toBytes(), 0);
+        }
         if (!ring.state().founded() && view.size() >= context.settings().founders()) {
             timers.setIfIdle(Timer.FOUNDERS, VIEW_BATCH_MS);
         }

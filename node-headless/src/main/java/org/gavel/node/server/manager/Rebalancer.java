@@ -52,7 +52,7 @@ final class Rebalancer {
                 .nextMove(
                         auction.group().members(),
                         report.active(),
-                        idle.unsuspected(),
+                        idle.candidatesFor(auction),
                         ring.view().nodes())
                 .ifPresent(move -> {
                     long sinceMs = before != null && before.move().equals(move) ? before.sinceMs() : nowMs;

@@ -65,8 +65,9 @@ public final class RecoveryService {
                     + (auction.stage().isOver() ? "is over" : "is running"));
         }
         boolean isFree = ring.state()
-                .auctionOf(node.uid())
-                .filter(other -> !other.auctionId().equals(auction.auctionId()))
+                .view()
+                .member(node.uid())
+                .flatMap(member -> ring.state().busyElsewhere(member.node(), auction))
                 .isEmpty();
         if (!ring.isMember(node) || ring.isDead(node.uid()) || !isFree) {
             throw new IllegalArgumentException(

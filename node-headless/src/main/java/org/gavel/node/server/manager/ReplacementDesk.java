@@ -51,7 +51,7 @@ final class ReplacementDesk {
             waiting.put(auction.auctionId(), new Waiting(active, need));
             return;
         }
-        if (ring.state().auctionOf(active).isEmpty() && !auction.stage().isOver()) {
+        if (ring.state().mayJoin(active, auction) && !auction.stage().isOver()) {
             nameActiveAgain(auction, active); // before anybody else gets a place
             return;
         }
@@ -77,7 +77,7 @@ final class ReplacementDesk {
 
     private void fill(NodeRef active, DirectoryEntry auction, List<NodeRef> present, Message.NeedMember need, boolean nobodyComes) {
         // One that the active has just lost comes last: it may be as lost as before.
-        Map<Boolean, List<NodeRef>> byLost = idle.unsuspected().stream().collect(Collectors.partitioningBy(n -> need.lost().contains(n.uid())));
+        Map<Boolean, List<NodeRef>> byLost = idle.candidatesFor(auction).stream().collect(Collectors.partitioningBy(n -> need.lost().contains(n.uid())));
         List<NodeRef> members = new ArrayList<>(present);
         members.addAll(placement.replacements(members, active, byLost.get(false)));
         members.addAll(placement.replacements(members, active, byLost.get(true)));
@@ -103,7 +103,7 @@ final class ReplacementDesk {
     void nameAgain(DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> members = new ArrayList<>(auction.group().members());
         List<NodeRef> again = ring.view().nodes().stream()
-            .filter(n -> report.members().contains(n.uid()) && ring.state().auctionOf(n.uid()).isEmpty() && !ring.isDead(n.uid())).toList();
+            .filter(n -> report.members().contains(n.uid()) && ring.state().mayJoin(n, auction) && !ring.isDead(n.uid())).toList();
         if (auction.stage().isOver() || again.isEmpty() || idle.isUnderWay(auction.auctionId())) {
             return;
         }
@@ -151,7 +151,7 @@ final class ReplacementDesk {
         List<NodeRef> kept = auction.group().members().stream().filter(m -> !m.sameStart(from)).toList();
         boolean inTheMaking = auction.group().contains(from.uid()) && !report.members().contains(from.uid());
         if (inTheMaking && !idle.isUnderWay(auction.auctionId())) {
-            propose(auction, kept, placement.replacements(kept, report.active(), idle.unsuspected()).stream().limit(1).toList());
+            propose(auction, kept, placement.replacements(kept, report.active(), idle.candidatesFor(auction)).stream().limit(1).toList());
         }
     }
 

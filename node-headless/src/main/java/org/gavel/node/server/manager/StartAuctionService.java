@@ -234,7 +234,9 @@ public final class StartAuctionService {
     }
 
     private boolean claim(RingCommand.Start start) {
-        List<NodeRef> members = placement.firstMembers(idle.free());
+        List<NodeRef> members = ring.view().nodes().stream()
+                .filter(placement.firstMembers(idle.free())::contains)
+                .toList();
         return idle.propose(start.requestId(), members, new RingCommand.Claim(start, members, acceptors(members)));
     }
 
@@ -282,10 +284,10 @@ public final class StartAuctionService {
         return free >= needed
                 ? null
                 : state().startRefusal(start)
-                        .orElse("an auction needs at least " + needed + " idle nodes (1 auctioneer and "
+                        .orElse("an auction needs at least " + needed + (state().sharesNodes() ? " nodes beside the manager" : " idle nodes") + " (1 auctioneer and "
                                 + context.settings().minFollowers() + " followers), but " + free
                                 + (free == 1 ? " is" : " are") + " free; start more nodes"
-                                + (state().auctions().stream().allMatch(DirectoryEntry::freed)
+                                + (state().sharesNodes() || state().auctions().stream().allMatch(DirectoryEntry::freed)
                                         ? ""
                                         : ", or try again when an auction is over"));
     }

@@ -24,7 +24,7 @@ final class AuctionDirectory {
 
     private final Map<String, DirectoryEntry> byId = new LinkedHashMap<>();
     private final Map<String, String> idByRequest = new HashMap<>();
-    private final Map<PeerId, String> idByBusyNode = new HashMap<>();
+    private final Map<PeerId, List<String>> idsByBusyNode = new HashMap<>();
 
     /** Adds or replaces, and forgets what was over first if there are too many. Never one whose nodes still serve it: they learn from here that they may go. */
     void put(DirectoryEntry entry) {
@@ -62,10 +62,10 @@ final class AuctionDirectory {
     }
 
     private void indexNodes() {
-        idByBusyNode.clear();
+        idsByBusyNode.clear();
         for (DirectoryEntry entry : byId.values()) {
             if (entry.isBusy()) {
-                entry.group().members().forEach(node -> idByBusyNode.put(node.peer(), entry.auctionId()));
+                entry.group().members().forEach(node -> idsByBusyNode.computeIfAbsent(node.peer(), peer -> new ArrayList<>()).add(entry.auctionId()));
             }
         }
     }
@@ -78,9 +78,9 @@ final class AuctionDirectory {
         return Optional.ofNullable(idByRequest.get(requestId)).map(byId::get);
     }
 
-    /** The auction that this very start of a node serves. */
-    Optional<DirectoryEntry> byNode(NodeRef node) {
-        return Optional.ofNullable(idByBusyNode.get(node.peer())).map(byId::get);
+    /** Returns the auctions that this incarnation of a node serves, the oldest first. */
+    List<DirectoryEntry> byNode(NodeRef node) {
+        return idsByBusyNode.getOrDefault(node.peer(), List.of()).stream().map(byId::get).toList();
     }
 
     List<DirectoryEntry> all() {

@@ -37,6 +37,9 @@ final class ClaimRules {
 
     /** Why this item cannot be claimed, whoever would serve it; null if it can. */
     String itemRefusal(RingCommand.Start start) {
+        if (ring.sharesNodes() && ring.auctionsRunning().size() >= RingState.SHARED_AUCTIONS_MAX) {
+            return "an event can have " + RingState.SHARED_AUCTIONS_MAX + " unfinished sales at a time; end or cancel one first";
+        }
         CatalogueItem item = ring.item(start.itemId()).orElse(null);
         if (item == null && start.sale() != null) {
             return termsRefusal(start, start.sale());
@@ -99,10 +102,12 @@ final class ClaimRules {
 
     /** Why this node cannot serve {@code auction} (null: a new one); null if it can, or serves it already. */
     private String nodeRefusal(NodeRef node, DirectoryEntry auction) {
-        Optional<DirectoryEntry> other = ring.auctionOf(node);
+        Optional<DirectoryEntry> other = ring.busyElsewhere(node, auction);
         if (other.isPresent()) {
-            return auction != null && other.get().auctionId().equals(auction.auctionId()) ? null
-                    : "node " + node + " is not idle; it serves " + other.get().auctionId();
+            return "node " + node + " is not idle; it serves " + other.get().auctionId();
+        }
+        if (auction != null && !ring.mayJoin(node, auction)) {
+            return null;
         }
         if (!ring.view().contains(node.peer())) {
             return "node " + node + " is not a member of the ring";

@@ -82,7 +82,7 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
         return assignment.item().id();
     }
 
-    /** True while its members may do nothing else. */
+    /** True until its members are freed. */
     public boolean isBusy() {
         return !freed;
     }

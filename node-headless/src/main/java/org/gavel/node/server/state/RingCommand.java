@@ -85,6 +85,12 @@ public sealed interface RingCommand {
         }
     }
 
+    /** From now on a node may serve several auctions at once, as in a hosted event. */
+    record Share() implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) { }
+    }
+
     /** The founding view had enough members: auctions may start from now on. */
     record Founded() implements RingCommand {
         @Override
@@ -319,6 +325,7 @@ public sealed interface RingCommand {
             case "connect" -> new Connect();
             case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));
             case "founded" -> new Founded();
+            case "share" -> new Share();
             case "claim" -> readClaim(in);
             case "elect" -> new Elect(auctionId(in));
             case "activated" -> new Activated(auctionId(in), in.number("epoch"), in.uid("active"),

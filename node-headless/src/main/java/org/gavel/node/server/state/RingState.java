@@ -33,6 +33,9 @@ import org.gavel.protocol.wire.MalformedException;
  * an entry are, it is accepted or rejected with a sentence, never thrown at. Every change of an item compares the auction id.
  */
 public final class RingState implements StateMachine {
+    /** A ring whose nodes are shared runs at most this many auctions, because one computer may have to hold them all. */
+    public static final int SHARED_AUCTIONS_MAX = 16;
+
     private static final int ENTRIES_READ_MAX = AuctionDirectory.OVER_MAX + ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX;
     private static final String MERGING = "this ring is merging with another ring of the cluster; try again in a moment";
 
@@ -52,6 +55,7 @@ public final class RingState implements StateMachine {
     private RingView view = RingView.NONE;
     private boolean founded;
     private boolean dissolved;
+    private boolean sharesNodes;
     private long auctionsStarted;
     private String erasure = "";
 
@@ -107,6 +111,7 @@ public final class RingState implements StateMachine {
             case "discharge" -> external.discharge((RingCommand.Discharge) command, items);
             case "stock" -> once(((RingCommand.Stock) command).requestId(), command, () -> stock((RingCommand.Stock) command));
             case "founded" -> found();
+            case "share" -> share();
             case "claim" -> once(((RingCommand.Claim) command).start().requestId(), command, () -> claim((RingCommand.Claim) command));
             case "refuse" -> once(((RingCommand.Refuse) command).requestId(), command, () -> refuse((RingCommand.Refuse) command));
             case "release" -> once(((RingCommand.Release) command).requestId(), command, () -> release((RingCommand.Release) command));
@@ -192,6 +197,11 @@ public final class RingState implements StateMachine {
     private RingOutcome found() {
         founded = true;
         return RingOutcome.accepted("founded");
+    }
+
+    private RingOutcome share() {
+        sharesNodes = true;
+        return RingOutcome.accepted("share");
     }
 
     private RingOutcome name(RingCommand.Name command) {
@@ -466,14 +476,40 @@ public final class RingState implements StateMachine {
         return ledger.numberOf(requestId) > 0 ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
     }
 
-    /** The auction that this very start of a node serves. */
-    public Optional<DirectoryEntry> auctionOf(NodeRef node) {
+    /** Returns true if a node may serve several auctions at once. */
+    public boolean sharesNodes() {
+        return sharesNodes;
+    }
+
+    /** Returns the auctions that this incarnation of a node serves, the oldest first. */
+    public List<DirectoryEntry> auctionsOf(NodeRef node) {
         return directory.byNode(node);
     }
 
-    /** The auction that a member of the view serves. */
+    /** Returns the auction that gives this incarnation of a node its role: one that it leads, or else its oldest. */
+    public Optional<DirectoryEntry> auctionOf(NodeRef node) {
+        List<DirectoryEntry> served = directory.byNode(node);
+        return served.stream().filter(e -> e.group().active().equals(node.uid())).findFirst().or(() -> served.stream().findFirst());
+    }
+
+    /** Does the same for a member of the view. */
     public Optional<DirectoryEntry> auctionOf(Uid uid) {
-        return view.member(uid).map(Member::node).flatMap(directory::byNode);
+        return view.member(uid).map(Member::node).flatMap(this::auctionOf);
+    }
+
+    /** Returns another auction that keeps a node from serving the given one, which is null for a new auction. */
+    public Optional<DirectoryEntry> busyElsewhere(NodeRef node, DirectoryEntry wanted) {
+        return sharesNodes ? Optional.empty() : auctionOf(node).filter(other -> wanted == null || !other.auctionId().equals(wanted.auctionId()));
+    }
+
+    /** Returns true if the node does not serve the auction, and nothing keeps it from doing so. */
+    public boolean mayJoin(NodeRef node, DirectoryEntry auction) {
+        return auction.group().members().stream().noneMatch(node::sameStart) && busyElsewhere(node, auction).isEmpty();
+    }
+
+    /** Returns the members that can take one more auction, in ring order. The manager is never one of them. */
+    public List<NodeRef> availableNodes() {
+        return view.nodes().stream().filter(n -> !n.uid().equals(view.inm()) && busyElsewhere(n, null).isEmpty()).toList();
     }
 
     /** The duty of a member of the view; an INM that also serves an auction, for want of idle nodes, is called INM. */
@@ -499,7 +535,7 @@ public final class RingState implements StateMachine {
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
             "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson(),
-            "reservedPaddles", paddles.reservedToJson());
+            "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null);
     }
 
     @Override
@@ -519,11 +555,13 @@ public final class RingState implements StateMachine {
         WebState restoredWeb = WebState.fromJson(in.object("web", "the web directory"), restoredLedger.givenNames());
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
+        boolean restoredSharing = in.flagOr("sharesNodes", false);
         String restoredErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");
         auctionsStarted = in.number("auctionsStarted");
         erasure = restoredErasure;
         founded = restoredFounded;
         dissolved = restoredDissolved;
+        sharesNodes = restoredSharing;
         view = restored;
         items.replaceWith(restoredItems);
         directory.replaceAll(entries);

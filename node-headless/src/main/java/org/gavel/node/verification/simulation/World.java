@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.catalogue.store.StoreExecutor;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.protocol.host.Host;
@@ -118,7 +119,7 @@ public final class World {
     private SimulatedNode add(SimulatedHost host, Uid uid, String name, int place, ProcessIdentity process) {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
-            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true, nodesBootstrap, null), settings, nowMs(),
+            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true, nodesBootstrap, settings.eventTitle()), settings, nowMs(),
             database.apply(host), startLagMs);
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));
@@ -201,12 +202,12 @@ public final class World {
 
     /** The living node that serves as the auction's active; null if there is none. */
     public SimulatedNode active(String auctionId) {
-        return nodes.stream().filter(n -> n.isAlive() && n.inside().isActive() && auctionId.equals(n.inside().auctionId())).findFirst().orElse(null);
+        return nodes.stream().filter(n -> n.isAlive() && n.inside().auction(auctionId).filter(AuctionGroup::isAuctioneer).isPresent()).findFirst().orElse(null);
     }
 
     /** Living nodes that serve the auction and are not its active. */
     public List<SimulatedNode> followers(String auctionId) {
-        return nodes.stream().filter(n -> n.isAlive() && auctionId.equals(n.inside().auctionId()) && !n.inside().isActive()).toList();
+        return nodes.stream().filter(n -> n.isAlive() && n.inside().auction(auctionId).filter(auction -> !auction.isAuctioneer()).isPresent()).toList();
     }
 
     /** All living nodes are members of one view that names nobody else, and agree on its INM, which serves. Whose later start is a member stays outside. */
@@ -345,7 +346,7 @@ public final class World {
             NodeStatus status = node.status();
             lines.add(node + " " + status.phase() + ", " + status.role() + (status.auctionId().isEmpty() ? "" : " of " + status.auctionId()) + ", view " + status.view()
                 + ", manager " + status.inm() + ", ring " + log(status.ringLog()) + (status.auction() == null ? "" : ", auction " + log(status.auction())
-                + copies(node) + ", live members " + node.inside().livingAuctionMembers()) + directory(node) + (status.suspicions().isEmpty() ? "" : ", suspects " + status.suspicions())
+                + copies(node)) + directory(node) + (status.suspicions().isEmpty() ? "" : ", suspects " + status.suspicions())
                 + (node.refusal().isEmpty() ? "" : ", refused: " + node.refusal()));
         }
         return lines;
@@ -354,8 +355,12 @@ public final class World {
     /** Whose copies count, as far as this node knows. */
     private static String copies(SimulatedNode node) {
         StringBuilder text = new StringBuilder();
-        node.inside().auctionGroup().configurations().forEach(c -> text.append(", acceptors of ").append(c.index()).append(' ')
-            .append(c.acceptors().stream().map(Acceptor::node).toList()));
+        for (AuctionGroup auction : node.inside().auctions()) {
+            text.append("; ").append(auction.auctionId()).append(" led by ").append(auction.auctioneer());
+            auction.group().configurations().forEach(c -> text.append(", acceptors of ").append(c.index()).append(' ')
+                .append(c.acceptors().stream().map(Acceptor::node).toList()));
+            text.append(", live members ").append(auction.livingMembers());
+        }
         return text.toString();
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
@@ -54,8 +55,7 @@ public final class RecoveryCalls {
                     + " try again in a moment");
         }
         Map<String, List<Answer>> byAuction = replies.bodies().entrySet().stream()
-                .map(reply -> new Answer(reply.getKey(), parse(reply.getValue())))
-                .filter(answer -> answer.replica().auctionId() != null)
+                .flatMap(reply -> parse(reply.getValue()).map(replica -> new Answer(reply.getKey(), replica)))
                 .collect(Collectors.groupingBy(
                         answer -> answer.replica().auctionId(), TreeMap::new, Collectors.toList()));
         return byAuction.values().stream()
@@ -88,10 +88,11 @@ public final class RecoveryCalls {
                 replica.currency());
     }
 
-    private static ReplicaSummary parse(String body) {
+    private static Stream<ReplicaSummary> parse(String body) {
         try {
-            return Optional.ofNullable(GSON.fromJson(body, ReplicaSummary.class))
-                    .orElse(ReplicaSummary.NONE);
+            return Stream.ofNullable(GSON.fromJson(body, ReplicaSummary[].class))
+                    .flatMap(Stream::of)
+                    .filter(replica -> replica != null && replica.auctionId() != null);
         } catch (JsonParseException e) {
             throw new NoAnswerException("a description of a replica cannot be read: " + e.getMessage());
         }

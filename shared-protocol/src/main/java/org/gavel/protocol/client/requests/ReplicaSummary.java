@@ -1,9 +1,8 @@
 package org.gavel.protocol.client.requests;
 
 /**
- * The answer to a {@code survivor} request: what one node's replica of an auction contains, committed or not.
+ * What one node's replica of an auction contains, committed or not. A {@code survivor} request returns a list of these.
  *
- * @param auctionId null if the node has no replica
  * @param lastBid the JSON of the last accepted bid's outcome, or null if the log has none
  */
 public record ReplicaSummary(
@@ -15,8 +14,6 @@ public record ReplicaSummary(
         long bids,
         String lastBid,
         String currency) {
-    public static final ReplicaSummary NONE = new ReplicaSummary(null, "", Quorum.UNKNOWN, 0, 0, 0, null, "");
-
     /** What a node knows about the quorum of its auction. */
     public enum Quorum {
         /** The node is the auctioneer and can commit, or it knows the result, which needs no quorum. */

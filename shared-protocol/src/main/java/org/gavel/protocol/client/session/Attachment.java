@@ -359,7 +359,7 @@ public final class Attachment {
         boolean same = state != State.LOOKING && active != null && newActive.sameStart(active);
         if (!same) {
             giveUp();
-            context.links().watch(newActive);
+            context.auctioneers().acquire(newActive);
         }
         active = newActive;
         group = itsGroup;
@@ -368,16 +368,14 @@ public final class Attachment {
 
     /** What is on its way to it goes to its successor: if it led again, that would come first, as if this client had forgotten its answers. */
     private void giveUp() {
-        if (state == State.ATTACHED || state == State.ATTACHING) {
-            unwatch();
+        if (unwatch()) {
             context.links().close(active);
         }
     }
 
-    private void unwatch() {
-        if (active != null && (state == State.ATTACHING || state == State.ATTACHED)) {
-            context.links().unwatch(active);
-        }
+    /** Returns true if this session was the last one to use the link. */
+    private boolean unwatch() {
+        return (state == State.ATTACHING || state == State.ATTACHED) && context.auctioneers().release(active);
     }
 
     // ---------------------------------------------------------------- time

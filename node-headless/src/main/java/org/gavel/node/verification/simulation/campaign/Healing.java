@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.campaign;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
@@ -87,7 +88,7 @@ final class Healing {
         List<String> problems = new ArrayList<>();
         for (String auctionId : over) {
             state.auction(auctionId).filter(a -> !a.freed()).ifPresent(a -> problems.add(auctionId + " is over (" + a.stage() + "), but its nodes have not been released"));
-            world.livingNodes().stream().filter(n -> auctionId.equals(n.inside().auctionId())).forEach(n -> problems.add(n + " serves " + auctionId + ", which is over"));
+            world.livingNodes().stream().filter(n -> n.inside().auction(auctionId).isPresent()).forEach(n -> problems.add(n + " serves " + auctionId + ", which is over"));
         }
         return problems;
     }
@@ -113,7 +114,7 @@ final class Healing {
     private boolean isEndKnown(DirectoryEntry auction) {
         String auctionId = auction.auctionId();
         return invariants.isOver(auctionId) && (!isExcused(auctionId)
-            || world.livingNodes().stream().anyMatch(n -> auctionId.equals(n.inside().auctionId()) && n.inside().auctionState().phase().isOver()));
+            || world.livingNodes().stream().flatMap(n -> n.inside().auction(auctionId).stream()).anyMatch(replica -> replica.machine().state().phase().isOver()));
     }
 
     private void checkManager(SimulatedNode manager, RingState state, List<String> problems) {
@@ -131,10 +132,10 @@ final class Healing {
             problems.add(auctionId + " (" + auction.stage() + ") has no auctioneer");
             return;
         }
-        long followers = active.inside().livingAuctionMembers().stream().filter(m -> world.followers(auctionId).stream().anyMatch(f -> f.self().sameStart(m))).count();
+        long followers = active.inside().auction(auctionId).orElseThrow().livingMembers().stream().filter(m -> world.followers(auctionId).stream().anyMatch(f -> f.self().sameStart(m))).count();
         // Whoever still answers for a result is idle for the ring, which may not have known it for a node of that auction, and free only later.
-        boolean anyIdle = state.idleNodes().stream().anyMatch(n -> !n.sameStart(manager.self())
-            && world.livingNodes().stream().anyMatch(one -> one.self().sameStart(n) && one.inside().auctionId() == null));
+        boolean anyIdle = state.availableNodes().stream().anyMatch(n -> !n.sameStart(manager.self()) && state.mayJoin(n, auction)
+            && world.livingNodes().stream().anyMatch(one -> one.self().sameStart(n) && one.inside().hasRoom()));
         String wrong = wrongStrength(followers, anyIdle);
         if (wrong != null) {
             problems.add(auctionId + " has " + followers + " followers " + wrong);
@@ -148,12 +149,14 @@ final class Healing {
 
     private void checkDuties(RingState state, List<String> problems) {
         for (SimulatedNode node : world.livingNodes()) {
-            String auctionId = node.inside().auctionId();
-            DirectoryEntry auction = auctionId == null ? null : state.auction(auctionId).orElse(null);
-            boolean lost = auction != null && !auction.stage().isOver() && isExcused(auctionId); // each copy that is left has to stay
-            String problem = auctionId == null || lost ? null : complaint(auction, node);
-            if (problem != null) {
-                problems.add(node + " serves " + auctionId + problem);
+            for (AuctionGroup replica : node.inside().auctions()) {
+                String auctionId = replica.auctionId();
+                DirectoryEntry auction = state.auction(auctionId).orElse(null);
+                boolean lost = auction != null && !auction.stage().isOver() && isExcused(auctionId); // each copy that is left has to stay
+                String problem = lost ? null : complaint(auction, node);
+                if (problem != null) {
+                    problems.add(node + " serves " + auctionId + problem);
+                }
             }
         }
     }

@@ -246,7 +246,7 @@ final class Killer {
             armed.remove(due);
             world.in(due.dice.nextLong(40), () -> {
                 int choice = due.dice.nextInt(3);
-                SimulatedNode victim = any(n -> choice == 0 ? n.inside().isManager() : auctionId.equals(n.inside().auctionId()) && n.inside().isActive() == (choice == 1),
+                SimulatedNode victim = any(n -> choice == 0 ? n.inside().isManager() : n.inside().auction(auctionId).filter(replica -> replica.isAuctioneer() == (choice == 1)).isPresent(),
                     due.dice);
                 coverage.count("met " + due.kind.words(), end(victim, SimulatedNode::kill, due.dice) ? 1 : 0);
             });

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -126,8 +126,8 @@ final class Liveness {
         core = new LastingFaults(world, tolerance, coverage, random.split()).inject();
         endMs = world.nowMs() + REQUESTS_MS;
         excused = world.livingNodes().stream()
-                .map(node -> node.inside().auctionId())
-                .filter(Objects::nonNull)
+                .flatMap(node -> node.inside().auctions().stream())
+                .map(AuctionGroup::auctionId)
                 .distinct()
                 .filter(auctionId -> !tolerance.isAuctionAlive(auctionId, coreNodes()))
                 .toList();
@@ -146,7 +146,7 @@ final class Liveness {
                     .noneMatch(node ->
                             node.isMember() && node.ringState().checkoutDesk().isClosed()));
             seller.step(coreNodes().stream()
-                            .filter(node -> node.inside().auctionId() == null)
+                            .filter(node -> node.inside().hasRoom())
                             .count()
                     >= START_NODES);
             world.run(STEP_MS);
@@ -169,11 +169,10 @@ final class Liveness {
     private Map<String, Boolean> runningAuctions() {
         Map<String, Boolean> running = new LinkedHashMap<>();
         coreNodes().stream()
-                .map(SimulatedNode::inside)
-                .filter(node -> node.auctionId() != null && !excused.contains(node.auctionId()))
-                .filter(node -> node.auctionState().phase() == AuctionPhase.RUNNING)
-                .forEach(node ->
-                        running.put(node.auctionId(), node.auctionState().isSale()));
+                .flatMap(node -> node.inside().auctions().stream())
+                .filter(replica -> !excused.contains(replica.auctionId()))
+                .filter(replica -> replica.machine().state().phase() == AuctionPhase.RUNNING)
+                .forEach(replica -> running.put(replica.auctionId(), replica.machine().state().isSale()));
         return running;
     }
 

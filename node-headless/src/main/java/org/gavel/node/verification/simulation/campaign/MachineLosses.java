@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -118,9 +119,9 @@ final class MachineLosses {
     /** Bids in every spread auction, and returns a view of what has not yet committed without the lost nodes. */
     private Supplier<List<String>> watchProgress(List<SimulatedNode> lost) {
         Map<String, String> unanswered = new LinkedHashMap<>();
-        for (SimulatedNode auctioneer : spread.spreadAuctioneers()) {
-            String auctionId = auctioneer.inside().auctionId();
-            boolean sale = auctioneer.inside().auctionState().isSale();
+        for (AuctionGroup auctioneer : spread.spreadAuctioneers()) {
+            String auctionId = auctioneer.auctionId();
+            boolean sale = auctioneer.machine().state().isSale();
             unanswered.put(auctionId, auctionId + " has not answered a bid");
             bidder.host().execute(() -> command(auctionId, sale).whenComplete((result, failure) -> {
                 unanswered.remove(auctionId); // A call has no timeout here, so it fails only if the auction is over.

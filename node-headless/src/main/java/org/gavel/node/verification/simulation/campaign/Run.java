@@ -56,7 +56,7 @@ public final class Run {
     private Run(RunSpec spec, int recentEvents, Consumer<World> beforehand) {
         this.spec = spec;
         plan = Plan.of(spec);
-        world = new World(spec.seed(), WorldSettings.DEFAULTS.withItems(items()).withFounders(plan.founders()).withLasting(spec.disasters() || plan.isLasting(spec.seed()))
+        world = new World(spec.seed(), (spec.shared() ? WorldSettings.DEFAULTS.asEvent() : WorldSettings.DEFAULTS).withItems(items()).withFounders(plan.founders()).withLasting(spec.disasters() || plan.isLasting(spec.seed()))
             .withExtendWindowMs(spec.seed() % 3 == 0 ? 3_000 : 0).withRecentEvents(recentEvents));
         if (spec.secured()) {
             SimulatedSecurity.secure(world);

@@ -17,14 +17,21 @@ import java.util.stream.Collectors;
  * @param catalogue whether the items are in an external catalogue that is slow and fails
  * @param guests whether guests bid through web nodes, and all bidders also use maxima and buy now
  * @param secured whether the cluster has a passphrase
+ * @param shared whether a node may serve several auctions, as in a hosted event
  */
 public record RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
-                      boolean catalogue, boolean guests, Mode mode, boolean secured) {
+                      boolean catalogue, boolean guests, Mode mode, boolean secured, boolean shared) {
     /** The quiet end of every run. */
     public static final long HEALING_MS = 30_000;
 
     public RunSpec {
         faults = faults == null ? null : List.copyOf(faults);
+    }
+
+    /** Describes a run in which each node serves one auction at most. */
+    public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
+        boolean catalogue, boolean guests, Mode mode, boolean secured) {
+        this(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, false);
     }
 
     /** Leaves it to the seed how nodes share machines. */
@@ -38,23 +45,23 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
     }
 
     RunSpec withDurationMs(long ms) {
-        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
+        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
     }
 
     RunSpec withNodes(int count) {
-        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
+        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
     }
 
     RunSpec withAuctions(int count) {
-        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
+        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
     }
 
     RunSpec withClients(int count) {
-        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue, guests, mode, secured);
+        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
     }
 
     RunSpec withFaults(Collection<Integer> numbers) {
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue, guests, mode, secured);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
     }
 
     boolean disasters() {
@@ -76,6 +83,6 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
         }
         return start + " --nodes " + nodes + " --auctions " + auctions + " --clients "
             + clients + (sales == 0 ? "" : " --sales " + sales) + (nodesPerMachine == 0 ? "" : " --nodes-per-machine " + nodesPerMachine)
-            + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (mode == Mode.FAULTS ? "" : " --mode " + mode) + (secured ? " --secured" : "") + only;
+            + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (shared ? " --shared-nodes" : "") + (mode == Mode.FAULTS ? "" : " --mode " + mode) + (secured ? " --secured" : "") + only;
     }
 }

@@ -57,7 +57,7 @@ final class Tolerance {
             return false;
         }
         boolean ringLives = victim.inside().ringGroup() == null || isRingAlive(victim.inside().foundation(), left);
-        return ringLives && canStillTell(victim, left) && (victim.inside().auctionId() == null || isAuctionAlive(victim.inside().auctionId(), left));
+        return ringLives && canStillTell(victim, left) && victim.inside().auctions().stream().allMatch(replica -> isAuctionAlive(replica.auctionId(), left));
     }
 
     /** Whom a ring has not taken in yet goes over to the next one that it hears, now or when it is back, though a view under way may count its copy. */
@@ -140,7 +140,7 @@ final class Tolerance {
     }
 
     boolean isAuctionAlive(String auctionId, List<SimulatedNode> left) {
-        return survives(left, n -> auctionId.equals(n.inside().auctionId()) ? lasting(n, n.inside().auctionNumber(), n.inside().auctionGroup()) : null);
+        return survives(left, n -> n.inside().auction(auctionId).map(replica -> lasting(n, replica.number(), replica.group())).orElse(null));
     }
 
     /** Null where a node that has ended had not stored this copy yet: it will not bring it back. */

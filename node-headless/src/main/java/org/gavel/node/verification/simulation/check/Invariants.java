@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -29,12 +31,12 @@ public final class Invariants {
         private GroupKey key;
         private long checked;
         private long servingEpoch;
+        private ReplicatedGroup stored;
     }
 
     private static final class Watched {
         private final Tail ring = new Tail();
-        private final Tail auction = new Tail();
-        private ReplicatedGroup stored;
+        private final Map<Long, Tail> auctions = new LinkedHashMap<>();
     }
 
     private final World world;
@@ -50,7 +52,7 @@ public final class Invariants {
     private final LapseCheck lapses = new LapseCheck();
     private final Map<Long, CrossLogCheck> betweenLogs = new HashMap<>();
     /** Who has begun a copy in this step; one that is found on a disk is not begun. */
-    private final Set<Uid> assigned = new HashSet<>();
+    private final Set<Map.Entry<Uid, Long>> assigned = new HashSet<>();
     private final ElectionCost electionCost = new ElectionCost();
     private final SaleReplicaCheck sales = new SaleReplicaCheck(auctions::get, this::complain);
     private final LotTimeCheck saleTime;
@@ -70,7 +72,7 @@ public final class Invariants {
         world.traces(electionCost::traced);
         world.traces(event -> {
             if (event.is(TraceKind.ASSIGNED)) {
-                assigned.add(event.node());
+                assigned.add(Map.entry(event.node(), event.group()));
             }
         });
         DurabilityCheck stored = new DurabilityCheck(auctions::get, this::complain);
@@ -182,22 +184,30 @@ public final class Invariants {
         }
         ReplicatedGroup ring = inside.ringGroup();
         if (ring != null) {
-            compare(node, known.ring, ring, 0);
+            compare(node, known.ring, ring, null);
         }
-        ReplicatedGroup auction = inside.auctionGroup();
-        boolean made = !assigned.isEmpty() && assigned.remove(node.uid());
-        if (auction != null) {
-            compare(node, known.auction, auction, inside.auctionNumber());
-            if (made) {
-                between(known.auction.key).copyMade(inside.auctionId(), node.self(), auction.logId());
+        List<AuctionGroup> served = inside.auctions();
+        for (Iterator<Map.Entry<Long, Tail>> tails = known.auctions.entrySet().iterator(); tails.hasNext();) {
+            Map.Entry<Long, Tail> tail = tails.next();
+            if (served.stream().noneMatch(replica -> replica.number() == tail.getKey())) {
+                compareLast(node, tail.getValue());
+                tails.remove();
             }
-            if (known.stored != auction && node.host().storedGroups().contains(inside.auctionNumber())) {
-                known.stored = auction;
-                between(known.auction.key).copyStored(auction.logId());
-            }
-        } else {
-            compareLast(node, known.auction);
-            known.auction.group = null;
+        }
+        for (AuctionGroup replica : served) {
+            look(node, known.auctions.computeIfAbsent(replica.number(), number -> new Tail()), replica);
+        }
+        assigned.removeIf(made -> made.getKey().equals(node.uid()));
+    }
+
+    private void look(SimulatedNode node, Tail tail, AuctionGroup replica) {
+        compare(node, tail, replica.group(), replica);
+        if (!assigned.isEmpty() && assigned.contains(Map.entry(node.uid(), replica.number()))) {
+            between(tail.key).copyMade(replica.auctionId(), node.self(), replica.logId());
+        }
+        if (tail.stored != replica.group() && node.host().storedGroups().contains(replica.number())) {
+            tail.stored = replica.group();
+            between(tail.key).copyStored(replica.logId());
         }
     }
 
@@ -208,22 +218,22 @@ public final class Invariants {
         }
     }
 
-    private void compare(SimulatedNode node, Tail tail, ReplicatedGroup group, long auctionNumber) {
+    private void compare(SimulatedNode node, Tail tail, ReplicatedGroup group, AuctionGroup auction) {
         if (tail.group != group) {
             compareLast(node, tail);
             tail.group = group;
             tail.checked = 0;
             tail.servingEpoch = 0;
-            tail.key = auctionNumber == 0 ? GroupKey.ring(node.inside().foundation()) : new GroupKey(node.inside().auctionFoundation(), auctionNumber);
-            if (auctionNumber != 0) {
-                name(tail.key, node.inside().auctionId());
+            tail.key = auction == null ? GroupKey.ring(node.inside().foundation()) : new GroupKey(node.inside().auctionFoundation(), auction.number());
+            if (auction != null) {
+                name(tail.key, auction.auctionId());
             }
         }
         if (group.committedIndex() > tail.checked) {
             log(tail.key).compare(node.toString(), group, tail.checked);
             tail.checked = group.committedIndex();
-            if (auctionNumber != 0) {
-                sales.look(node, tail.checked);
+            if (auction != null) {
+                sales.look(node, auction, tail.checked);
             }
         }
         if (group.isServing() && group.epoch() != tail.servingEpoch) {

@@ -89,7 +89,7 @@ final class LimitCheck {
     private void look(SimulatedNode node) {
         limit("links of " + node, node.inside().linkCounters().links(), LINKS_MAX);
         look(node, node.inside().ringGroup());
-        look(node, node.inside().auctionGroup());
+        node.inside().auctions().forEach(replica -> look(node, replica.group()));
     }
 
     private void look(SimulatedNode node, ReplicatedGroup group) {

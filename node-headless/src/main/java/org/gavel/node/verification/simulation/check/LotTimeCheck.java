@@ -2,7 +2,7 @@ package org.gavel.node.verification.simulation.check;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.LotPhase;
@@ -36,16 +36,18 @@ final class LotTimeCheck {
     }
 
     private void afterStep(SimulatedNode node) {
-        NodeInspection inside = node.inside();
-        String saleId = inside.auctionId();
-        if (saleId == null
-                || inside.auctionState() == null
-                || !inside.auctionState().isSale()) {
-            return;
+        for (AuctionGroup replica : node.inside().auctions()) {
+            if (replica.machine().state().isSale()) {
+                look(node, replica);
+            }
         }
+    }
+
+    private void look(SimulatedNode node, AuctionGroup replica) {
+        String saleId = replica.auctionId();
         BiddingPeriod before = periods.get(saleId);
-        boolean serves = node.isAlive() && inside.isActive() && !inside.isAuctionPaused();
-        long epoch = inside.auctionGroup().epoch();
+        boolean serves = node.isAlive() && replica.isAuctioneer() && !replica.isPaused();
+        long epoch = replica.group().epoch();
         if (serves && (before == null || epoch > before.epoch || node == before.active && !before.now)) {
             periods.put(
                     saleId,
@@ -54,7 +56,7 @@ final class LotTimeCheck {
                             epoch,
                             true,
                             world.nowMs(),
-                            inside.auctionGroup().lastIndex()));
+                            replica.group().lastIndex()));
         } else if (!serves && before != null && before.now && node == before.active) {
             periods.put(saleId, new BiddingPeriod(node, before.epoch, false, before.sinceMs, before.lastIndex));
         }

@@ -3,11 +3,11 @@ package org.gavel.node.verification.simulation.check;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.gavel.node.server.NodeInspection;
+import java.util.stream.Stream;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.AuctionPhase;
-import org.gavel.protocol.auction.AuctionState;
 
 /**
  * Checks that auctions resume after a total power cut with the time they had left, because auction time stops while
@@ -39,18 +39,17 @@ public final class ResumeCheck {
 
     /** Records the remaining time of each auction. Call this just before all machines lose power. */
     public void allGoOff() {
-        for (SimulatedNode node : world.livingNodes()) {
-            AuctionState state = node.inside().isActive() ? node.inside().auctionState() : null;
-            if (state != null && state.phase() == AuctionPhase.RUNNING) {
+        for (AuctionGroup replica : livingReplicas().toList()) {
+            if (replica.isAuctioneer() && replica.machine().state().phase() == AuctionPhase.RUNNING) {
                 // An isolated former auctioneer may still believe it is the leader, but its auction time has stopped.
                 Remaining left = new Remaining(
-                        node.inside().auctionGroup().epoch(),
+                        replica.group().epoch(),
                         world.nowMs(),
-                        leftMs(node),
-                        mostLeftMs(node),
-                        !node.inside().isAuctionPaused() && !hasSuccessor(node));
+                        leftMs(replica),
+                        mostLeftMs(replica),
+                        !replica.isPaused() && !hasSuccessor(replica));
                 expected.merge(
-                        node.inside().auctionId(),
+                        replica.auctionId(),
                         left,
                         (one, other) -> one.atMs == other.atMs && one.epoch > other.epoch ? one : other);
             }
@@ -58,58 +57,60 @@ public final class ResumeCheck {
     }
 
     /** A deposed auctioneer hears its followers again a moment before it learns that a successor has used up time. */
-    private boolean hasSuccessor(SimulatedNode auctioneer) {
-        NodeInspection own = auctioneer.inside();
-        return world.livingNodes().stream()
-                .map(SimulatedNode::inside)
-                .anyMatch(other -> own.auctionId().equals(other.auctionId())
-                        && other.auctionGroup().lastEpoch() > own.auctionGroup().epoch());
+    private boolean hasSuccessor(AuctionGroup own) {
+        return livingReplicas().anyMatch(other -> own.auctionId().equals(other.auctionId()) && other.group().lastEpoch() > own.group().epoch());
+    }
+
+    private Stream<AuctionGroup> livingReplicas() {
+        return world.livingNodes().stream().flatMap(node -> node.inside().auctions().stream());
     }
 
     /**
      * Returns the remaining time. Entries that an isolated auctioneer appended may be committed later, so their times
      * count.
      */
-    private static long leftMs(SimulatedNode auctioneer) {
-        return auctioneer.inside().auctionState().standing().endsAtMs()
+    private static long leftMs(AuctionGroup replica) {
+        return replica.machine().state().standing().endsAtMs()
                 - Math.max(
-                        auctioneer.inside().auctionTimeMs(),
-                        auctioneer.inside().auctionGroup().lastTimeMs());
+                        replica.clock().nowMs(),
+                        replica.group().lastTimeMs());
     }
 
     /**
      * An auctioneer that receives but cannot send keeps its clock running, although nothing commits. While it has
      * uncommitted entries, its followers may therefore know only the time of the last committed one.
      */
-    private static long mostLeftMs(SimulatedNode auctioneer) {
-        NodeInspection inside = auctioneer.inside();
+    private static long mostLeftMs(AuctionGroup replica) {
         boolean hasUncommitted =
-                inside.auctionGroup().lastIndex() > inside.auctionGroup().committedIndex();
+                replica.group().lastIndex() > replica.group().committedIndex();
         return hasUncommitted
-                ? inside.auctionState().standing().endsAtMs()
-                        - inside.auctionState().timeMs()
-                : leftMs(auctioneer);
+                ? replica.machine().state().standing().endsAtMs()
+                        - replica.machine().state().timeMs()
+                : leftMs(replica);
     }
 
     private void afterStep(SimulatedNode node) {
-        Remaining before =
-                expected.isEmpty() || !node.isAlive() || !node.inside().isActive()
-                        ? null
-                        : expected.get(node.inside().auctionId());
+        if (!expected.isEmpty() && node.isAlive()) {
+            node.inside().auctions().stream().filter(AuctionGroup::isAuctioneer).forEach(replica -> look(node, replica));
+        }
+    }
+
+    private void look(SimulatedNode node, AuctionGroup replica) {
+        Remaining before = expected.get(replica.auctionId());
         if (before == null || before.atMs == world.nowMs()) {
             return;
         }
-        expected.remove(node.inside().auctionId());
+        expected.remove(replica.auctionId());
         resumed++;
-        if (node.inside().auctionState().phase() != AuctionPhase.RUNNING) {
+        if (replica.machine().state().phase() != AuctionPhase.RUNNING) {
             return;
         }
-        long leftMs = leftMs(node);
+        long leftMs = leftMs(replica);
         boolean tooLate = before.certain && leftMs < before.leftMs - (world.nowMs() - node.startedAtMs()) - SLACK_MS;
         if (tooLate || leftMs > before.mostLeftMs + TIME_GAINED_MAX_MS) {
             throw new Violation(
                     InvariantNames.ALL_GOES_ON,
-                    node.inside().auctionId() + " had " + before.leftMs
+                    replica.auctionId() + " had " + before.leftMs
                             + " ms left when all machines lost power, but resumes with " + leftMs);
         }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
@@ -100,16 +101,16 @@ final class SaleReplicaCheck implements OperationObserver {
     // ---------------------------------------------------------------- nodes
 
     /** Checks a node that has applied more of its auction's log. */
-    void look(SimulatedNode node, long committedIndex) {
-        AuctionState state = node.inside().auctionState();
+    void look(SimulatedNode node, AuctionGroup replica, long committedIndex) {
+        AuctionState state = replica.machine().state();
         ReferenceSale model =
-                state != null && state.isSale() ? model(node.inside().auctionId()) : null;
+                state != null && state.isSale() ? model(replica.auctionId()) : null;
         String expected = model == null ? null : model.digestAt(committedIndex);
         if (expected != null && !expected.equals(SaleDigest.of(state.snapshot()))) {
             throw new Violation(
                     InvariantNames.SALE_COPIES,
                     node + " has at number " + committedIndex + " of "
-                            + node.inside().auctionId() + "\n" + SaleDigest.of(state.snapshot())
+                            + replica.auctionId() + "\n" + SaleDigest.of(state.snapshot())
                             + "\nbut it should be\n" + expected);
         }
     }

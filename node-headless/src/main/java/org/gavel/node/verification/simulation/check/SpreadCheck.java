@@ -21,7 +21,7 @@ public final class SpreadCheck {
     }
 
     /** Returns the auctioneers of the running auctions that should survive the loss of any one machine. */
-    public List<SimulatedNode> spreadAuctioneers() {
+    public List<AuctionGroup> spreadAuctioneers() {
         return auctioneers().filter(SpreadCheck::isSpread).toList();
     }
 
@@ -29,37 +29,36 @@ public final class SpreadCheck {
     public List<String> problems() {
         return auctioneers()
                 .filter(auctioneer -> !isSpread(auctioneer) && couldBeSpread(auctioneer))
-                .map(auctioneer -> "the acceptors of " + auctioneer.inside().auctionId()
+                .map(auctioneer -> "the acceptors of " + auctioneer.auctionId()
                         + " are not on three machines: "
-                        + auctioneer.inside().auctionGroup().committedConfiguration().acceptors().stream()
+                        + auctioneer.group().committedConfiguration().acceptors().stream()
                                 .map(acceptor -> acceptor.node() + " on " + machineOf(acceptor))
                                 .toList())
                 .toList();
     }
 
-    private Stream<SimulatedNode> auctioneers() {
+    private Stream<AuctionGroup> auctioneers() {
         return world.livingNodes().stream()
-                .filter(node -> node.inside().isActive()
-                        && !node.inside().isAuctionPaused()
-                        && node.inside().auctionState().phase() == AuctionPhase.RUNNING);
+                .flatMap(node -> node.inside().auctions().stream())
+                .filter(replica -> replica.isAuctioneer() && !replica.isPaused() && replica.machine().state().phase() == AuctionPhase.RUNNING);
     }
 
-    private static boolean isSpread(SimulatedNode auctioneer) {
-        Configuration committed = auctioneer.inside().auctionGroup().committedConfiguration();
+    private static boolean isSpread(AuctionGroup auctioneer) {
+        Configuration committed = auctioneer.group().committedConfiguration();
         return areEnough(committed.acceptors().stream().map(SpreadCheck::machineOf));
     }
 
-    private boolean couldBeSpread(SimulatedNode auctioneer) {
-        String auctionId = auctioneer.inside().auctionId();
+    private boolean couldBeSpread(AuctionGroup auctioneer) {
+        String auctionId = auctioneer.auctionId();
         return areEnough(world.livingNodes().stream()
-                .filter(node -> auctionId.equals(node.inside().auctionId()) || isIdle(node))
+                .filter(node -> node.inside().auction(auctionId).isPresent() || isAvailable(node))
                 .map(SimulatedNode::machine));
     }
 
-    private static boolean isIdle(SimulatedNode node) {
+    private static boolean isAvailable(SimulatedNode node) {
         return node.inside().isMember()
                 && !node.inside().isManager()
-                && node.inside().auctionId() == null;
+                && node.inside().hasRoom();
     }
 
     private static String machineOf(Acceptor acceptor) {

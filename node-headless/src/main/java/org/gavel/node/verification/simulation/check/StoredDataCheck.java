@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.RingState;
@@ -115,9 +116,9 @@ public final class StoredDataCheck {
                 disk.ring = inside.foundation();
             });
         }
-        if (inside.auctionId() != null) {
-            disk.auctionIds.put(inside.auctionNumber(), inside.auctionId());
-            lastCommitted(node, inside.auctionNumber(), inside.auctionGroup())
+        for (AuctionGroup replica : inside.auctions()) {
+            disk.auctionIds.put(replica.number(), replica.auctionId());
+            lastCommitted(node, replica.number(), replica.group())
                     .ifPresent(held -> disk.logs.put(held.group(), held));
         }
     }

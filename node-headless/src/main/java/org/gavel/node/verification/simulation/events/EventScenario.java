@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
@@ -32,7 +33,7 @@ public final class EventScenario {
     /** Five computers can lose two, and more would only make a run slower. */
     private static final int COMPUTERS_MAX = 5;
 
-    private static final int SALES_MAX = 2;
+    private static final int SALES_MAX = 6;
 
     /** What can happen, with its relative frequency. */
     private enum Step {
@@ -84,7 +85,7 @@ public final class EventScenario {
 
     /** Returns the settings with which an event starts its nodes. */
     public static WorldSettings settings() {
-        return WorldSettings.DEFAULTS.withLasting(true).withFounders(Enrolment.NODES_PER_COMPUTER);
+        return WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(Enrolment.NODES_PER_COMPUTER);
     }
 
     /** Returns how many steps fit into this much simulated time. */
@@ -92,12 +93,13 @@ public final class EventScenario {
         return (int) Math.max(1, durationMs / STEP_MS);
     }
 
-    /** Creates the event on one computer, opens a sale, and lets up to three more computers join. */
+    /** Creates the event on one computer, opens up to four sales, and lets up to three more computers join. */
     public void begin() {
         SplittableRandom random = random(0);
         SimulatedComputer first = venue.add(random);
-        if (!venue.await(first::isStaying, JOIN_MS) || !sales.start(first)) {
-            throw new Violation(InvariantNames.EVENT_SETTLES, "the first computer could not open a sale");
+        if (!venue.await(first::isStaying, JOIN_MS)
+                || !LongStream.rangeClosed(0, Math.floorMod(seed, 4)).allMatch(sale -> sales.start(first))) {
+            throw new Violation(InvariantNames.EVENT_SETTLES, "the first computer could not open its sales");
         }
         protection.requireBids(first, "a sale has opened, but");
         for (int joins = 1 + random.nextInt(3); joins > 0; joins--) {

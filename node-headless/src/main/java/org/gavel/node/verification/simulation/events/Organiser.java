@@ -9,6 +9,7 @@ import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.RemovalException;
 import org.gavel.node.client.event.StrandedSales;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.client.AuctionInfo;
@@ -62,9 +63,9 @@ final class Organiser {
     private boolean hasOpenedOnARunningComputer(String sale) {
         return venue.computers(SimulatedComputer::canTalk).stream()
                 .flatMap(computer -> computer.nodes().stream())
-                .anyMatch(node -> node.isAlive()
-                        && sale.equals(node.inside().auctionId())
-                        && node.inside().auctionGroup().lastIndex() >= sales.openedAtIndex(sale));
+                .filter(SimulatedNode::isAlive)
+                .flatMap(node -> node.inside().auction(sale).stream())
+                .anyMatch(replica -> replica.group().lastIndex() >= sales.openedAtIndex(sale));
     }
 
     private boolean isSensible(ComputerRemoval removal) {

@@ -11,6 +11,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.node.verification.simulation.events.SimulatedComputer.Report;
@@ -82,8 +83,9 @@ final class ProtectionCheck {
 
     private static long replicas(SimulatedComputer computer) {
         return computer.nodes().stream()
-                .filter(node -> node.isAlive() && node.inside().auctionId() != null)
-                .count();
+                .filter(SimulatedNode::isAlive)
+                .mapToLong(node -> node.inside().auctions().size())
+                .sum();
     }
 
     /** Checks the reports that have had time to notice everything. */
