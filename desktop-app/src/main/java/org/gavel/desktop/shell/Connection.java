@@ -19,6 +19,7 @@ import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.WebDirectory;
@@ -110,10 +111,26 @@ final class Connection implements Feeds {
         if (event != null) {
             event.update(feed.house(), view, directory);
             KnownEvent known = event.status().local();
-            if (pending == 0 && !known.bind().equals(settings.bind())) {
+            if (pending == 0 && event.isForgotten()) {
+                leaveEvent();
+            } else if (pending == 0 && (event.takeErasure() || !known.bind().equals(settings.bind()))) {
+                // Every screen starts afresh with a new feed, so none keeps an erased name.
                 connectTo(known, () -> {});
             }
         }
+    }
+
+    /** Drops the passphrase and all that the screens know of an event that this computer has deleted. */
+    private void leaveEvent() {
+        desk.notify(Notice.of(event.status().title(), "This computer no longer has the event."));
+        event = null;
+        desk.past().leave();
+        FeedSettings without = settings.withCluster(FeedSettings.CLUSTER).withWords(null);
+        settings = without;
+        open(() -> source.live(without), () -> {
+            desk.open(ScreenId.CLUSTER);
+            desk.findClusters();
+        });
     }
 
     /** Lets the feed start its own work. Call it once the window is visible. */

@@ -20,7 +20,9 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.LocalNetwork;
+import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.overview.OverviewScreen;
 import org.gavel.desktop.testing.CssWarnings;
@@ -32,6 +34,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
@@ -104,7 +107,7 @@ class EventWindowTest {
 
     private void awaitOverview() {
         awaitText("#overview-protection", "Protected: any one computer may fail");
-        awaitText("#ready-computers-detail", "3 computers are connected");
+        awaitText("#overview-computers", "Desk 3");
     }
 
     private List<String> rail() {
@@ -321,6 +324,66 @@ class EventWindowTest {
         press("start-bidding-1");
         await("both commands", () -> event.calls.size() == 2);
         assertThat(event.calls).containsExactly("silent-1 " + SaleAction.CLERK, "silent-1 " + SaleAction.BEGIN);
+    }
+
+    private void choose(String item) {
+        TestWindow.run(() -> window.find("event-menu", MenuButton.class).getItems().stream()
+                .filter(one -> item.equals(one.getId()))
+                .findFirst()
+                .orElseThrow()
+                .fire());
+    }
+
+    @Test
+    void shouldFollowTheEveningAndStillOfferThePreparation() {
+        event.put("silent-1", "Silent sale", SampleSale.waiting("silent", 3, SampleSale.ME));
+        openEvent();
+        awaitText("#ready-selling-detail", "Bidding is open");
+        awaitText("#ready-head", "The evening");
+
+        press("ready-other");
+
+        awaitText("#ready-computers-detail", "3 computers are connected");
+    }
+
+    @Test
+    void shouldEraseTheNamesNameAMissedComputerAndDropTheNamesFromTheScreens() {
+        event.books.append(event.books.ledger().changes().name(1, "Ada"), "");
+        openEvent();
+        choose("event-erase-item");
+        awaitText("#erase-names-save", "Save the results first…");
+        press(Ids.yes(EndingDialogs.ERASE));
+        await("the outcome", () -> texts(".gavel").stream().anyMatch(text -> text.startsWith("Gavel did not reach Desk 2.")));
+
+        TestWindow.run(() -> event.books.append(event.books.ledger().changes().name(1, "Guest A"), ""));
+
+        await("a new connection", () -> event.opened.size() == 2);
+        assertThat(event.calls).containsExactly("erase " + FakeEvent.NAME);
+    }
+
+    @Test
+    void shouldDropThePassphraseOfADeletedEvent() {
+        openEvent();
+        choose("event-delete-item");
+        await("the warning", () -> texts("#delete-event").stream().anyMatch(text -> text.contains("also on Desk 2 and Desk 3")));
+
+        press(Ids.yes(EndingDialogs.DELETE));
+
+        awaitText(".gavel", "Host an event");
+        assertThat(event.opened.get(1).words()).isNull();
+        assertThat(TestWindow.call(app::event)).isEmpty();
+    }
+
+    @Test
+    void shouldAskAboutTheCopiesOfAComputerThatWasRemovedWhileOff() {
+        openEvent();
+        KnownEvent known = event.remembered.get(0);
+
+        event.remembered.set(0, new KnownEvent(known.saved(), known.passphrase(), "lan", true, List.of(), List.of(), true));
+
+        awaitText("#delete-event", LocalChecks.OLD_COPIES);
+        press(Ids.no(EndingDialogs.DELETE));
+        assertThat(event.calls).isEmpty();
     }
 
     @Test

@@ -25,6 +25,7 @@ import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.SavedEvent;
@@ -285,6 +286,23 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public KnownEvent stop(String name) {
         calls.add("stop " + name);
         return remember(false, "lan");
+    }
+
+    @Override
+    public void delete(String name) {
+        calls.add("delete " + name);
+        remembered.removeIf(event -> event.name().equals(name));
+    }
+
+    @Override
+    public synchronized StrayCopies eraseNames(String name) {
+        calls.add("erase " + name);
+        return new StrayCopies(List.of(desk2()), List.of());
+    }
+
+    @Override
+    public synchronized boolean isRemembered(String name) {
+        return remembered.stream().anyMatch(event -> event.name().equals(name));
     }
 
     /** Returns a state of the event that names its second computer. */

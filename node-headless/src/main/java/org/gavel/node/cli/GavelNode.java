@@ -32,6 +32,7 @@ import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
@@ -179,7 +180,14 @@ public final class GavelNode {
             line.setDefaultValueProvider(settings);
         }
         line.setParameterExceptionHandler((mistake, args) -> onMistake(context, mistake, settings));
-        line.setExecutionExceptionHandler((failure, itself, parsed) -> onFailure(context, failure, parsed));
+        line.setExecutionExceptionHandler((failure, itself, parsed) -> {
+            int exitCode = onFailure(context, failure, parsed);
+            OptionSpec event = itself.getCommandSpec().findOption("--event");
+            if (settings != null && failure instanceof NoClusterException && event != null && event.getValue() == null) {
+                EventCommands.suggestEvents(context).ifPresent(context.lines()::err);
+            }
+            return exitCode;
+        });
         return line;
     }
 

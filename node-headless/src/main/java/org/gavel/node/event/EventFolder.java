@@ -1,15 +1,19 @@
 package org.gavel.node.event;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.node.client.Passphrases;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
@@ -17,6 +21,7 @@ import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.disk.FileNames;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -34,6 +39,11 @@ public final class EventFolder {
 
     Path path() {
         return path;
+    }
+
+    /** Returns the event's name, even if its file cannot be read. */
+    public String name() {
+        return path.getFileName().toString();
     }
 
     /** Returns all events of this user, including this one. */
@@ -178,6 +188,61 @@ public final class EventFolder {
 
     boolean isStopRequested() {
         return Files.exists(stopFile());
+    }
+
+    /** Returns true if this computer has left the event without deleting its copies. */
+    public boolean hasOldCopies() {
+        return !read().runsNodes() && Files.exists(nodeData());
+    }
+
+    /** Deletes the nodes' data. It is renamed first, so that no node can start on a part of it. */
+    void deleteCopies() {
+        Path doomed = path.resolve("nodes.deleted");
+        try {
+            deleteTree(doomed);
+            if (Files.exists(nodeData())) {
+                FileNames.rename(nodeData(), doomed, Fsync.SYSTEM);
+            }
+            deleteTree(doomed);
+        } catch (IOException e) {
+            throw undeletable(e);
+        }
+    }
+
+    /** Deletes the event. Its own file goes last, so that an interrupted deletion can be repeated. */
+    void delete() {
+        deleteCopies();
+        try {
+            FileNames.delete(passphraseFile());
+            FileNames.delete(eventFile());
+        } catch (IOException e) {
+            throw undeletable(e);
+        }
+        try {
+            deleteTree(path);
+        } catch (IOException e) {
+            // Windows keeps the log and the lock of a service that deletes its own folder. They name no guest.
+        }
+    }
+
+    private static void deleteTree(Path root) throws IOException {
+        if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> tree = Files.walk(root)) {
+                for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+                    FileNames.delete(file);
+                }
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            }
+        }
+    }
+
+    private EventException undeletable(IOException cause) {
+        return new EventException(
+                EventException.Kind.LOCAL,
+                "Gavel cannot delete everything in " + SystemText.name(path) + " (" + FileTrouble.reason(cause)
+                        + "). Close the programs that use that folder, and try again.",
+                cause);
     }
 
     /** Deletes what an earlier service has left behind. */

@@ -1,8 +1,10 @@
 package org.gavel.node.event;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.event.StrayCopies;
 import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
@@ -81,9 +83,36 @@ public final class EventSentences {
                 + " Save the results on both, and stop the event on one.";
     }
 
+    /** Says which computers an erasure has missed and what to do about them, in one paragraph for each kind. */
+    public static List<String> of(StrayCopies copies) {
+        List<String> paragraphs = new ArrayList<>();
+        if (!copies.unreached().isEmpty()) {
+            paragraphs.add("Gavel did not reach " + names(copies.unreached())
+                    + ". Resume the event there, and erase the names again.");
+        }
+        if (!copies.removed().isEmpty()) {
+            paragraphs.add("Gavel cannot reach " + list(copies.removed()) + ", which "
+                    + (copies.removed().size() == 1 ? "was" : "were")
+                    + " removed while off. Delete the event there, unless you have done so.");
+        }
+        return paragraphs;
+    }
+
+    /** Says what the deletion of an event destroys on this computer, and what it leaves. */
+    public static String deletion(SavedEvent event) {
+        return (event.runsNodes()
+                        ? "This stops the event on this computer, and deletes its sales, photos, guests, bills and five words here."
+                        : "This computer forgets the event and its five words, and deletes any copy that it has.")
+                + " This cannot be undone. Other computers keep their copies, and backups and saved files stay.";
+    }
+
     /** Lists computers, such as "Desk 1, Desk 2 and Stage". */
     public static String names(List<Computer> computers) {
-        List<String> names = computers.stream().map(Computer::name).toList();
+        return list(computers.stream().map(Computer::name).toList());
+    }
+
+    /** Joins one or more names. */
+    public static String list(List<String> names) {
         int last = names.size() - 1;
         return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
     }

@@ -9,6 +9,7 @@ import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 
 /**
  * The background process of an event on one computer. It outlives the window or the command that started it, runs the
@@ -175,10 +176,31 @@ public final class EventService {
     /** Saves what the enrolment has decided, and then stops or starts nodes. */
     private void follow(Enrolment enrolment, EventNodes own) {
         SavedEvent wanted = event.withRole(enrolment.role()).describedAs(enrolment.title(), enrolment.currency());
+        if (!wanted.runsNodes()) {
+            own.close();
+            leave(enrolment.departure());
+            event = wanted;
+            return;
+        }
         if (!wanted.equals(event)) {
             folder.write(folder.read().withRole(wanted.role()).describedAs(wanted.title(), wanted.currency()));
             event = wanted;
         }
         own.ids().forEach(node -> own.set(node, !enrolment.stoppedNodes().contains(node)));
+    }
+
+    /** Copies that cannot be deleted stay with a desk, which tells its user about them. */
+    private void leave(Departure departure) {
+        try {
+            if (departure == Departure.FORGET_EVENT) {
+                folder.delete();
+                return;
+            } else if (departure == Departure.DELETE_COPIES) {
+                folder.deleteCopies();
+            }
+        } catch (EventException e) {
+            log.accept(e.getMessage());
+        }
+        folder.write(folder.read().withRole(ComputerRole.DESK));
     }
 }

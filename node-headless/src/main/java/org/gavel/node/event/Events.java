@@ -252,6 +252,12 @@ public final class Events {
         }
     }
 
+    /** Stops this computer's nodes, and deletes all that it has of the event. */
+    public void delete(EventFolder folder) throws InterruptedException {
+        service.stop(folder);
+        folder.delete();
+    }
+
     /** Stops this computer's nodes. Their data stays. */
     public void stop(EventFolder folder) throws InterruptedException {
         service.stop(folder);

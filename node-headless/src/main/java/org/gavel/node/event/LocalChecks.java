@@ -19,6 +19,12 @@ public final class LocalChecks {
     static final String NO_NETWORK =
             "This computer is not connected to a network. Connect it to the event's router by Wi-Fi or cable; the internet is not needed.";
 
+    /** Describes a computer for which {@link EventFolder#hasOldCopies} is true. */
+    public static final String OLD_COPIES =
+            "This computer was removed from the event, and still has its old copy, with the guests' names. If it was off"
+                    + " at the time, that copy may have bids or payments that the event lacks. If none are missing, delete"
+                    + " the event on this computer.";
+
     /** The logs of four nodes and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;
 
@@ -64,6 +70,9 @@ public final class LocalChecks {
                         it -> it.phase() == ServiceState.Phase.NOT_ADMITTED && it.problem() != NodeProblem.CANNOT_SEND)
                 .isPresent()) {
             problems.add(notAdmitted());
+        }
+        if (folder.hasOldCopies()) {
+            problems.add(OLD_COPIES);
         }
         if (state.filter(it -> !it.awake()).isPresent()) {
             problems.add("Gavel cannot keep this computer awake. Turn off sleep in its power settings.");

@@ -15,6 +15,7 @@ import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrandedSales;
+import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
 import org.gavel.node.server.state.RingState;
@@ -29,6 +30,7 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.ContactRequest;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.Tag;
@@ -170,12 +172,14 @@ class HostedEventTest {
         assertThat(takesABid(first)).isTrue();
         ComputerRemoval removal = second.plan(first.computer());
         assertThat(removal.kind()).isEqualTo(ComputerRemoval.Kind.HAND_OVER);
-        second.run(removal);
+        second.run(removal.forgetting(seed % 2 == 0));
         event.world.run(1_000);
 
         second.await("Desk 1 is handing over its copies");
 
         assertThat(first.handOver()).isEqualTo(ComputerRole.DESK);
+        assertThat(first.enrolment.departure()).isEqualTo(seed % 2 == 0 ? Departure.FORGET_EVENT : Departure.DELETE_COPIES);
+        assertThat(StrayCopies.removed(second.profile())).isEmpty();
         second.await(ALONE);
         assertThat(takesABid(second)).isTrue();
         event.world.run(5_000);
@@ -243,6 +247,7 @@ class HostedEventTest {
         second.switchOn();
         event.world.run(30_000);
         assertThat(second.handOver()).as("it learns of its removal").isEqualTo(ComputerRole.DESK);
+        assertThat(second.enrolment.departure()).isEqualTo(Departure.KEEP_COPIES);
         first.await(ALONE);
     }
 
@@ -398,6 +403,48 @@ class HostedEventTest {
                 .cause()
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("16 unfinished sales at a time; end or cancel one first");
+    }
+
+    @Test
+    void shouldKeepItsCopiesIfItWasGivenUpInTheMiddleOfItsHandover() {
+        Laptop first = host(18);
+        Laptop second = event.add();
+        Computer leaving = second.computer();
+        first.run(first.plan(leaving).forgetting(true));
+        event.world.run(1_000);
+        second.update();
+        second.switchOff();
+        first.await(WITHOUT_DESK_2);
+        first.run(first.plan(leaving));
+        second.switchOn();
+        event.world.run(30_000);
+
+        for (int checks = 0; checks < 100 && second.update() != ComputerRole.DESK; checks++) {
+            event.world.run(2_000);
+        }
+
+        assertThat(second.enrolment.role()).isEqualTo(ComputerRole.DESK);
+        assertThat(second.enrolment.departure()).isIn(Departure.KEEP_COPIES, Departure.NONE);
+    }
+
+    @Test
+    void shouldNameTheComputersThatAnErasureHasMissed() {
+        event = new SimulatedEvent(19);
+        Laptop first = event.add();
+        List<Laptop> others = List.of(event.add(), event.add(), event.add());
+        Computer fourth = others.get(2).computer();
+        others.get(2).switchOff();
+        event.world.run(20_000);
+        first.run(first.plan(fourth));
+        others.get(0).switchOff();
+        event.world.run(20_000);
+
+        StrayCopies missed = StrayCopies.after(first.house.eraseNames().join(), first.profile());
+
+        assertThat(EventSentences.of(missed))
+                .containsExactly(
+                        "Gavel did not reach Desk 2. Resume the event there, and erase the names again.",
+                        "Gavel cannot reach Desk 4, which was removed while off. Delete the event there, unless you have done so.");
     }
 
     @Test

@@ -160,4 +160,38 @@ class SavedEventsTest {
         assertThat(settings.defaultValue(set.findOption("--passphrase-file")))
                 .isEqualTo(folder.passphraseFile().toString());
     }
+
+    private EventFolder saveWithCopies(String name) throws IOException {
+        EventFolder folder = save(name, "Fair");
+        Files.writeString(Files.createDirectories(folder.nodeData().resolve("node-1")).resolve("log"), "Ada Lovelace");
+        return folder;
+    }
+
+    @Test
+    void shouldReportTheCopiesOfAComputerThatHasLeftUntilTheyAreDeleted() throws IOException {
+        EventFolder folder = saveWithCopies("fair-abcd");
+        assertThat(LocalChecks.problems(folder)).doesNotContain(LocalChecks.OLD_COPIES);
+        folder.write(folder.read().withRole(ComputerRole.DESK));
+        assertThat(LocalChecks.problems(folder)).contains(LocalChecks.OLD_COPIES);
+
+        folder.deleteCopies();
+
+        assertThat(LocalChecks.problems(folder)).doesNotContain(LocalChecks.OLD_COPIES);
+        assertThat(folder.path()).isDirectoryNotContaining("glob:**/nodes*");
+        assertThat(folder.passphrase()).isEqualTo(WORDS);
+    }
+
+    @Test
+    void shouldDeleteOneEventWholeEvenAfterAnInterruptedAttempt() throws IOException {
+        EventFolder other = saveWithCopies("fair-wxyz");
+        EventFolder folder = saveWithCopies("fair-abcd");
+        Files.writeString(Files.createDirectory(folder.path().resolve("nodes.deleted")).resolve("log"), "Ada");
+        Files.delete(folder.passphraseFile());
+
+        events().find("fair-abcd").delete();
+
+        assertThat(folder.path()).doesNotExist();
+        assertThat(events().all(message -> {})).extracting(SavedEvent::name).containsExactly("fair-wxyz");
+        assertThat(other.nodeData().resolve("node-1/log")).exists();
+    }
 }

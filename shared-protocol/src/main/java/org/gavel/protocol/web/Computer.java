@@ -15,9 +15,9 @@ import org.gavel.protocol.wire.Worded;
  *
  * @param id identifies the computer for as long as it belongs to the event
  * @param name the name that staff see, such as "Desk 2"
- * @param leaving whether it is handing its replicas over, after which it removes itself
+ * @param departure whether it is handing its replicas over, after which it removes itself
  */
-public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, boolean leaving) {
+public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, Departure departure) {
     static final int NODES_MAX = 16;
 
     /** An operating system. Any other than Windows and macOS counts as Linux. */
@@ -42,13 +42,27 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
         nodes = List.copyOf(nodes);
     }
 
-    Computer withName(String other) {
-        return new Computer(id, other, platform, nodes, leaving);
+    /** Describes a computer that keeps its copies if it leaves. */
+    public Computer(Uid id, String name, Platform platform, List<Uid> nodes, boolean leaving) {
+        this(id, name, platform, nodes, leaving ? Departure.KEEP_COPIES : Departure.NONE);
     }
 
-    /** Returns the change that makes this computer leave, or stay after all. */
+    public boolean leaving() {
+        return departure != Departure.NONE;
+    }
+
+    Computer withName(String other) {
+        return new Computer(id, other, platform, nodes, departure);
+    }
+
+    /** Returns the change that makes this computer leave with its copies, or stay after all. */
     public EventChange setLeaving(boolean leaves) {
         return new EventChange.PutComputer(id, platform, nodes, leaves);
+    }
+
+    /** Returns the change that makes this computer leave in the given way. */
+    public EventChange depart(Departure way) {
+        return new EventChange.PutComputer(id, platform, nodes, way);
     }
 
     JsonObject toJson() {
@@ -62,7 +76,9 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
                 "nodes",
                 Json.array(nodes, Uid::toString),
                 "leaving",
-                leaving ? true : null);
+                leaving() ? true : null,
+                "departure",
+                leaving() ? departure.word() : null);
     }
 
     static Computer fromJson(JsonFields in) throws MalformedException {
@@ -71,6 +87,6 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
                 in.text("name", Names.CHARS_MAX),
                 in.word("platform", Platform.class),
                 in.uids("nodes", NODES_MAX),
-                in.flagOr("leaving", false));
+                in.has("departure") ? in.word("departure", Departure.class) : in.flagOr("leaving", false) ? Departure.KEEP_COPIES : Departure.NONE);
     }
 }

@@ -34,15 +34,24 @@ public sealed interface EventChange {
     }
 
     /** Adds a computer under the first free name, or updates the one with this ID or with any of these nodes. */
-    record PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes, boolean leaving) implements EventChange {
+    record PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes, Departure departure) implements EventChange {
+        /** Adds or updates a computer that keeps its copies if it leaves. */
+        public PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes, boolean leaving) {
+            this(id, platform, nodes, leaving ? Departure.KEEP_COPIES : Departure.NONE);
+        }
+
         /** Adds or updates a computer that stays. */
         public PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes) {
             this(id, platform, nodes, false);
         }
 
+        public boolean leaving() {
+            return departure != Departure.NONE;
+        }
+
         @Override
         public JsonObject toJson() {
-            return Json.add(new Computer(id, "", platform, nodes, leaving).toJson(), "action", "put");
+            return Json.add(new Computer(id, "", platform, nodes, departure).toJson(), "action", "put");
         }
     }
 
@@ -71,7 +80,7 @@ public sealed interface EventChange {
             }
             case "put" -> {
                 Computer computer = Computer.fromJson(in);
-                yield new PutComputer(computer.id(), computer.platform(), computer.nodes(), computer.leaving());
+                yield new PutComputer(computer.id(), computer.platform(), computer.nodes(), computer.departure());
             }
             case "rename" -> new RenameComputer(in.uid("id"), in.text("name", Names.CHARS_MAX));
             case "remove" -> new RemoveComputer(in.uid("id"));

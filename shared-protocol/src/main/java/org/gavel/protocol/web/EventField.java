@@ -24,7 +24,11 @@ public enum EventField implements Worded {
     /** The word of a {@link ContactRequest}. */
     CONTACT(16),
     /** It is {@code true} while no new guest may check in. */
-    CHECK_IN_CLOSED(4);
+    CHECK_IN_CLOSED(4),
+    /** Identifies the state of the bills when the app last saved the results. */
+    RESULTS_SAVED(32),
+    /** The names of the computers that were removed while they were off, one on each line. They kept their copies. */
+    REMOVED_WHILE_OFF(1_000);
 
     private final int charsMax;
 
@@ -44,7 +48,7 @@ public enum EventField implements Worded {
         }
         boolean isValid = value.isEmpty()
                 || switch (this) {
-                    case CURRENCY, WIFI, PRINTED_URL, PHONE_URL -> true;
+                    case CURRENCY, WIFI, PRINTED_URL, PHONE_URL, RESULTS_SAVED, REMOVED_WHILE_OFF -> true;
                     case ORGANISATION -> value.chars().noneMatch(Character::isISOControl);
                     case PAYMENT_NOTE -> value.chars().noneMatch(c -> c != '\n' && Character.isISOControl(c));
                     case GOAL -> value.matches("[1-9][0-9]*");

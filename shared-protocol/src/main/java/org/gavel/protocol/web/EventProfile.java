@@ -99,7 +99,7 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
             }
         }
         String name = known.map(Computer::name).orElseGet(this::nameForNewComputer);
-        return replacing(known, new Computer(put.id(), name, put.platform(), put.nodes(), put.leaving()));
+        return replacing(known, new Computer(put.id(), name, put.platform(), put.nodes(), put.departure()));
     }
 
     private String nameForNewComputer() {

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.protocol.identity.Uid;
@@ -38,6 +39,15 @@ public interface EventAccess {
     KnownEvent useNetwork(String name, String bind) throws InterruptedException;
 
     KnownEvent stop(String name) throws InterruptedException;
+
+    /** Stops the event on this computer, and deletes all that this computer has of it. */
+    void delete(String name) throws InterruptedException;
+
+    /** Erases the guests' names with a client of its own, because the window replaces its client once they are gone. */
+    StrayCopies eraseNames(String name) throws InterruptedException;
+
+    /** Returns false once the event has been deleted or forgotten here. */
+    boolean isRemembered(String name);
 
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {

@@ -13,6 +13,8 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.Pseudonyms;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
 
@@ -35,6 +37,9 @@ public final class EventWatcher {
 
     private long checkedMs = -CHECK_MS;
     private boolean reading;
+    private boolean forgotten;
+    private boolean namesSeen;
+    private boolean namesErased;
     /** The house whose answer is awaited, or null. The answer of any other house is out of date. */
     private AuctionHouse asked;
 
@@ -78,14 +83,27 @@ public final class EventWatcher {
         }
     }
 
+    /** Returns true once this computer has deleted the event, so that its passphrase must no longer be used. */
+    public boolean isForgotten() {
+        return forgotten;
+    }
+
+    /** Returns true, once, after names that the window may still show have been erased. */
+    public boolean takeErasure() {
+        boolean due = namesErased;
+        namesErased = false;
+        return due;
+    }
+
     private void read() {
         reading = true;
         String name = local.name();
-        CompletableFuture.supplyAsync(() -> access.find(name), worker)
+        CompletableFuture.supplyAsync(() -> access.isRemembered(name) ? access.find(name) : null, worker)
                 .whenCompleteAsync(
                         (read, failure) -> {
                             reading = false;
-                            local = failure == null ? read : local;
+                            forgotten = failure == null && read == null;
+                            local = read == null ? local : read;
                             unreadable = failure == null ? "" : Failures.message(failure);
                         },
                         ui);
@@ -102,7 +120,17 @@ public final class EventWatcher {
                             }
                         },
                         ui);
-        house.ledger().thenAcceptAsync(ledger -> title = ledger.title().isEmpty() ? title : ledger.title(), ui);
+        house.ledger().thenAcceptAsync(this::onLedger, ui);
+    }
+
+    private void onLedger(Ledger ledger) {
+        title = ledger.title().isEmpty() ? title : ledger.title();
+        if (namesSeen && Pseudonyms.haveReplacedAllNames(ledger)) {
+            namesSeen = false;
+            namesErased = true;
+        } else if (!namesSeen) {
+            namesSeen = Pseudonyms.anyRealName(ledger);
+        }
     }
 
     private EventHealth unreachable() {

@@ -13,6 +13,7 @@ import org.gavel.protocol.seal.Phrase;
  * @param running whether its background service runs on this computer
  * @param problems a message with its remedy for each problem of this computer
  * @param networks the networks that this computer is connected to
+ * @param oldCopies whether this computer has left the event without deleting its copies
  */
 public record KnownEvent(
         SavedEvent saved,
@@ -20,7 +21,13 @@ public record KnownEvent(
         String bind,
         boolean running,
         List<String> problems,
-        List<LocalNetwork> networks) {
+        List<LocalNetwork> networks,
+        boolean oldCopies) {
+    /** Describes an event that this computer has not left with its copies. */
+    public KnownEvent(SavedEvent saved, Phrase passphrase, String bind, boolean running, List<String> problems, List<LocalNetwork> networks) {
+        this(saved, passphrase, bind, running, problems, networks, false);
+    }
+
     public String name() {
         return saved.name();
     }

@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.Waiting;
+import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
@@ -12,6 +16,7 @@ import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.node.event.ServiceState;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.ClusterListing;
 
 /** The events in this user's folder, through the same code that the terminal uses. */
@@ -47,7 +52,8 @@ public final class LocalEvents implements EventAccess {
                 folder.bind(),
                 folder.isRunning(),
                 LocalChecks.problems(folder),
-                LocalNetwork.all());
+                LocalNetwork.all(),
+                folder.hasOldCopies());
     }
 
     @Override
@@ -90,6 +96,24 @@ public final class LocalEvents implements EventAccess {
                         folder.state().map(ServiceState::phase).equals(Optional.of(ServiceState.Phase.NOT_ADMITTED)))
                 .map(LocalEvents::read)
                 .orElseThrow(() -> failure);
+    }
+
+    @Override
+    public void delete(String name) throws InterruptedException {
+        events.delete(events.saved().find(name));
+    }
+
+    @Override
+    public StrayCopies eraseNames(String name) throws InterruptedException {
+        try (GavelClient client = EventClients.open(events.saved().find(name))) {
+            EventProfile profile = Waiting.on(client.currentWebDirectory()).event();
+            return StrayCopies.after(Waiting.on(client.eraseNames()), profile);
+        }
+    }
+
+    @Override
+    public boolean isRemembered(String name) {
+        return events.saved().named(name).isPresent();
     }
 
     @Override

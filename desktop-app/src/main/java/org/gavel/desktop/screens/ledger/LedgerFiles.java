@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
@@ -155,18 +156,21 @@ public final class LedgerFiles {
                                 .visibleContacts()
                                 .thenAcceptAsync(
                                         contacts -> writeResults(
-                                                file, Report.ofEvent(ledger).withContacts(contacts)),
+                                                file, ledger, Report.ofEvent(ledger).withContacts(contacts)),
                                         desk.ui()),
                         NOT_SAVED),
                 new ExtensionFilter("Excel, LibreOffice, Google Sheets", "*.xlsx"),
                 new ExtensionFilter("CSV (this computer's regional format)", "*.csv"));
     }
 
-    private void writeResults(Path file, Report report) {
-        write(file, target -> {
+    private void writeResults(Path file, Ledger ledger, Report report) {
+        boolean written = write(file, target -> {
             ResultsFile.write(target, report, Locale.getDefault(Locale.Category.FORMAT));
             return Notice.of("Saved", target.toString());
         });
+        if (written && desk.event().isPresent() && !desk.readOnly()) {
+            desk.house().changeEvent(SavedResults.record(ledger)); // It only ticks a step, so a failure is ignored.
+        }
     }
 
     /** Returns the event's title, or the heading that the bills have without one. */

@@ -1,11 +1,16 @@
 package org.gavel.desktop.screens.overview;
 
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.event.EventSentences;
@@ -16,6 +21,8 @@ import org.gavel.protocol.web.EventProfile;
 
 /** The dialogs that rename one of the event's computers, or remove it permanently. */
 final class ComputerDialogs {
+    private static final double GAP_PX = 4;
+
     private final Desk desk;
     private final Computer computer;
 
@@ -50,15 +57,21 @@ final class ComputerDialogs {
 
     private void confirm(ComputerRemoval removal) {
         boolean several = removal.computers().size() > 1;
-        Dialogs.confirm(
-                desk,
-                new Dialogs.Question(
-                        "computer-remove",
-                        "Remove " + EventSentences.names(removal.computers()) + " permanently?",
-                        Removals.consequences(removal),
-                        several ? "Remove them" : "Remove it",
-                        several ? "Keep them" : "Keep it"),
-                () -> run(removal));
+        Dialogs.Question question = new Dialogs.Question(
+                "computer-remove",
+                "Remove " + EventSentences.names(removal.computers()) + " permanently?",
+                Removals.consequences(removal),
+                several ? "Remove them" : "Remove it",
+                several ? "Keep them" : "Keep it");
+        CheckBox forget = new CheckBox("Make it forget the event");
+        forget.setId("computer-remove-forget");
+        forget.setSelected(true);
+        Node choice = new VBox(
+                GAP_PX,
+                forget,
+                Labels.wrapping("Otherwise it keeps the five words, and can still see and change everything.", "caption"));
+        Visibility.show(removal.kind() == ComputerRemoval.Kind.HAND_OVER, choice);
+        Dialogs.confirm(desk, question, choice, () -> run(removal.forgetting(forget.isSelected())));
     }
 
     private static Notice outcome(ComputerRemoval removal, StrandedSales sales) {

@@ -18,6 +18,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.phones.PhoneDialogs;
@@ -27,8 +28,10 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.SaleControls;
+import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -58,8 +61,29 @@ final class OverviewActions {
             case COMPUTERS -> addComputer();
             case PHONE -> PhoneDialogs.invite(desk);
             case CARDS -> print();
+            case PAYMENTS -> desk.open(ScreenId.CHECKOUT);
+            case RESULTS -> new LedgerFiles(desk).results(source.ledger());
+            case RETURN -> returnComputer();
+            case ERASE -> eraseOrDelete(step.done());
             default -> startBidding();
         }
+    }
+
+    private void eraseOrDelete(boolean erased) {
+        if (erased) {
+            new EndingDialogs(desk).delete(desk.event().orElseThrow().local());
+        } else {
+            new EndingDialogs(desk).eraseNames();
+        }
+    }
+
+    private void returnComputer() {
+        Choices choices = new Choices("return-computer", "Which computer do you give back?");
+        for (EventHealth.Row row : desk.event().orElseThrow().health().map(EventHealth::computers).orElse(List.of())) {
+            String state = row.own() ? "This computer." : row.connected() ? "Connected." : "Not connected. If you can, resume the event there first.";
+            choices.add("Return " + row.computer().name() + "…", state, new ComputerDialogs(desk, row.computer())::remove);
+        }
+        choices.show();
     }
 
     private void addLotsOrPhotos(boolean hasLots) {
@@ -129,7 +153,7 @@ final class OverviewActions {
         desk.overlays().show(overlay);
     }
 
-    private void print() {
+    void print() {
         LedgerFiles files = new LedgerFiles(desk);
         Choices choices = new Choices("print-cards", "What do you want to print?");
         choices.add("Poster…", "The QR code that lets guests check in.", files::poster);
@@ -138,7 +162,7 @@ final class OverviewActions {
         choices.show();
     }
 
-    private void startBidding() {
+    void startBidding() {
         Choices choices = new Choices(START, "Start bidding");
         for (SaleSummary sale :
                 sales.sales().stream().filter(SaleSummary::isReady).toList()) {

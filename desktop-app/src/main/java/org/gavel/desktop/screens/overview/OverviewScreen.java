@@ -2,8 +2,10 @@ package org.gavel.desktop.screens.overview;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -23,7 +25,9 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.screens.ledger.EventTotals;
@@ -52,6 +56,7 @@ public final class OverviewScreen implements Screen {
     private static final double THREE_COLUMNS_EM = 78;
 
     private final SaleControls sales;
+    private final Set<String> askedAbout = new HashSet<>();
     private Desk desk;
     private LedgerModel source;
     private OverviewActions actions;
@@ -155,7 +160,7 @@ public final class OverviewScreen implements Screen {
         source = new LedgerModel(desk::house, desk.ui(), () -> {});
         actions = new OverviewActions(desk, sales, source);
         Fxml.load(this, "overview.fxml");
-        ready = new ReadyCard(desk.readOnly(), actions::run);
+        ready = new ReadyCard(desk.readOnly(), actions::run, this::refresh);
         computers = new ComputersCard(desk);
         salesCard = new SalesCard(desk, sales);
         grid.getChildren().setAll(ready, computers, codeCard, salesCard, totalsCard);
@@ -243,7 +248,12 @@ public final class OverviewScreen implements Screen {
             List<SaleSummary> all = sales.sales();
             boolean known = desk.view().get().market().status() != null;
             showProblems(event);
-            ready.show(ReadyStep.of(event, all, phones.directory()), known);
+            if (ready.follow(ReadyStep.Stage.of(all)) == ReadyStep.Stage.PREPARATION) {
+                ready.show(ReadyStep.of(event, all, phones.directory()), known);
+            } else {
+                ready.show(EveningSteps.of(event.profile(), all, source.ledger()), known && source.isLoaded());
+            }
+            askAboutOldCopies(event.local());
             computers.show(event);
             showCode(event, phones);
             salesCard.show(all, phones.directory(), known);
@@ -257,6 +267,13 @@ public final class OverviewScreen implements Screen {
                                     event.profile())
                             : EventTotals.UNKNOWN);
         });
+    }
+
+    /** Asks once. The Overview goes on naming the copies among its problems. */
+    private void askAboutOldCopies(KnownEvent event) {
+        if (event.oldCopies() && !desk.readOnly() && askedAbout.add(event.name())) {
+            new EndingDialogs(desk).delete(event);
+        }
     }
 
     private void showTotals(EventTotals totals) {
@@ -324,8 +341,16 @@ public final class OverviewScreen implements Screen {
     @Override
     public boolean onKey(KeyEvent pressed) {
         switch (pressed.getCode()) {
-            case S -> ready.press(ReadyStep.Kind.BIDDING);
-            case P -> ready.press(ReadyStep.Kind.CARDS);
+            case S -> {
+                if (mayAct() && sales.sales().stream().anyMatch(SaleSummary::isReady)) {
+                    actions.startBidding();
+                }
+            }
+            case P -> {
+                if (mayAct()) {
+                    actions.print();
+                }
+            }
             case R -> {
                 if (desk.event().filter(event -> event.local().isStopped()).isPresent()) {
                     resume.fire();
@@ -336,6 +361,10 @@ public final class OverviewScreen implements Screen {
             }
         }
         return true;
+    }
+
+    private boolean mayAct() {
+        return !desk.readOnly() && desk.event().isPresent() && desk.view().get().market().status() != null;
     }
 
     @Override

@@ -16,13 +16,46 @@ import org.gavel.protocol.web.WebDirectory;
  * @param button the text of its button, or an empty string if there is nothing left to do
  */
 record ReadyStep(Kind kind, boolean done, String detail, String button) {
-    /** The steps, in order. */
+    /** The Overview shows the steps of one stage at a time. */
+    enum Stage {
+        PREPARATION("Get ready"),
+        EVENING("The evening");
+
+        private final String title;
+
+        Stage(String title) {
+            this.title = title;
+        }
+
+        /** The evening begins with the first sale. A paused event may not even know its prepared sales. */
+        static Stage of(List<SaleSummary> sales) {
+            boolean begun = sales.stream()
+                    .anyMatch(sale -> sale.state() == BiddingState.ENDED
+                            || sale.state() != BiddingState.NOT_STARTED && sale.details().isPresent());
+            return begun ? EVENING : PREPARATION;
+        }
+
+        String title() {
+            return title;
+        }
+
+        Stage other() {
+            return this == EVENING ? PREPARATION : EVENING;
+        }
+    }
+
+    /** The steps of both stages, in their order. */
     enum Kind {
         LOTS("Add lots and photos"),
         COMPUTERS("Connect the computers"),
         PHONE("Test with a phone"),
         CARDS("Print cards"),
-        BIDDING("Start bidding");
+        BIDDING("Start bidding"),
+        SELLING("Sell the lots"),
+        PAYMENTS("Collect the payments"),
+        RESULTS("Save the results"),
+        RETURN("Return the computers"),
+        ERASE("Erase the names");
 
         private final String title;
 

@@ -11,6 +11,7 @@ import javafx.scene.control.MenuItem;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.ui.Desk;
@@ -51,6 +52,12 @@ public final class EventBar {
     private MenuItem stop;
 
     @FXML
+    private MenuItem erase;
+
+    @FXML
+    private MenuItem delete;
+
+    @FXML
     private Label readOnly;
 
     @FXML
@@ -83,6 +90,10 @@ public final class EventBar {
         settings.setVisible(!desk.readOnly());
         stop.setOnAction(event -> new HostingDialogs(desk, desk.events().orElseThrow())
                 .stop(desk.event().orElseThrow()));
+        erase.setOnAction(event -> new EndingDialogs(desk).eraseNames());
+        erase.setVisible(!desk.readOnly());
+        delete.setOnAction(event -> new EndingDialogs(desk).delete(desk.event().orElseThrow().local()));
+        delete.setVisible(!desk.readOnly());
         projector.setOnAction(event -> sales.toggleProjector());
         user.setOnAction(event -> desk.open(ScreenId.PREFERENCES));
         help.setOnAction(event -> onHelp.run());

@@ -1,10 +1,16 @@
 package org.gavel.node.cli.event;
 
+import java.util.List;
+import java.util.Optional;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.EditLotCommand;
 import org.gavel.node.event.EventException;
+import org.gavel.node.event.SavedEvents;
+import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -35,7 +41,20 @@ public final class EventCommands {
                 .addSubcommand(new EventSettingsCommand())
                 .addSubcommand(new EditLotCommand())
                 .addSubcommand(new RemoveComputerCommand())
+                .addSubcommand(new DeleteEventCommand())
                 .addSubcommand(new SavedEventCommand.Serve());
+    }
+
+    /** Returns advice for a command that found no cluster, or nothing if this computer has no event. */
+    public static Optional<String> suggestEvents(CommandContext context) {
+        List<String> options = SavedEvents.ofUser(context.environment(), Computer.Platform.current(), SystemText.home())
+                .all(unreadable -> {})
+                .stream()
+                .map(event -> "--event " + event.name() + " for '" + PlainText.line(event.title()) + "'")
+                .toList();
+        return options.isEmpty()
+                ? Optional.empty()
+                : Optional.of("to use an event of this computer, add " + String.join(", or ", options));
     }
 
     /** Returns the exit code for a failure. */

@@ -7,10 +7,14 @@ import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,7 +57,9 @@ public final class EraseNamesCommand extends ClientCommand {
         if (!yes) {
             Question.ask(context, RISK, "Erase the names?");
         }
-        report(await(house.eraseNames()));
+        EventProfile event = await(house.currentWebDirectory()).event();
+        Erasure erasure = await(house.eraseNames());
+        report(erasure, StrayCopies.after(erasure, event));
         return ExitCode.DONE;
     }
 
@@ -65,12 +71,13 @@ public final class EraseNamesCommand extends ClientCommand {
         }
     }
 
-    private void report(Erasure erasure) {
+    private void report(Erasure erasure, StrayCopies computers) {
         if (json()) {
             out(
                     Json.object(
                             "confirmed", Json.array(erasure.confirmed(), NodeInfo::name),
                             "unconfirmed", Json.array(erasure.unconfirmed(), NodeInfo::name),
+                            "unreachedComputers", Json.array(computers.names(), name -> name),
                             "remains", Json.array(REMAINS, line -> line)),
                     "");
             return;
@@ -82,6 +89,7 @@ public final class EraseNamesCommand extends ClientCommand {
         if (!erasure.unconfirmed().isEmpty()) {
             out("Not confirmed by: " + names(erasure.unconfirmed()) + ". Switch them on and run this command again.");
         }
+        EventSentences.of(computers).forEach(paragraph -> out(PlainText.line(paragraph)));
         out("What remains:");
         REMAINS.forEach(line -> out("- " + line));
     }

@@ -15,8 +15,9 @@ import org.gavel.protocol.web.Computer;
  * @param computers the chosen computer, and any others without which the event cannot continue either
  * @param sales the sales that have no quorum without them
  * @param alsoOff the computers that stay although they are off, and that may have better replicas of those sales
+ * @param forgets whether a computer that hands over then forgets the event, instead of remaining a desk
  */
-public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales sales, List<Computer> alsoOff) {
+public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales sales, List<Computer> alsoOff, boolean forgets) {
     /** How the computers leave. */
     public enum Kind {
         /** The computer is running, and hands its replicas over by itself. */
@@ -30,7 +31,12 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales
     }
 
     private ComputerRemoval(Kind kind, Computer computer) {
-        this(kind, List.of(computer), StrandedSales.NONE, List.of());
+        this(kind, List.of(computer), StrandedSales.NONE, List.of(), false);
+    }
+
+    /** Returns the same plan with another choice for a computer that hands over. */
+    public ComputerRemoval forgetting(boolean wanted) {
+        return new ComputerRemoval(kind, computers, sales, alsoOff, wanted);
     }
 
     /** Finds a computer by the name that {@link EventHealth} gives it, whatever the letter case. */
@@ -99,7 +105,7 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales
         List<Computer> alsoOff = off.stream()
                 .filter(one -> !sales.isEmpty() && !awaited.contains(one))
                 .toList();
-        return new ComputerRemoval(Kind.GIVE_UP, awaited.isEmpty() ? List.of(chosen) : awaited, sales, alsoOff);
+        return new ComputerRemoval(Kind.GIVE_UP, awaited.isEmpty() ? List.of(chosen) : awaited, sales, alsoOff, false);
     }
 
     /**

@@ -9,6 +9,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
@@ -42,6 +43,9 @@ public final class Enrolment {
     /** The handover in progress, or null. */
     private Handover handover;
 
+    /** What staff have asked for, once the event has replaced all nodes of this computer. */
+    private Departure departure = Departure.NONE;
+
     /** Continues from what the computer has saved. */
     public Enrolment(
             Uid id, Computer.Platform platform, List<Uid> nodes, ComputerRole role, String title, String currency) {
@@ -63,6 +67,11 @@ public final class Enrolment {
 
     public String currency() {
         return currency;
+    }
+
+    /** Returns what a computer that has become a desk must do with its data. It keeps it unless told otherwise. */
+    public Departure departure() {
+        return departure;
     }
 
     public List<Uid> stoppedNodes() {
@@ -87,7 +96,7 @@ public final class Enrolment {
             return completedFuture(null);
         }
         CompletableFuture<Void> described = role == ComputerRole.CREATING ? describe(house) : completedFuture(null);
-        return described.thenCompose(nothing -> list(house, false)).thenRun(() -> role = ComputerRole.MEMBER);
+        return described.thenCompose(nothing -> list(house, Departure.NONE)).thenRun(() -> role = ComputerRole.MEMBER);
     }
 
     private CompletableFuture<Void> describe(AuctionHouse house) {
@@ -98,8 +107,8 @@ public final class Enrolment {
                 .thenCompose(ledger -> house.changeEvent(new EventChange.SetField(EventField.CURRENCY, currency)));
     }
 
-    private CompletableFuture<Void> list(AuctionHouse house, boolean leaving) {
-        return house.changeEvent(new EventChange.PutComputer(id, platform, nodes, leaving));
+    private CompletableFuture<Void> list(AuctionHouse house, Departure way) {
+        return house.changeEvent(new EventChange.PutComputer(id, platform, nodes, way));
     }
 
     /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */
@@ -133,12 +142,24 @@ public final class Enrolment {
     private CompletableFuture<Void> correctEntry(AuctionHouse house, EventProfile profile) {
         if (profile.isEvent() && ownEntry(profile).isEmpty()) {
             // A computer that was removed while it was off has members in the ring again, so it has to hand over too.
-            return list(house, profile.computer(id).map(Computer::leaving).orElse(true));
+            // So has one that removed itself and got no answer.
+            Departure unlisted = departure == Departure.NONE ? Departure.KEEP_COPIES : departure;
+            return list(house, profile.computer(id).map(Computer::departure).orElse(unlisted));
         }
         if (ownEntry(profile).filter(Computer::leaving).isPresent()) {
             handover = new Handover(nodes);
         }
         return completedFuture(null);
+    }
+
+    /** Staff may have given this computer up while it could not hear them, and then the event no longer lists it. */
+    private CompletableFuture<Void> leave(AuctionHouse house) {
+        return house.currentWebDirectory()
+                .thenCompose(directory -> {
+                    directory.event().computer(id).ifPresent(own -> departure = own.departure());
+                    return house.changeEvent(new EventChange.RemoveComputer(id));
+                })
+                .thenRun(() -> role = ComputerRole.DESK);
     }
 
     private CompletableFuture<Void> handOver(AuctionHouse house) {
@@ -150,15 +171,15 @@ public final class Enrolment {
         });
         return answer.thenCompose(status -> switch (handover.check(new Presence(status))) {
             case UNDER_WAY -> completedFuture(null);
-            case COMPLETE ->
-                house.changeEvent(new EventChange.RemoveComputer(id)).thenRun(() -> role = ComputerRole.DESK);
+            case COMPLETE -> leave(house);
             case INTERRUPTED -> {
                 handover = null;
                 yield completedFuture(null);
             }
             case IMPOSSIBLE -> {
                 handover = null;
-                yield list(house, false);
+                departure = Departure.NONE;
+                yield list(house, Departure.NONE);
             }
         });
     }

@@ -17,6 +17,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
 
@@ -72,7 +73,7 @@ final class RemovalAttempts {
     /** The computer may have left while the user was reading the question, and must not be listed again. */
     private CompletableFuture<Void> markAsLeaving(EventProfile profile) {
         return profile.computer(removal.computers().get(0).id())
-                .map(listed -> house.changeEvent(listed.setLeaving(true)))
+                .map(listed -> house.changeEvent(listed.depart(removal.forgets() ? Departure.FORGET_EVENT : Departure.DELETE_COPIES)))
                 .orElse(completedFuture(null));
     }
 
@@ -145,7 +146,8 @@ final class RemovalAttempts {
     }
 
     private CompletableFuture<Void> unlist() {
-        CompletableFuture<Void> done = completedFuture(null);
+        CompletableFuture<Void> done = house.currentWebDirectory()
+                .thenCompose(directory -> house.changeEvent(StrayCopies.adding(directory.event(), removal.computers())));
         for (Computer computer : removal.computers()) {
             done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
         }

@@ -1,4 +1,4 @@
-package org.gavel.node.server.state;
+package org.gavel.protocol.ledger;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -8,15 +8,31 @@ import org.gavel.protocol.text.Names;
  * Hands out the names Guest A, Guest B and so on, in the order of asking. The ledger compares names both exactly and by
  * {@link Names#key}, so other spellings of one name get the same pseudonym in another letter case.
  */
-final class Pseudonyms {
+public final class Pseudonyms {
     private static final int LETTERS = 26;
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<String, Integer> spellings = new HashMap<>();
     private final Map<String, String> given = new HashMap<>();
 
-    String of(String name) {
+    public String of(String name) {
         return given.computeIfAbsent(name, this::next);
+    }
+
+    /** Returns true if the ledger knows some guest by a name, and not only by a pseudonym, a paddle or an ID. */
+    public static boolean anyRealName(Ledger ledger) {
+        return ledger.guests().stream()
+                .anyMatch(guest -> !isPseudonym(guest.name())
+                        && !guest.name().matches("|paddle [0-9]+|" + guest.reference().id().shortForm()));
+    }
+
+    /** Returns true if names have been erased, and no guest has been named since. */
+    public static boolean haveReplacedAllNames(Ledger ledger) {
+        return !anyRealName(ledger) && ledger.guests().stream().anyMatch(guest -> isPseudonym(guest.name()));
+    }
+
+    private static boolean isPseudonym(String name) {
+        return name.matches("G(?i:uest) [A-Z]{1,3}");
     }
 
     private String next(String name) {

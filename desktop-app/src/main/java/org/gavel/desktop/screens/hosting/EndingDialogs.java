@@ -1,0 +1,165 @@
+package org.gavel.desktop.screens.hosting;
+
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.Background;
+import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.EventStatus;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.screens.ledger.LedgerFiles;
+import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.event.EventSentences;
+import org.gavel.node.event.LocalChecks;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.Computer;
+
+/** Asks before the guests' names are erased or an event is deleted, and offers to save the results first. */
+public final class EndingDialogs {
+    public static final String ERASE = "erase-names";
+    public static final String DELETE = "delete-event";
+
+    private static final String NOT_ERASED = "The names were not erased";
+    private static final double GAP_PX = 12;
+
+    private final Desk desk;
+
+    public EndingDialogs(Desk desk) {
+        this.desk = desk;
+    }
+
+    /** Erases the names in the open event. */
+    public void eraseNames() {
+        desk.house().ledger().whenCompleteAsync(this::askToErase, desk.ui());
+    }
+
+    private void askToErase(Ledger ledger, Throwable failure) {
+        if (failure != null) {
+            desk.notify(Notice.warning(NOT_ERASED, desk.explain(failure, LedgerModel.sentence(failure))));
+            return;
+        }
+        List<String> unfinished = ledger.sales().stream()
+                .filter(sale -> !sale.finished())
+                .map(sale -> "“" + PlainText.line(sale.title()) + "”")
+                .toList();
+        if (!unfinished.isEmpty()) {
+            desk.notify(Notice.warning(NOT_ERASED, "End or cancel " + EventSentences.list(unfinished) + " first."));
+            return;
+        }
+        VBox controls = new VBox(GAP_PX, saveButton(ERASE));
+        int open = ledger.unpaid().size() + ledger.refundsDue().size();
+        if (open > 0) {
+            controls.getChildren().add(0, warning((open == 1 ? "1 bill is" : open + " bills are")
+                    + " not settled. Afterwards, only the paddle tells you whose."));
+        }
+        Dialogs.confirm(
+                desk,
+                new Dialogs.Question(
+                        ERASE,
+                        "Erase the guests' names?",
+                        "On all computers of the event, the guests become Guest A, Guest B and so on, and their phone numbers"
+                                + " and e-mail addresses are removed. This cannot be undone. Paddles, amounts and donors'"
+                                + " names stay, and so do backups and the files that you have saved.",
+                        "Erase the names",
+                        "Keep them"),
+                controls,
+                this::erase);
+    }
+
+    private void erase() {
+        EventAccess access = desk.events().orElseThrow();
+        String name = desk.event().orElseThrow().local().name();
+        Notice waiting = Notice.of("Erasing the names", "This takes a few seconds.");
+        desk.notify(waiting);
+        Background.call(() -> access.eraseNames(name))
+                .whenCompleteAsync(
+                        (missed, failure) -> {
+                            desk.withdraw(waiting);
+                            desk.notify(outcome(missed, failure));
+                        },
+                        desk.ui());
+    }
+
+    private Notice outcome(StrayCopies missed, Throwable failure) {
+        if (failure != null) {
+            return Notice.warning(NOT_ERASED, desk.explain(failure, LedgerModel.sentence(failure)));
+        }
+        return missed.isEmpty()
+                ? Notice.of("The names are erased", "No computer of the event has them any more.")
+                : Notice.warning("Some computers may still have the names", String.join("\n\n", EventSentences.of(missed)));
+    }
+
+    /** Deletes an event from this computer. It need not be open or running. */
+    public void delete(KnownEvent event) {
+        Optional<EventStatus> open = desk.event().filter(status -> status.local().name().equals(event.name()));
+        VBox controls = new VBox(GAP_PX);
+        if (event.oldCopies()) {
+            controls.getChildren().add(warning(LocalChecks.OLD_COPIES));
+        } else if (event.saved().runsNodes()) {
+            open.filter(status -> status.profile().isEvent())
+                    .ifPresent(status -> controls.getChildren().add(warning(otherCopies(status))));
+        }
+        controls.getChildren()
+                .add(open.filter(status -> !status.local().isStopped()).isPresent()
+                        ? saveButton(DELETE)
+                        : Labels.wrapping("To save the results first, open the event.", "small", "subtle"));
+        EventAccess access = desk.events().orElseThrow();
+        String title = PlainText.line(event.saved().title());
+        Dialogs.confirm(
+                desk,
+                new Dialogs.Question(
+                        DELETE,
+                        "Delete “" + title + "” from this computer?",
+                        EventSentences.deletion(event.saved()),
+                        "Delete the event",
+                        "Keep it"),
+                controls,
+                () -> Background.call(() -> {
+                            access.delete(event.name());
+                            return event;
+                        })
+                        .whenCompleteAsync(
+                                (deleted, failure) -> {
+                                    if (failure != null) {
+                                        desk.notify(Notice.warning("The event was not deleted", Failures.message(failure)));
+                                    } else if (open.isEmpty()) {
+                                        desk.notify(Notice.of(title, "This computer no longer has the event."));
+                                    }
+                                },
+                                desk.ui()));
+    }
+
+    private static String otherCopies(EventStatus event) {
+        List<Computer> others = event.profile().computers().stream()
+                .filter(computer -> !computer.id().equals(event.local().saved().computer()))
+                .toList();
+        return others.isEmpty()
+                ? "No other computer has the event."
+                : "The event is also on " + EventSentences.names(others) + ", and may pause there. To give only this"
+                        + " computer back, remove it on the Overview instead.";
+    }
+
+    private static Label warning(String text) {
+        Label label = Labels.wrapping(text, "callout", "warning", "small");
+        label.setMaxWidth(Double.MAX_VALUE);
+        return label;
+    }
+
+    private Button saveButton(String dialog) {
+        Button save = new Button("Save the results first…");
+        save.setId(dialog + "-save");
+        save.setOnAction(pressed -> desk.notifyFailure(
+                desk.house().ledger().thenAcceptAsync(new LedgerFiles(desk)::results, desk.ui()), "Not saved"));
+        return save;
+    }
+}

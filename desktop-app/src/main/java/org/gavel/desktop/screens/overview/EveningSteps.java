@@ -1,0 +1,85 @@
+package org.gavel.desktop.screens.overview;
+
+import java.util.List;
+import org.gavel.desktop.model.event.BiddingState;
+import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.model.event.SavedResults;
+import org.gavel.desktop.screens.overview.ReadyStep.Kind;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.Pseudonyms;
+import org.gavel.protocol.web.EventProfile;
+
+/** Works out the steps from the first bid to the erased names. None of them is done while a sale is unfinished. */
+final class EveningSteps {
+    private final EventProfile profile;
+    private final List<SaleSummary> sales;
+    private final Ledger ledger;
+    private final boolean over;
+
+    private EveningSteps(EventProfile profile, List<SaleSummary> sales, Ledger ledger) {
+        this.profile = profile;
+        this.sales = sales;
+        this.ledger = ledger;
+        over = BiddingState.of(sales) == BiddingState.ENDED;
+    }
+
+    static List<ReadyStep> of(EventProfile profile, List<SaleSummary> sales, Ledger ledger) {
+        EveningSteps steps = new EveningSteps(profile, sales, ledger);
+        return List.of(steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names());
+    }
+
+    private ReadyStep selling() {
+        long ready = sales.stream().filter(SaleSummary::isReady).count();
+        String state =
+                switch (BiddingState.of(sales)) {
+                    case OPEN -> "Bidding is open";
+                    case PAUSED -> "Bidding is paused";
+                    case NOT_STARTED -> "No sale is open";
+                    case ENDED -> "Bidding has ended";
+                };
+        return ready == 0
+                ? new ReadyStep(Kind.SELLING, over, state, "")
+                : new ReadyStep(Kind.SELLING, false, state + "; " + ReadyStep.count(ready, "sale") + " still to start", "Start bidding…");
+    }
+
+    private ReadyStep payments() {
+        int unpaid = ledger.unpaid().size();
+        int refunds = ledger.refundsDue().size();
+        String detail;
+        if (unpaid + refunds > 0) {
+            detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") : "")
+                    + (unpaid > 0 && refunds > 0 ? ", " : "")
+                    + (refunds > 0 ? ReadyStep.count(refunds, "refund") + " due" : "");
+        } else if (!ledger.gaps().isEmpty()) {
+            detail = "Some purchases may be missing from the bills";
+        } else {
+            detail = over ? "No bill is unpaid" : "No bill is unpaid so far";
+        }
+        boolean done = over && unpaid + refunds == 0 && ledger.gaps().isEmpty();
+        return new ReadyStep(Kind.PAYMENTS, done, detail, done ? "" : "Open Checkout");
+    }
+
+    private ReadyStep results() {
+        SavedResults saved = SavedResults.of(profile, ledger);
+        String detail =
+                switch (saved) {
+                    case NONE -> "Who bought what, and who has paid";
+                    case OUTDATED -> over ? "They have changed since they were saved" : "Save them again after the last sale";
+                    case CURRENT -> "The saved spreadsheet is up to date";
+                };
+        return new ReadyStep(Kind.RESULTS, over && saved == SavedResults.CURRENT, detail, "Save the results…");
+    }
+
+    private ReadyStep computers() {
+        int count = profile.computers().size();
+        return count > 1
+                ? new ReadyStep(Kind.RETURN, false, "The event is on " + count + " computers", over ? "Return one…" : "")
+                : new ReadyStep(Kind.RETURN, over, "The event is on one computer", "");
+    }
+
+    private ReadyStep names() {
+        return over && !Pseudonyms.anyRealName(ledger)
+                ? new ReadyStep(Kind.ERASE, true, "The bills name no guest", "Delete this event…")
+                : new ReadyStep(Kind.ERASE, false, "Also phone numbers and e-mails", over ? "Erase names…" : "");
+    }
+}

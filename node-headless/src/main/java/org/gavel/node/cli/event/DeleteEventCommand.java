@@ -1,0 +1,40 @@
+package org.gavel.node.cli.event;
+
+import com.google.gson.JsonObject;
+import org.gavel.node.cli.command.Question;
+import org.gavel.node.event.EventException;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.EventSentences;
+import org.gavel.node.event.Events;
+import org.gavel.protocol.wire.Json;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Deletes an event from this computer. */
+@Command(
+        name = "delete",
+        description = "Stops an event on this computer, and deletes its data and its passphrase here. Save the results first.")
+final class DeleteEventCommand extends SavedEventCommand {
+    @Option(names = "--yes", description = "delete without asking")
+    boolean yes;
+
+    @Override
+    void run(Events events, EventFolder folder) throws InterruptedException {
+        if (!yes) {
+            Question.ask(context, risk(folder), "Delete the event?");
+        }
+        events.delete(folder);
+        JsonObject deleted = Json.object("deleted", folder.name());
+        print(deleted, "The event " + folder.name() + " is deleted from this computer.");
+    }
+
+    /** An event whose file is damaged can be deleted too. */
+    private static String risk(EventFolder folder) {
+        try {
+            return EventSentences.deletion(folder.read()) + " To keep the results, first run 'gavel-node results --save FILE --event "
+                    + folder.name() + "'.";
+        } catch (EventException e) {
+            return e.getMessage() + " Deleting it cannot be undone.";
+        }
+    }
+}
