@@ -353,7 +353,8 @@ class EventWindowTest {
         choose("event-erase-item");
         awaitText("#erase-names-save", "Save the results first…");
         press(Ids.yes(EndingDialogs.ERASE));
-        await("the outcome", () -> texts(".gavel").stream().anyMatch(text -> text.startsWith("Gavel did not reach Desk 2.")));
+        await("the outcome", () -> texts(".gavel").stream()
+                .anyMatch(text -> text.startsWith("Gavel did not reach Desk 2.")));
 
         TestWindow.run(() -> event.books.append(event.books.ledger().changes().name(1, "Guest A"), ""));
 
@@ -365,7 +366,8 @@ class EventWindowTest {
     void shouldDropThePassphraseOfADeletedEvent() {
         openEvent();
         choose("event-delete-item");
-        await("the warning", () -> texts("#delete-event").stream().anyMatch(text -> text.contains("also on Desk 2 and Desk 3")));
+        await("the warning", () -> texts("#delete-event").stream()
+                .anyMatch(text -> text.contains("also on Desk 2 and Desk 3")));
 
         press(Ids.yes(EndingDialogs.DELETE));
 
@@ -379,7 +381,8 @@ class EventWindowTest {
         openEvent();
         KnownEvent known = event.remembered.get(0);
 
-        event.remembered.set(0, new KnownEvent(known.saved(), known.passphrase(), "lan", true, List.of(), List.of(), true));
+        event.remembered.set(
+                0, new KnownEvent(known.saved(), known.passphrase(), "lan", true, List.of(), List.of(), true));
 
         awaitText("#delete-event", LocalChecks.OLD_COPIES);
         press(Ids.no(EndingDialogs.DELETE));

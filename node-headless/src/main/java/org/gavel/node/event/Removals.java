@@ -49,8 +49,9 @@ public final class Removals {
             case HAND_OVER ->
                 names + " hands its copies to the other computers, and then deletes them. Leave it on until it is no"
                         + " longer listed, which takes about a minute.";
-            case UNLIST -> "The event stops waiting for " + names + ". Nothing is lost. It keeps its copy, with the"
-                    + " guests' names, until you delete the event there.";
+            case UNLIST ->
+                "The event stops waiting for " + names + ". Nothing is lost. It keeps its copy, with the"
+                        + " guests' names, until you delete the event there.";
             case GIVE_UP ->
                 "The event continues without " + names
                         + ". Do this only if nobody is using Gavel there, or the event splits in two."

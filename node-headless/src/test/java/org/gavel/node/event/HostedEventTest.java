@@ -178,7 +178,8 @@ class HostedEventTest {
         second.await("Desk 1 is handing over its copies");
 
         assertThat(first.handOver()).isEqualTo(ComputerRole.DESK);
-        assertThat(first.enrolment.departure()).isEqualTo(seed % 2 == 0 ? Departure.FORGET_EVENT : Departure.DELETE_COPIES);
+        assertThat(first.enrolment.departure())
+                .isEqualTo(seed % 2 == 0 ? Departure.FORGET_EVENT : Departure.DELETE_COPIES);
         assertThat(StrayCopies.removed(second.profile())).isEmpty();
         second.await(ALONE);
         assertThat(takesABid(second)).isTrue();
@@ -227,7 +228,8 @@ class HostedEventTest {
 
         first.await(ALONE);
         assertThat(takesABid(first)).isTrue();
-        assertThat(first.client("ada").bid("globe-2", 900_000, null).join().accepted()).isTrue();
+        assertThat(first.client("ada").bid("globe-2", 900_000, null).join().accepted())
+                .isTrue();
     }
 
     @Test
@@ -371,7 +373,9 @@ class HostedEventTest {
         AuctionHouse house = laptop.client("robin");
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
         return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> house.startSale(SaleRequest.of("sale" + number, "Sale " + number, terms)).join().auctionId())
+                .mapToObj(number -> house.startSale(SaleRequest.of("sale" + number, "Sale " + number, terms))
+                        .join()
+                        .auctionId())
                 .toList();
     }
 
@@ -390,7 +394,9 @@ class HostedEventTest {
         first.switchOff();
 
         AuctionHouse clerk = second.client("sam");
-        assertThat(sales).allSatisfy(sale -> assertThat(clerk.say(sale, SaleWord.paddle(7, "Ada")).join().accepted()).isTrue());
+        assertThat(sales).allSatisfy(sale -> assertThat(
+                        clerk.say(sale, SaleWord.clerk()).join().accepted())
+                .isTrue());
     }
 
     @Test
@@ -399,7 +405,9 @@ class HostedEventTest {
         Laptop first = event.add();
         startSales(first, RingState.SHARED_AUCTIONS_MAX);
 
-        assertThatThrownBy(() -> first.client("robin").start(StartRequest.of("globe", 60_000)).join())
+        assertThatThrownBy(() -> first.client("robin")
+                        .start(StartRequest.of("globe", 60_000))
+                        .join())
                 .cause()
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("16 unfinished sales at a time; end or cancel one first");

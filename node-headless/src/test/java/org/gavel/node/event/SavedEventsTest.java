@@ -163,7 +163,8 @@ class SavedEventsTest {
 
     private EventFolder saveWithCopies(String name) throws IOException {
         EventFolder folder = save(name, "Fair");
-        Files.writeString(Files.createDirectories(folder.nodeData().resolve("node-1")).resolve("log"), "Ada Lovelace");
+        Files.writeString(
+                Files.createDirectories(folder.nodeData().resolve("node-1")).resolve("log"), "Ada Lovelace");
         return folder;
     }
 
@@ -185,7 +186,8 @@ class SavedEventsTest {
     void shouldDeleteOneEventWholeEvenAfterAnInterruptedAttempt() throws IOException {
         EventFolder other = saveWithCopies("fair-wxyz");
         EventFolder folder = saveWithCopies("fair-abcd");
-        Files.writeString(Files.createDirectory(folder.path().resolve("nodes.deleted")).resolve("log"), "Ada");
+        Files.writeString(
+                Files.createDirectory(folder.path().resolve("nodes.deleted")).resolve("log"), "Ada");
         Files.delete(folder.passphraseFile());
 
         events().find("fair-abcd").delete();

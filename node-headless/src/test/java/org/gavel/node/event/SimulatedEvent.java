@@ -43,7 +43,8 @@ final class SimulatedEvent {
     private int added;
 
     SimulatedEvent(long seed) {
-        world = new World(seed, WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(EventNodes.COUNT));
+        world = new World(
+                seed, WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(EventNodes.COUNT));
         random = new Random(seed);
     }
 

@@ -23,7 +23,9 @@ public final class Pseudonyms {
     public static boolean anyRealName(Ledger ledger) {
         return ledger.guests().stream()
                 .anyMatch(guest -> !isPseudonym(guest.name())
-                        && !guest.name().matches("|paddle [0-9]+|" + guest.reference().id().shortForm()));
+                        && !guest.name()
+                                .matches("|paddle [0-9]+|"
+                                        + guest.reference().id().shortForm()));
     }
 
     /** Returns true if names have been erased, and no guest has been named since. */

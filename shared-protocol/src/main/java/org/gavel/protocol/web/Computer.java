@@ -87,6 +87,8 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
                 in.text("name", Names.CHARS_MAX),
                 in.word("platform", Platform.class),
                 in.uids("nodes", NODES_MAX),
-                in.has("departure") ? in.word("departure", Departure.class) : in.flagOr("leaving", false) ? Departure.KEEP_COPIES : Departure.NONE);
+                in.has("departure")
+                        ? in.word("departure", Departure.class)
+                        : in.flagOr("leaving", false) ? Departure.KEEP_COPIES : Departure.NONE);
     }
 }

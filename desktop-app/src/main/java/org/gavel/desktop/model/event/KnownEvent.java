@@ -24,7 +24,13 @@ public record KnownEvent(
         List<LocalNetwork> networks,
         boolean oldCopies) {
     /** Describes an event that this computer has not left with its copies. */
-    public KnownEvent(SavedEvent saved, Phrase passphrase, String bind, boolean running, List<String> problems, List<LocalNetwork> networks) {
+    public KnownEvent(
+            SavedEvent saved,
+            Phrase passphrase,
+            String bind,
+            boolean running,
+            List<String> problems,
+            List<LocalNetwork> networks) {
         this(saved, passphrase, bind, running, problems, networks, false);
     }
 

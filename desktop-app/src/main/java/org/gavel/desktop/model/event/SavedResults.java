@@ -26,6 +26,7 @@ public enum SavedResults {
 
     /** Both counts only grow, and a finished sale changes only through entries. */
     private static String version(Ledger ledger) {
-        return ledger.entries().size() + " " + ledger.sales().stream().filter(SaleResult::finished).count();
+        return ledger.entries().size() + " "
+                + ledger.sales().stream().filter(SaleResult::finished).count();
     }
 }

@@ -20,7 +20,6 @@ import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 
@@ -59,8 +58,11 @@ public final class EndingDialogs {
         VBox controls = new VBox(GAP_PX, saveButton(ERASE));
         int open = ledger.unpaid().size() + ledger.refundsDue().size();
         if (open > 0) {
-            controls.getChildren().add(0, warning((open == 1 ? "1 bill is" : open + " bills are")
-                    + " not settled. Afterwards, only the paddle tells you whose."));
+            controls.getChildren()
+                    .add(
+                            0,
+                            warning((open == 1 ? "1 bill is" : open + " bills are")
+                                    + " not settled. Afterwards, only the paddle tells you whose."));
         }
         Dialogs.confirm(
                 desk,
@@ -96,12 +98,14 @@ public final class EndingDialogs {
         }
         return missed.isEmpty()
                 ? Notice.of("The names are erased", "No computer of the event has them any more.")
-                : Notice.warning("Some computers may still have the names", String.join("\n\n", EventSentences.of(missed)));
+                : Notice.warning(
+                        "Some computers may still have the names", String.join("\n\n", EventSentences.of(missed)));
     }
 
     /** Deletes an event from this computer. It need not be open or running. */
     public void delete(KnownEvent event) {
-        Optional<EventStatus> open = desk.event().filter(status -> status.local().name().equals(event.name()));
+        Optional<EventStatus> open =
+                desk.event().filter(status -> status.local().name().equals(event.name()));
         VBox controls = new VBox(GAP_PX);
         if (event.oldCopies()) {
             controls.getChildren().add(warning(LocalChecks.OLD_COPIES));
@@ -110,9 +114,10 @@ public final class EndingDialogs {
                     .ifPresent(status -> controls.getChildren().add(warning(otherCopies(status))));
         }
         controls.getChildren()
-                .add(open.filter(status -> !status.local().isStopped()).isPresent()
-                        ? saveButton(DELETE)
-                        : Labels.wrapping("To save the results first, open the event.", "small", "subtle"));
+                .add(
+                        open.filter(status -> !status.local().isStopped()).isPresent()
+                                ? saveButton(DELETE)
+                                : Labels.wrapping("To save the results first, open the event.", "small", "subtle"));
         EventAccess access = desk.events().orElseThrow();
         String title = PlainText.line(event.saved().title());
         Dialogs.confirm(
@@ -131,7 +136,8 @@ public final class EndingDialogs {
                         .whenCompleteAsync(
                                 (deleted, failure) -> {
                                     if (failure != null) {
-                                        desk.notify(Notice.warning("The event was not deleted", Failures.message(failure)));
+                                        desk.notify(
+                                                Notice.warning("The event was not deleted", Failures.message(failure)));
                                     } else if (open.isEmpty()) {
                                         desk.notify(Notice.of(title, "This computer no longer has the event."));
                                     }

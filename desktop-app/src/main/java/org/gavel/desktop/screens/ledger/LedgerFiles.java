@@ -156,7 +156,9 @@ public final class LedgerFiles {
                                 .visibleContacts()
                                 .thenAcceptAsync(
                                         contacts -> writeResults(
-                                                file, ledger, Report.ofEvent(ledger).withContacts(contacts)),
+                                                file,
+                                                ledger,
+                                                Report.ofEvent(ledger).withContacts(contacts)),
                                         desk.ui()),
                         NOT_SAVED),
                 new ExtensionFilter("Excel, LibreOffice, Google Sheets", "*.xlsx"),

@@ -69,7 +69,8 @@ final class ComputerDialogs {
         Node choice = new VBox(
                 GAP_PX,
                 forget,
-                Labels.wrapping("Otherwise it keeps the five words, and can still see and change everything.", "caption"));
+                Labels.wrapping(
+                        "Otherwise it keeps the five words, and can still see and change everything.", "caption"));
         Visibility.show(removal.kind() == ComputerRemoval.Kind.HAND_OVER, choice);
         Dialogs.confirm(desk, question, choice, () -> run(removal.forgetting(forget.isSelected())));
     }

@@ -39,7 +39,11 @@ final class EveningSteps {
                 };
         return ready == 0
                 ? new ReadyStep(Kind.SELLING, over, state, "")
-                : new ReadyStep(Kind.SELLING, false, state + "; " + ReadyStep.count(ready, "sale") + " still to start", "Start bidding…");
+                : new ReadyStep(
+                        Kind.SELLING,
+                        false,
+                        state + "; " + ReadyStep.count(ready, "sale") + " still to start",
+                        "Start bidding…");
     }
 
     private ReadyStep payments() {
@@ -64,7 +68,8 @@ final class EveningSteps {
         String detail =
                 switch (saved) {
                     case NONE -> "Who bought what, and who has paid";
-                    case OUTDATED -> over ? "They have changed since they were saved" : "Save them again after the last sale";
+                    case OUTDATED ->
+                        over ? "They have changed since they were saved" : "Save them again after the last sale";
                     case CURRENT -> "The saved spreadsheet is up to date";
                 };
         return new ReadyStep(Kind.RESULTS, over && saved == SavedResults.CURRENT, detail, "Save the results…");
@@ -73,7 +78,8 @@ final class EveningSteps {
     private ReadyStep computers() {
         int count = profile.computers().size();
         return count > 1
-                ? new ReadyStep(Kind.RETURN, false, "The event is on " + count + " computers", over ? "Return one…" : "")
+                ? new ReadyStep(
+                        Kind.RETURN, false, "The event is on " + count + " computers", over ? "Return one…" : "")
                 : new ReadyStep(Kind.RETURN, over, "The event is on one computer", "");
     }
 

@@ -79,9 +79,13 @@ final class OverviewActions {
 
     private void returnComputer() {
         Choices choices = new Choices("return-computer", "Which computer do you give back?");
-        for (EventHealth.Row row : desk.event().orElseThrow().health().map(EventHealth::computers).orElse(List.of())) {
-            String state = row.own() ? "This computer." : row.connected() ? "Connected." : "Not connected. If you can, resume the event there first.";
-            choices.add("Return " + row.computer().name() + "…", state, new ComputerDialogs(desk, row.computer())::remove);
+        for (EventHealth.Row row :
+                desk.event().orElseThrow().health().map(EventHealth::computers).orElse(List.of())) {
+            String state = row.own()
+                    ? "This computer."
+                    : row.connected() ? "Connected." : "Not connected. If you can, resume the event there first.";
+            choices.add(
+                    "Return " + row.computer().name() + "…", state, new ComputerDialogs(desk, row.computer())::remove);
         }
         choices.show();
     }

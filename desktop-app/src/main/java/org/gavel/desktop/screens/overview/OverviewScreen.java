@@ -364,7 +364,9 @@ public final class OverviewScreen implements Screen {
     }
 
     private boolean mayAct() {
-        return !desk.readOnly() && desk.event().isPresent() && desk.view().get().market().status() != null;
+        return !desk.readOnly()
+                && desk.event().isPresent()
+                && desk.view().get().market().status() != null;
     }
 
     @Override

@@ -31,7 +31,8 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
         static Stage of(List<SaleSummary> sales) {
             boolean begun = sales.stream()
                     .anyMatch(sale -> sale.state() == BiddingState.ENDED
-                            || sale.state() != BiddingState.NOT_STARTED && sale.details().isPresent());
+                            || sale.state() != BiddingState.NOT_STARTED
+                                    && sale.details().isPresent());
             return begun ? EVENING : PREPARATION;
         }
 

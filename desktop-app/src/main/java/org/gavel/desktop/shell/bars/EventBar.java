@@ -92,7 +92,8 @@ public final class EventBar {
                 .stop(desk.event().orElseThrow()));
         erase.setOnAction(event -> new EndingDialogs(desk).eraseNames());
         erase.setVisible(!desk.readOnly());
-        delete.setOnAction(event -> new EndingDialogs(desk).delete(desk.event().orElseThrow().local()));
+        delete.setOnAction(event ->
+                new EndingDialogs(desk).delete(desk.event().orElseThrow().local()));
         delete.setVisible(!desk.readOnly());
         projector.setOnAction(event -> sales.toggleProjector());
         user.setOnAction(event -> desk.open(ScreenId.PREFERENCES));

@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 /** Deletes an event from this computer. */
 @Command(
         name = "delete",
-        description = "Stops an event on this computer, and deletes its data and its passphrase here. Save the results first.")
+        description =
+                "Stops an event on this computer, and deletes its data and its passphrase here. Save the results first.")
 final class DeleteEventCommand extends SavedEventCommand {
     @Option(names = "--yes", description = "delete without asking")
     boolean yes;
@@ -31,8 +32,8 @@ final class DeleteEventCommand extends SavedEventCommand {
     /** An event whose file is damaged can be deleted too. */
     private static String risk(EventFolder folder) {
         try {
-            return EventSentences.deletion(folder.read()) + " To keep the results, first run 'gavel-node results --save FILE --event "
-                    + folder.name() + "'.";
+            return EventSentences.deletion(folder.read())
+                    + " To keep the results, first run 'gavel-node results --save FILE --event " + folder.name() + "'.";
         } catch (EventException e) {
             return e.getMessage() + " Deleting it cannot be undone.";
         }

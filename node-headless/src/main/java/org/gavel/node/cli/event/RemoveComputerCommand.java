@@ -38,13 +38,16 @@ final class RemoveComputerCommand extends SavedEventCommand {
     @Option(names = "--yes", description = "do not ask, even if the latest bids may be lost")
     boolean yes;
 
-    @Option(names = "--forget", description = "make a computer that is on forget the event and its passphrase (default: it remains a desk)")
+    @Option(
+            names = "--forget",
+            description = "make a computer that is on forget the event and its passphrase (default: it remains a desk)")
     boolean forget;
 
     @Override
     void run(Events events, EventFolder folder) throws InterruptedException {
         try (GavelClient client = EventClients.open(folder)) {
-            ComputerRemoval removal = Waiting.on(Removals.plan(client, find(client))).forgetting(forget);
+            ComputerRemoval removal =
+                    Waiting.on(Removals.plan(client, find(client))).forgetting(forget);
             if (removal.kind() == ComputerRemoval.Kind.GIVE_UP && !yes) {
                 Question.ask(
                         context,

@@ -17,7 +17,8 @@ import org.gavel.protocol.web.Computer;
  * @param alsoOff the computers that stay although they are off, and that may have better replicas of those sales
  * @param forgets whether a computer that hands over then forgets the event, instead of remaining a desk
  */
-public record ComputerRemoval(Kind kind, List<Computer> computers, StrandedSales sales, List<Computer> alsoOff, boolean forgets) {
+public record ComputerRemoval(
+        Kind kind, List<Computer> computers, StrandedSales sales, List<Computer> alsoOff, boolean forgets) {
     /** How the computers leave. */
     public enum Kind {
         /** The computer is running, and hands its replicas over by itself. */

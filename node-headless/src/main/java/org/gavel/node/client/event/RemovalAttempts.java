@@ -73,7 +73,8 @@ final class RemovalAttempts {
     /** The computer may have left while the user was reading the question, and must not be listed again. */
     private CompletableFuture<Void> markAsLeaving(EventProfile profile) {
         return profile.computer(removal.computers().get(0).id())
-                .map(listed -> house.changeEvent(listed.depart(removal.forgets() ? Departure.FORGET_EVENT : Departure.DELETE_COPIES)))
+                .map(listed -> house.changeEvent(
+                        listed.depart(removal.forgets() ? Departure.FORGET_EVENT : Departure.DELETE_COPIES)))
                 .orElse(completedFuture(null));
     }
 
@@ -147,7 +148,8 @@ final class RemovalAttempts {
 
     private CompletableFuture<Void> unlist() {
         CompletableFuture<Void> done = house.currentWebDirectory()
-                .thenCompose(directory -> house.changeEvent(StrayCopies.adding(directory.event(), removal.computers())));
+                .thenCompose(
+                        directory -> house.changeEvent(StrayCopies.adding(directory.event(), removal.computers())));
         for (Computer computer : removal.computers()) {
             done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
         }

@@ -19,9 +19,13 @@ import org.gavel.protocol.web.EventProfile;
 public record StrayCopies(List<Computer> unreached, List<String> removed) {
     /** Finds the computers that an erasure has missed. */
     public static StrayCopies after(Erasure erasure, EventProfile profile) {
-        List<Uid> confirmed = erasure.confirmed().stream().map(node -> Uid.parseHex(node.uid())).toList();
+        List<Uid> confirmed = erasure.confirmed().stream()
+                .map(node -> Uid.parseHex(node.uid()))
+                .toList();
         return new StrayCopies(
-                profile.computers().stream().filter(one -> !confirmed.containsAll(one.nodes())).toList(),
+                profile.computers().stream()
+                        .filter(one -> !confirmed.containsAll(one.nodes()))
+                        .toList(),
                 removed(profile));
     }
 
@@ -32,9 +36,10 @@ public record StrayCopies(List<Computer> unreached, List<String> removed) {
 
     /** Returns the change that records more such computers. The earliest give way if the names do not fit. */
     static EventChange adding(EventProfile profile, List<Computer> computers) {
-        List<String> names = new ArrayList<>(Stream.concat(removed(profile).stream(), computers.stream().map(Computer::name))
-                .distinct()
-                .toList());
+        List<String> names = new ArrayList<>(
+                Stream.concat(removed(profile).stream(), computers.stream().map(Computer::name))
+                        .distinct()
+                        .toList());
         while (String.join("\n", names).length() > EventField.REMOVED_WHILE_OFF.charsMax()) {
             names.remove(0);
         }
@@ -47,6 +52,8 @@ public record StrayCopies(List<Computer> unreached, List<String> removed) {
 
     /** Returns the names of all these computers. */
     public List<String> names() {
-        return Stream.concat(unreached.stream().map(Computer::name), removed.stream()).distinct().toList();
+        return Stream.concat(unreached.stream().map(Computer::name), removed.stream())
+                .distinct()
+                .toList();
     }
 }

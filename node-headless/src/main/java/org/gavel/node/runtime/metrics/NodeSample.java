@@ -83,12 +83,20 @@ final class NodeSample {
                 "gavel_copies_behind",
                 "Replicas that are unreachable or lack committed entries, as seen by their leader",
                 EventMeter.GROUP,
-                Map.of(EventMeter.RING, behind(node.ringGroup()), EventMeter.AUCTION, logs(node).mapToLong(NodeSample::behind).sum()));
+                Map.of(
+                        EventMeter.RING,
+                        behind(node.ringGroup()),
+                        EventMeter.AUCTION,
+                        logs(node).mapToLong(NodeSample::behind).sum()));
         gauge(
                 "gavel_copy_lag_entries",
                 "Committed entries that the slowest replica lacks, as seen by its leader",
                 EventMeter.GROUP,
-                Map.of(EventMeter.RING, lag(node.ringGroup()), EventMeter.AUCTION, logs(node).mapToLong(NodeSample::lag).max().orElse(0)));
+                Map.of(
+                        EventMeter.RING,
+                        lag(node.ringGroup()),
+                        EventMeter.AUCTION,
+                        logs(node).mapToLong(NodeSample::lag).max().orElse(0)));
     }
 
     private static Stream<ReplicatedGroup> logs(NodeInspection node) {

@@ -52,14 +52,17 @@ public final class ReplicaReports {
         reports.values().removeIf(report -> report.atMs < staleMs);
         if (responder != null && !context.isSelf(responder)) {
             for (AuctionGroup auction : auctions.all()) {
-                ownReport(auction).ifPresent(report -> context.links().sendUnreliable(responder, auction.number(), report));
+                ownReport(auction)
+                        .ifPresent(report -> context.links().sendUnreliable(responder, auction.number(), report));
             }
         }
     }
 
     public void onReport(NodeRef from, Message.CopyReport report) {
         if (current.isKnownServer(from.peer())) {
-            reports.put(new Replica(from.peer(), report.auctionId()), new Received(from, report, context.host().nowMs()));
+            reports.put(
+                    new Replica(from.peer(), report.auctionId()),
+                    new Received(from, report, context.host().nowMs()));
         }
     }
 

@@ -151,8 +151,7 @@ public final class RequestHandler {
     private String replicaState(Message.Request request) {
         ReplicaState.Question question = ReplicaState.Question.parse(request.argument());
         AuctionGroup auction = auctions.byNumber(question.group());
-        boolean knowsMore = auction != null
-                && auction.group().committedIndex() > question.knownIndex();
+        boolean knowsMore = auction != null && auction.group().committedIndex() > question.knownIndex();
         return (knowsMore
                         ? new ReplicaState(
                                 auction.group().committedIndex(),

@@ -48,7 +48,8 @@ public final class StoredAuctions {
     public List<Auction> load() {
         List<Auction> auctions = new ArrayList<>();
         for (int slot = 0; slot < SLOTS; slot++) {
-            Auction auction = store.fact(key(AUCTION, slot)).map(StoredAuctions::parse).orElse(null);
+            Auction auction =
+                    store.fact(key(AUCTION, slot)).map(StoredAuctions::parse).orElse(null);
             if (auction != null) {
                 slotOfGroup.put(auction.number(), slot);
                 auctions.add(auction);

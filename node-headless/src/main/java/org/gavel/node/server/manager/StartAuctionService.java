@@ -284,10 +284,13 @@ public final class StartAuctionService {
         return free >= needed
                 ? null
                 : state().startRefusal(start)
-                        .orElse("an auction needs at least " + needed + (state().sharesNodes() ? " nodes beside the manager" : " idle nodes") + " (1 auctioneer and "
+                        .orElse("an auction needs at least " + needed
+                                + (state().sharesNodes() ? " nodes beside the manager" : " idle nodes")
+                                + " (1 auctioneer and "
                                 + context.settings().minFollowers() + " followers), but " + free
                                 + (free == 1 ? " is" : " are") + " free; start more nodes"
-                                + (state().sharesNodes() || state().auctions().stream().allMatch(DirectoryEntry::freed)
+                                + (state().sharesNodes()
+                                                || state().auctions().stream().allMatch(DirectoryEntry::freed)
                                         ? ""
                                         : ", or try again when an auction is over"));
     }

@@ -82,6 +82,7 @@ public final class BenchCommand extends BoundedCommand {
         require(seconds >= 1 && seconds <= SECONDS_MAX, "--seconds must be from 1 to " + SECONDS_MAX + ", not " + seconds);
         require(warmupSeconds >= 0 && warmupSeconds <= SECONDS_MAX, "--warmup must be from 0 to " + SECONDS_MAX + ", not " + warmupSeconds);
         require(repeats >= 1 && repeats <= REPEATS_MAX, "--repeat must be from 1 to " + REPEATS_MAX + ", not " + repeats);
+        require(data == null || Files.isDirectory(data), "--data must be a folder that exists; create it, or name another");
         require(kills >= 0 && kills <= KILLS_MAX, "--kills must be from 0 to " + KILLS_MAX + ", not " + kills);
         require(depths.stream().allMatch(depth -> depth >= 1 && depth <= DEPTH_MAX), "each value of --outstanding must be from 1 to " + DEPTH_MAX);
         BenchReport report = new BenchReport(out, json);

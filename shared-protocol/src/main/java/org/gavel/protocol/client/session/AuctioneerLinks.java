@@ -22,7 +22,8 @@ public final class AuctioneerLinks {
 
     /** Returns true if no other session uses the link. */
     boolean release(NodeRef auctioneer) {
-        boolean wasLast = sessions.computeIfPresent(auctioneer.peer(), (peer, count) -> count == 1 ? null : count - 1) == null;
+        boolean wasLast =
+                sessions.computeIfPresent(auctioneer.peer(), (peer, count) -> count == 1 ? null : count - 1) == null;
         if (wasLast) {
             links.unwatch(auctioneer);
         }

@@ -21,7 +21,8 @@ record JournalHeader(int format, long store, int checksum) {
      * of lots by a clerk, format 6 the ledger, event-wide paddles and the clerk's corrections, format 7 the web
      * directory, relayed bids, maximum bids and buy now, format 8 the version of a sale's rules, format 9 the profile
      * of a hosted event, format 10 fixed prices, closing times, contact details, short codes, merged bills and
-     * cancelled sales, format 11 the ledger's amendments in a sale's log, format 12 a seller's early end, and format 13 nodes that serve several auctions, and restored backups.
+     * cancelled sales, format 11 the ledger's amendments in a sale's log, format 12 a seller's early end, and format 13
+     * nodes that serve several auctions, and restored backups.
      */
     static final int FORMAT = 13;
 

@@ -145,10 +145,8 @@ final class Liveness {
                     .map(SimulatedNode::inside)
                     .noneMatch(node ->
                             node.isMember() && node.ringState().checkoutDesk().isClosed()));
-            seller.step(coreNodes().stream()
-                            .filter(node -> node.inside().hasRoom())
-                            .count()
-                    >= START_NODES);
+            seller.step(
+                    coreNodes().stream().filter(node -> node.inside().hasRoom()).count() >= START_NODES);
             world.run(STEP_MS);
         }
     }
@@ -172,7 +170,8 @@ final class Liveness {
                 .flatMap(node -> node.inside().auctions().stream())
                 .filter(replica -> !excused.contains(replica.auctionId()))
                 .filter(replica -> replica.machine().state().phase() == AuctionPhase.RUNNING)
-                .forEach(replica -> running.put(replica.auctionId(), replica.machine().state().isSale()));
+                .forEach(replica -> running.put(
+                        replica.auctionId(), replica.machine().state().isSale()));
         return running;
     }
 

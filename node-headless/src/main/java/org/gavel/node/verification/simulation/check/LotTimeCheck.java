@@ -52,11 +52,7 @@ final class LotTimeCheck {
             periods.put(
                     saleId,
                     new BiddingPeriod(
-                            node,
-                            epoch,
-                            true,
-                            world.nowMs(),
-                            replica.group().lastIndex()));
+                            node, epoch, true, world.nowMs(), replica.group().lastIndex()));
         } else if (!serves && before != null && before.now && node == before.active) {
             periods.put(saleId, new BiddingPeriod(node, before.epoch, false, before.sinceMs, before.lastIndex));
         }

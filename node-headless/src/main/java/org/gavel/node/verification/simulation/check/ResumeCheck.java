@@ -58,7 +58,9 @@ public final class ResumeCheck {
 
     /** A deposed auctioneer hears its followers again a moment before it learns that a successor has used up time. */
     private boolean hasSuccessor(AuctionGroup own) {
-        return livingReplicas().anyMatch(other -> own.auctionId().equals(other.auctionId()) && other.group().lastEpoch() > own.group().epoch());
+        return livingReplicas()
+                .anyMatch(other -> own.auctionId().equals(other.auctionId())
+                        && other.group().lastEpoch() > own.group().epoch());
     }
 
     private Stream<AuctionGroup> livingReplicas() {
@@ -71,9 +73,7 @@ public final class ResumeCheck {
      */
     private static long leftMs(AuctionGroup replica) {
         return replica.machine().state().standing().endsAtMs()
-                - Math.max(
-                        replica.clock().nowMs(),
-                        replica.group().lastTimeMs());
+                - Math.max(replica.clock().nowMs(), replica.group().lastTimeMs());
     }
 
     /**
@@ -81,8 +81,7 @@ public final class ResumeCheck {
      * uncommitted entries, its followers may therefore know only the time of the last committed one.
      */
     private static long mostLeftMs(AuctionGroup replica) {
-        boolean hasUncommitted =
-                replica.group().lastIndex() > replica.group().committedIndex();
+        boolean hasUncommitted = replica.group().lastIndex() > replica.group().committedIndex();
         return hasUncommitted
                 ? replica.machine().state().standing().endsAtMs()
                         - replica.machine().state().timeMs()
@@ -91,7 +90,9 @@ public final class ResumeCheck {
 
     private void afterStep(SimulatedNode node) {
         if (!expected.isEmpty() && node.isAlive()) {
-            node.inside().auctions().stream().filter(AuctionGroup::isAuctioneer).forEach(replica -> look(node, replica));
+            node.inside().auctions().stream()
+                    .filter(AuctionGroup::isAuctioneer)
+                    .forEach(replica -> look(node, replica));
         }
     }
 

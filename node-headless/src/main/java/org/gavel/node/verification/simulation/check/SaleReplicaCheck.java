@@ -103,8 +103,7 @@ final class SaleReplicaCheck implements OperationObserver {
     /** Checks a node that has applied more of its auction's log. */
     void look(SimulatedNode node, AuctionGroup replica, long committedIndex) {
         AuctionState state = replica.machine().state();
-        ReferenceSale model =
-                state != null && state.isSale() ? model(replica.auctionId()) : null;
+        ReferenceSale model = state != null && state.isSale() ? model(replica.auctionId()) : null;
         String expected = model == null ? null : model.digestAt(committedIndex);
         if (expected != null && !expected.equals(SaleDigest.of(state.snapshot()))) {
             throw new Violation(

@@ -40,7 +40,9 @@ public final class SpreadCheck {
     private Stream<AuctionGroup> auctioneers() {
         return world.livingNodes().stream()
                 .flatMap(node -> node.inside().auctions().stream())
-                .filter(replica -> replica.isAuctioneer() && !replica.isPaused() && replica.machine().state().phase() == AuctionPhase.RUNNING);
+                .filter(replica -> replica.isAuctioneer()
+                        && !replica.isPaused()
+                        && replica.machine().state().phase() == AuctionPhase.RUNNING);
     }
 
     private static boolean isSpread(AuctionGroup auctioneer) {

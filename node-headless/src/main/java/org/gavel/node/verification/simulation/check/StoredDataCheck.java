@@ -118,8 +118,7 @@ public final class StoredDataCheck {
         }
         for (AuctionGroup replica : inside.auctions()) {
             disk.auctionIds.put(replica.number(), replica.auctionId());
-            lastCommitted(node, replica.number(), replica.group())
-                    .ifPresent(held -> disk.logs.put(held.group(), held));
+            lastCommitted(node, replica.number(), replica.group()).ifPresent(held -> disk.logs.put(held.group(), held));
         }
     }
 
