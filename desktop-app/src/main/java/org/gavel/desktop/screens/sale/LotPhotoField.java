@@ -65,13 +65,16 @@ final class LotPhotoField extends VBox {
     private void show(Photo photo) {
         chosen = photo;
         view.setImage(null);
+        caption.visibleProperty().unbind();
+        caption.setVisible(true);
         caption.setText(
                 photo instanceof Photo.Local local
                         ? local.file().getFileName().toString()
                         : photo == Photo.NONE ? "No photo" : "");
         remove.setDisable(photo == Photo.NONE);
         photo.load(PictureSize.SMALL).thenAccept(image -> {
-            if (photo == chosen) {
+            if (photo == chosen && image != null) {
+                caption.visibleProperty().bind(image.widthProperty().isEqualTo(0));
                 view.setImage(image);
             }
         });
