@@ -85,9 +85,10 @@ final class BidJournal {
 
     private long group(String auctionId) {
         List<Long> groups = buffer.reports().stream()
-                .filter(report ->
-                        !report.isLost() && report.status().auctionId().equals(auctionId))
-                .map(report -> NodeReport.auctionGroup(report.status()))
+                .filter(report -> !report.isLost())
+                .flatMap(report -> report.status().perAuction().stream())
+                .filter(status -> status.auctionId().equals(auctionId))
+                .map(NodeReport::auctionGroup)
                 .distinct()
                 .toList();
         return groups.size() == 1 ? groups.get(0) : 0;

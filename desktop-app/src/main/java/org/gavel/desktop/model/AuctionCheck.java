@@ -46,7 +46,7 @@ public final class AuctionCheck {
         this.auctionId = auctionId;
         this.faults = faults;
         startedMs = view.nowMs();
-        List<Long> groups = view.nodes().stream()
+        List<Long> groups = NodeView.perAuction(view.nodes()).stream()
                 .filter(node -> node.auctionId().equals(auctionId) && isResponding(node))
                 .map(node -> Served.by(node.status()).group())
                 .filter(number -> number != 0)
@@ -195,7 +195,7 @@ public final class AuctionCheck {
     }
 
     private List<NodeView> replicas(ClusterView view) {
-        return view.nodes().stream()
+        return NodeView.perAuction(view.nodes()).stream()
                 .filter(node -> !ambiguous && Served.by(node.status()).equals(new Served(auctionId, group)))
                 .filter(node -> node.status().auction() != null
                         && node.status().details() != null

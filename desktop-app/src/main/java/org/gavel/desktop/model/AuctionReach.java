@@ -19,13 +19,13 @@ public final class AuctionReach {
     /** Returns whether the auction may be taking bids that the app does not learn of. */
     public static boolean isOutOfReach(AuctionInfo info, ClusterView view) {
         boolean anyMember =
-                view.nodes().stream().anyMatch(node -> Served.by(node.status()).isThatOf(info));
+                NodeView.perAuction(view.nodes()).stream().anyMatch(node -> Served.by(node.status()).isThatOf(info));
         return !anyMember && view.isStale() && view.power().equals(PowerView.NONE)
                 || isOutOfReach(info, view.nodes(), view.power());
     }
 
     static boolean isOutOfReach(AuctionInfo info, List<NodeView> nodes, PowerView power) {
-        List<NodeView> members = nodes.stream()
+        List<NodeView> members = NodeView.perAuction(nodes).stream()
                 .filter(node -> Served.by(node.status()).isThatOf(info))
                 .toList();
         if (info.status().isOver() || members.stream().anyMatch(AuctionReach::takesBids)) {

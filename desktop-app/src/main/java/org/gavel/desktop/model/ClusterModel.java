@@ -282,7 +282,7 @@ public final class ClusterModel {
 
     private static List<GroupView> groups(List<NodeView> nodes, FeedFrame frame) {
         Map<Served, List<NodeView>> members = new LinkedHashMap<>();
-        nodes.stream().filter(node -> !node.auctionId().isEmpty())
+        NodeView.perAuction(nodes).stream().filter(node -> !node.auctionId().isEmpty())
             .forEach(node -> members.computeIfAbsent(Served.by(node.status()), auction -> new ArrayList<>()).add(node));
         List<GroupView> groups = new ArrayList<>();
         members.forEach((auction, group) -> {

@@ -91,7 +91,7 @@ public final class Countdown {
             return true;
         }
         boolean anyMember = false;
-        for (NodeView node : view.nodes()) {
+        for (NodeView node : NodeView.perAuction(view.nodes())) {
             if (Served.by(node.status()).isThatOf(info)) {
                 anyMember = true;
                 if (isServing(node)) {

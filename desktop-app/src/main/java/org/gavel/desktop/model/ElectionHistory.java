@@ -44,11 +44,9 @@ public final class ElectionHistory implements ElectionSource {
         for (NodeReport report : reports) {
             NodeStatus status = report.status();
             names.learn(status);
-            if (!status.auctionId().isEmpty()
-                    && status.details() != null
-                    && status.details().elections() != null) {
-                status.details().elections().forEach(election -> learn(election.group(), status.auctionId()));
-            }
+            status.perAuction().stream()
+                    .filter(one -> NodeReport.auctionGroup(one) != 0)
+                    .forEach(one -> learn(NodeReport.auctionGroup(one), one.auctionId()));
         }
         if (market.list() != null) {
             market.list().auctions().forEach(auction -> learn(auction.group(), auction.auctionId()));

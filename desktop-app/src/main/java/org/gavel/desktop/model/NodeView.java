@@ -38,6 +38,15 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, Health
         return role == Role.ACTIVE || role == Role.INM && status.auction() != null && "serving".equals(status.auction().role());
     }
 
+    /** Returns the nodes with one entry for each auction that they serve, since those of an event serve several. */
+    static List<NodeView> perAuction(List<NodeView> nodes) {
+        return nodes.stream().flatMap(node -> node.status.perAuction().stream().map(node::about)).toList();
+    }
+
+    private NodeView about(NodeStatus part) {
+        return part == status ? this : new NodeView(uid, name, Role.of(part.role()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, why, List.of(), readOnly, part);
+    }
+
     public String shortUid() {
         return uid.shortForm();
     }

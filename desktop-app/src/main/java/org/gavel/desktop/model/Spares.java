@@ -12,7 +12,7 @@ public final class Spares {
     public static boolean includes(NodeView node, ClusterView view) {
         Served auction = Served.by(node.status());
         return view.nodes().stream()
-                .map(NodeView::status)
+                .flatMap(other -> other.status().perAuction().stream())
                 .filter(status ->
                         !holders(status).isEmpty() && Served.by(status).equals(auction))
                 .max(Comparator.comparingLong(status -> status.auction().epoch()))

@@ -192,12 +192,16 @@ public final class EventFolder {
 
     /** Returns true if this computer has left the event without deleting its copies. */
     public boolean hasOldCopies() {
-        return !read().runsNodes() && Files.exists(nodeData());
+        return !read().runsNodes() && (Files.exists(nodeData()) || Files.exists(doomedData()));
+    }
+
+    private Path doomedData() {
+        return path.resolve("nodes.deleted");
     }
 
     /** Deletes the nodes' data. It is renamed first, so that no node can start on a part of it. */
     void deleteCopies() {
-        Path doomed = path.resolve("nodes.deleted");
+        Path doomed = doomedData();
         try {
             deleteTree(doomed);
             if (Files.exists(nodeData())) {

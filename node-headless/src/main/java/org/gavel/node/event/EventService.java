@@ -35,6 +35,7 @@ public final class EventService {
     private volatile boolean selling;
 
     private boolean moved;
+    private volatile boolean photosHandedOver;
     private ServiceState reported;
 
     /**
@@ -166,6 +167,12 @@ public final class EventService {
             }
             try {
                 Waiting.on(enrolment.check(client));
+                // The first node to stop is the one that serves the photos.
+                if (enrolment.stoppedNodes().isEmpty()) {
+                    photosHandedOver = false;
+                } else if (!photosHandedOver) {
+                    photosHandedOver = PhotoHandover.run(Waiting.on(client.currentWebDirectory()), own.ids());
+                }
             } finally {
                 follow(enrolment, own);
             }
@@ -178,7 +185,7 @@ public final class EventService {
         SavedEvent wanted = event.withRole(enrolment.role()).describedAs(enrolment.title(), enrolment.currency());
         if (!wanted.runsNodes()) {
             own.close();
-            leave(enrolment.departure());
+            leave(photosHandedOver ? enrolment.departure() : Departure.KEEP_COPIES);
             event = wanted;
             return;
         }

@@ -28,6 +28,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.Departure;
@@ -248,6 +249,9 @@ class HostedEventTest {
         assertThat(takesABid(first)).isTrue();
         second.switchOn();
         event.world.run(30_000);
+        second.update();
+        event.world.run(5_000);
+        first.run(first.plan(second.computer()).forgetting(true));
         assertThat(second.handOver()).as("it learns of its removal").isEqualTo(ComputerRole.DESK);
         assertThat(second.enrolment.departure()).isEqualTo(Departure.KEEP_COPIES);
         first.await(ALONE);
@@ -391,6 +395,9 @@ class HostedEventTest {
         event.add();
         second.await(PROTECTED);
 
+        List<NodeStatus> duties = event.world.livingNodes().stream().flatMap(node -> node.status().perAuction().stream()).toList();
+        assertThat(duties.stream().filter(duty -> duty.auction() != null && duty.auction().role().equals("serving")).map(NodeStatus::auctionId)).containsExactlyInAnyOrderElementsOf(sales);
+
         first.switchOff();
 
         AuctionHouse clerk = second.client("sam");
@@ -432,7 +439,7 @@ class HostedEventTest {
         }
 
         assertThat(second.enrolment.role()).isEqualTo(ComputerRole.DESK);
-        assertThat(second.enrolment.departure()).isIn(Departure.KEEP_COPIES, Departure.NONE);
+        assertThat(second.enrolment.departure()).isEqualTo(Departure.KEEP_COPIES);
     }
 
     @Test
@@ -447,6 +454,7 @@ class HostedEventTest {
         others.get(0).switchOff();
         event.world.run(20_000);
 
+        assertThat(event.add().computer().name()).isEqualTo("Desk 5");
         StrayCopies missed = StrayCopies.after(first.house.eraseNames().join(), first.profile());
 
         assertThat(EventSentences.of(missed))

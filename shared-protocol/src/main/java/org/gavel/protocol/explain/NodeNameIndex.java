@@ -29,6 +29,10 @@ public final class NodeNameIndex implements ElectionAccount.Names {
 
     public void learn(NodeStatus status) {
         learn(Uid.parseHex(status.uid()), status.name());
+        status.perAuction().forEach(this::learnAuction);
+    }
+
+    private void learnAuction(NodeStatus status) {
         if (!status.auctionId().isEmpty()
                 && status.details() != null
                 && status.details().elections() != null) {

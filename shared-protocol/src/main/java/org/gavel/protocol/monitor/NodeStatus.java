@@ -1,6 +1,7 @@
 package org.gavel.protocol.monitor;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -51,7 +52,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      *
      * @param allowFaults   it accepts injected faults
      * @param heartbeatMs   period of its heartbeats
-     * @param elections     of the ring and of the auctions that it serves
+     * @param elections     of the ring and, where it serves one, of its auction
      * @param link          its link layer
      * @param ringLog       null while it is in no ring
      * @param auctionLog    null while it serves no auction
@@ -60,14 +61,40 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param supervised    true if it is restarted after a kill, and can be kept down; otherwise null
      * @param faults        the injected faults with their remaining times; null if there are none
      * @param hostName      the name of its machine; null if the operating system does not tell
+     * @param otherAuctions the auctions that it serves beside the one in its status; null if there are none
      */
     public record Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName) {
+                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName, List<OtherAuction> otherAuctions) {
+        /** Describes a node that serves one auction at most. */
+        public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
+            int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName) {
+            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, supervised, faults, hostName, null);
+        }
+
         /** Describes a node without a supervisor and without faults. */
         public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
                        int participants, List<Doubt> suspicionWhys) {
             this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, null, null, null);
         }
+    }
+
+    /** A further auction of a node, with the fields that a status and its details have for the first. */
+    public record OtherAuction(String auctionId, String role, LogStatus auction, LogReport auctionLog, ElectionReport election, int participants) { }
+
+    /** Returns this status, followed by one for each further auction, as if the node served only that. */
+    public List<NodeStatus> perAuction() {
+        if (details == null || details.otherAuctions() == null) {
+            return List.of(this);
+        }
+        return Stream.concat(Stream.of(this), details.otherAuctions().stream()
+            .filter(other -> other != null && other.auctionId() != null && other.role() != null && other.election() != null).map(this::about)).toList();
+    }
+
+    private NodeStatus about(OtherAuction other) {
+        Details own = new Details(details.allowFaults(), details.heartbeatMs(), List.of(other.election()), details.link(), details.ringLog(), other.auctionLog(),
+            other.participants(), details.suspicionWhys(), details.supervised(), details.faults(), details.hostName());
+        return new NodeStatus(uid, name, address, incarnation, phase, other.role(), other.auctionId(), view, epoch, inm, caretaker, successor, predecessor, suspicions,
+            election, ringLog, other.auction(), lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
     }
 
     /** Returns this incarnation of the node. */

@@ -110,6 +110,7 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
         return IntStream.iterate(1, number -> number + 1)
                 .mapToObj(number -> "Desk " + number)
                 .filter(name -> named(name).isEmpty())
+                .filter(name -> get(EventField.REMOVED_WHILE_OFF).lines().noneMatch(name::equals))
                 .findFirst()
                 .orElseThrow();
     }

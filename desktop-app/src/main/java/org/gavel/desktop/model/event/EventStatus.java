@@ -9,6 +9,7 @@ import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 
@@ -40,6 +41,15 @@ public record EventStatus(
         return local.isStopped() && !answers
                 ? STOPPED
                 : health.map(EventHealth::protection).orElse(CONNECTING);
+    }
+
+    /** Returns the event's computers that are not connected. */
+    public List<Computer> computersOff() {
+        return health.stream()
+                .flatMap(known -> known.computers().stream())
+                .filter(row -> !row.connected())
+                .map(EventHealth.Row::computer)
+                .toList();
     }
 
     /** Returns true if nobody can bid. */

@@ -109,15 +109,12 @@ public final class EndingDialogs {
         VBox controls = new VBox(GAP_PX);
         if (event.oldCopies()) {
             controls.getChildren().add(warning(LocalChecks.OLD_COPIES));
-        } else if (event.saved().runsNodes()) {
-            open.filter(status -> status.profile().isEvent())
+        } else {
+            open.filter(status -> event.saved().runsNodes() && status.profile().isEvent())
                     .ifPresent(status -> controls.getChildren().add(warning(otherCopies(status))));
+            String hint = "To save the results first, " + (event.isStopped() ? "resume" : "open") + " the event.";
+            controls.getChildren().add(open.isPresent() && !event.isStopped() ? saveButton(DELETE) : Labels.wrapping(hint, "small", "subtle"));
         }
-        controls.getChildren()
-                .add(
-                        open.filter(status -> !status.local().isStopped()).isPresent()
-                                ? saveButton(DELETE)
-                                : Labels.wrapping("To save the results first, open the event.", "small", "subtle"));
         EventAccess access = desk.events().orElseThrow();
         String title = PlainText.line(event.saved().title());
         Dialogs.confirm(

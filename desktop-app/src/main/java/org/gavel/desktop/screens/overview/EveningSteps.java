@@ -5,8 +5,10 @@ import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.screens.overview.ReadyStep.Kind;
+import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Pseudonyms;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventProfile;
 
 /** Works out the steps from the first bid to the erased names. None of them is done while a sale is unfinished. */
@@ -23,9 +25,10 @@ final class EveningSteps {
         over = BiddingState.of(sales) == BiddingState.ENDED;
     }
 
-    static List<ReadyStep> of(EventProfile profile, List<SaleSummary> sales, Ledger ledger) {
+    /** @param off the event's computers that are not connected */
+    static List<ReadyStep> of(EventProfile profile, List<Computer> off, List<SaleSummary> sales, Ledger ledger) {
         EveningSteps steps = new EveningSteps(profile, sales, ledger);
-        return List.of(steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names());
+        return List.of(steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names(off));
     }
 
     private ReadyStep selling() {
@@ -83,8 +86,12 @@ final class EveningSteps {
                 : new ReadyStep(Kind.RETURN, over, "The event is on one computer", "");
     }
 
-    private ReadyStep names() {
-        return over && !Pseudonyms.anyRealName(ledger)
+    private ReadyStep names(List<Computer> off) {
+        boolean erased = over && !Pseudonyms.anyRealName(ledger);
+        if (erased && !off.isEmpty()) {
+            return new ReadyStep(Kind.ERASE, false, EventSentences.names(off) + " may still have them", "Erase names…");
+        }
+        return erased
                 ? new ReadyStep(Kind.ERASE, true, "The bills name no guest", "Delete this event…")
                 : new ReadyStep(Kind.ERASE, false, "Also phone numbers and e-mails", over ? "Erase names…" : "");
     }

@@ -28,7 +28,7 @@ class EveningStepsTest {
     }
 
     private List<ReadyStep> steps(BiddingState state) {
-        return EveningSteps.of(event.directory().event(), sales(state), books.ledger());
+        return EveningSteps.of(event.directory().event(), List.of(), sales(state), books.ledger());
     }
 
     private List<Boolean> done() {
@@ -73,6 +73,13 @@ class EveningStepsTest {
 
         assertThat(steps(BiddingState.OPEN)).noneMatch(ReadyStep::done);
         assertThat(steps(BiddingState.OPEN).get(4).button()).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveTheErasureOpenWhileAComputerIsOff() {
+        List<ReadyStep> steps = EveningSteps.of(event.directory().event(), List.of(event.desk2()), sales(BiddingState.ENDED), soldTo("Guest A").ledger());
+
+        assertThat(steps.get(4)).isEqualTo(new ReadyStep(ReadyStep.Kind.ERASE, false, "Desk 2 may still have them", "Erase names…"));
     }
 
     @Test

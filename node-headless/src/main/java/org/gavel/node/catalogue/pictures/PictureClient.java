@@ -71,6 +71,21 @@ public final class PictureClient {
         }
     }
 
+    /** Makes sure that one of the targets has a picture, and returns false if that is impossible. */
+    public boolean handOver(String id, List<String> sources, List<String> targets) {
+        for (String target : targets) {
+            try {
+                if (!has(target, id)) {
+                    upload(target, download(sources, id).orElseThrow(() -> new IOException("no source has it")));
+                }
+                return true;
+            } catch (IOException e) {
+                // The next target may have it, or take it.
+            }
+        }
+        return false;
+    }
+
     private static Optional<byte[]> get(String server, String id, PictureSize size) throws IOException {
         HttpURLConnection connection = open("GET", server, id, "/" + size.word());
         if (!isFound(connection)) {

@@ -6,6 +6,7 @@ import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.Events;
+import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,6 +33,9 @@ final class DeleteEventCommand extends SavedEventCommand {
     /** An event whose file is damaged can be deleted too. */
     private static String risk(EventFolder folder) {
         try {
+            if (folder.hasOldCopies()) {
+                return LocalChecks.OLD_COPIES + " " + EventSentences.deletion(folder.read());
+            }
             return EventSentences.deletion(folder.read())
                     + " To keep the results, first run 'gavel-node results --save FILE --event " + folder.name() + "'.";
         } catch (EventException e) {

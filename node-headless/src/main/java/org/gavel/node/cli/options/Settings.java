@@ -47,6 +47,7 @@ public final class Settings implements IDefaultValueProvider {
             "help",
             "version",
             "moved",
+            "forget",
             "yes",
             "exit-with-parent",
             "paddle",

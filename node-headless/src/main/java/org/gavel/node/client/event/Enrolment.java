@@ -44,7 +44,7 @@ public final class Enrolment {
     private Handover handover;
 
     /** What staff have asked for, once the event has replaced all nodes of this computer. */
-    private Departure departure = Departure.NONE;
+    private Departure departure = Departure.KEEP_COPIES;
 
     /** Continues from what the computer has saved. */
     public Enrolment(
@@ -142,9 +142,7 @@ public final class Enrolment {
     private CompletableFuture<Void> correctEntry(AuctionHouse house, EventProfile profile) {
         if (profile.isEvent() && ownEntry(profile).isEmpty()) {
             // A computer that was removed while it was off has members in the ring again, so it has to hand over too.
-            // So has one that removed itself and got no answer.
-            Departure unlisted = departure == Departure.NONE ? Departure.KEEP_COPIES : departure;
-            return list(house, profile.computer(id).map(Computer::departure).orElse(unlisted));
+            return list(house, profile.computer(id).map(Computer::departure).orElse(Departure.KEEP_COPIES));
         }
         if (ownEntry(profile).filter(Computer::leaving).isPresent()) {
             handover = new Handover(nodes);
@@ -156,7 +154,7 @@ public final class Enrolment {
     private CompletableFuture<Void> leave(AuctionHouse house) {
         return house.currentWebDirectory()
                 .thenCompose(directory -> {
-                    directory.event().computer(id).ifPresent(own -> departure = own.departure());
+                    departure = directory.event().computer(id).map(Computer::departure).orElse(Departure.KEEP_COPIES);
                     return house.changeEvent(new EventChange.RemoveComputer(id));
                 })
                 .thenRun(() -> role = ComputerRole.DESK);
@@ -178,7 +176,6 @@ public final class Enrolment {
             }
             case IMPOSSIBLE -> {
                 handover = null;
-                departure = Departure.NONE;
                 yield list(house, Departure.NONE);
             }
         });

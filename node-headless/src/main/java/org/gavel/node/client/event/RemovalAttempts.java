@@ -73,6 +73,7 @@ final class RemovalAttempts {
     /** The computer may have left while the user was reading the question, and must not be listed again. */
     private CompletableFuture<Void> markAsLeaving(EventProfile profile) {
         return profile.computer(removal.computers().get(0).id())
+                .filter(listed -> listed.departure() != Departure.KEEP_COPIES) // Only its own user may delete those.
                 .map(listed -> house.changeEvent(
                         listed.depart(removal.forgets() ? Departure.FORGET_EVENT : Departure.DELETE_COPIES)))
                 .orElse(completedFuture(null));

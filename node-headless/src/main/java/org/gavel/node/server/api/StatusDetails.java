@@ -1,10 +1,8 @@
 package org.gavel.node.server.api;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.protocol.election.ElectionStatus;
@@ -21,19 +19,27 @@ import org.gavel.protocol.ring.RingView;
 final class StatusDetails {
     private StatusDetails() { }
 
-    static NodeStatus.Details of(NodeContext context, CurrentRing current, Auctions auctions, FailureDetector detector, LinkCounters counters, FaultHandler faults) {
+    static NodeStatus.Details of(NodeContext context, CurrentRing current, AuctionGroup auction, List<NodeStatus.OtherAuction> others, FailureDetector detector, LinkCounters counters, FaultHandler faults) {
         List<NodeStatus.ElectionReport> elections = new ArrayList<>();
         if (current.ring() != null) {
             elections.add(election(Links.RING_GROUP, current.ring().election().status()));
         }
-        AuctionGroup auction = auctions.current();
-        // A watcher takes the first auction's election for that of the auction in the status.
-        auctions.all().stream().sorted(Comparator.comparing(other -> other != auction)).forEach(one -> elections.add(election(one.number(), one.electionStatus())));
+        if (auction != null) {
+            elections.add(election(auction.number(), auction.electionStatus()));
+        }
         List<NodeStatus.Doubt> doubts = detector.suspicions().stream().map(s -> new NodeStatus.Doubt(s.peer().uid().toString(), s.why())).toList();
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
             current.ring() == null ? null : log(current.ring().group().status()), auction == null ? null : log(auction.group().status()),
-            auction == null || !auction.isAuctioneer() ? -1 : auction.auctioneerRole().participants(), doubts,
-            faults.control().isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults(), faults.control().hostName());
+            participants(auction), doubts,
+            faults.control().isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults(), faults.control().hostName(), others.isEmpty() ? null : others);
+    }
+
+    static NodeStatus.OtherAuction other(AuctionGroup auction, String role, NodeStatus.LogStatus log) {
+        return new NodeStatus.OtherAuction(auction.auctionId(), role, log, log(auction.group().status()), election(auction.number(), auction.electionStatus()), participants(auction));
+    }
+
+    private static int participants(AuctionGroup auction) {
+        return auction == null || !auction.isAuctioneer() ? -1 : auction.auctioneerRole().participants();
     }
 
     private static NodeStatus.ElectionReport election(long group, ElectionStatus s) {

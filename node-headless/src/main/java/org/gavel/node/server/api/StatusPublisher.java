@@ -128,7 +128,14 @@ public final class StatusPublisher {
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(context, current, auctions, detector, links.counters(), faults));
+                StatusDetails.of(context, current, auction, otherAuctions(auction), detector, links.counters(), faults));
+    }
+
+    private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first) {
+        return auctions.all().stream()
+                .filter(auction -> auction != first)
+                .map(auction -> StatusDetails.other(auction, ownRole(auction).word(), log(auction.group().status())))
+                .toList();
     }
 
     /** Returns a short summary for the terminal in which the node runs. */
