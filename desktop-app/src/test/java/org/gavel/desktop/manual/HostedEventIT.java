@@ -17,16 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a whole event in real windows on three networked computers, as the organiser's guide describes it. */
 @Tag("release")
 class HostedEventIT {
-    private static final String PROTECTED = "Protected: any one computer may fail";
+    static final String PROTECTED = "Protected: any one computer may fail";
     private static final int PHONE = 4;
     /** Does what the page does: it checks in with the join code, and bids 20 on lot 2. */
-    private static final String GUEST =
+    static final String GUEST =
             """
             import json, sys, urllib.request
             def post(path, body, headers):
                 request = urllib.request.Request(f'http://{sys.argv[1]}/api/v1{path}', json.dumps(body).encode(), headers)
                 return json.load(urllib.request.urlopen(request))
-            token = post('/bidders', {'name': 'Anna'}, {'Gavel-Join-Code': sys.argv[2]})['token']
+            token = post('/bidders', {'name': 'Yorick Vane'}, {'Gavel-Join-Code': sys.argv[2]})['token']
             headers = {'Authorization': 'Bearer ' + token, 'Idempotency-Key': 'first'}
             print(post('/sales/silent-1/lots/2/bids', {'amountCents': 2000}, headers)['result'])
             """;
@@ -90,6 +90,7 @@ class HostedEventIT {
         Files.writeString(machines.folder(PHONE).resolve("guest.py"), GUEST);
         String phone = "python3 guest.py " + host.read("192\\.168\\.1\\.\\d+:\\d+") + " " + host.read("[0-9A-Z]{10}");
         assertThat(machines.run(PHONE, phone).output()).isEqualToIgnoringNewLines("accepted");
+        host.click("Preparation");
         host.awaitText("A phone has reached this event");
 
         host.click("Start bidding…");

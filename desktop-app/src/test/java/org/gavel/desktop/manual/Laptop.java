@@ -54,7 +54,7 @@ final class Laptop {
                                 ReadableDesktop.class.getName()));
     }
 
-    private List<String> screen() throws IOException {
+    List<String> screen() throws IOException {
         return Files.exists(screenFile) ? Files.readAllLines(screenFile) : List.of();
     }
 
@@ -66,6 +66,10 @@ final class Laptop {
 
     void awaitText(String text) {
         find(text, line -> line.contains(text));
+    }
+
+    void awaitGone(String text) {
+        await("the end of " + text, () -> Files.exists(screenFile) && screen().stream().noneMatch(line -> line.contains(text)));
     }
 
     void awaitFocus(String id) {
@@ -99,6 +103,14 @@ final class Laptop {
         xdotool("type '" + text + "'");
     }
 
+    /** Replaces the text of the field with this ID. */
+    void fill(String id, String text) throws IOException, InterruptedException {
+        click("#" + id);
+        awaitFocus(id);
+        press("ctrl+a");
+        type(text);
+    }
+
     void enter(String text) throws IOException, InterruptedException {
         type(text);
         press("Return");
@@ -110,13 +122,22 @@ final class Laptop {
 
     /** Picks a file in the system's dialog with this title. */
     void chooseFile(String dialog, Path file) throws IOException, InterruptedException {
+        answerChooser(dialog, file, "ctrl+l", "alt+o");
+    }
+
+    /** Names a new file in the system's dialog with this title. */
+    void saveFile(String dialog, Path file) throws IOException, InterruptedException {
+        answerChooser(dialog, file, "ctrl+a", "alt+s");
+    }
+
+    private void answerChooser(String dialog, Path file, String firstKey, String lastKey) throws IOException, InterruptedException {
         String window = " --onlyvisible --name '" + dialog + "'";
         xdotool("search --sync" + window + " windowactivate --sync");
-        press("ctrl+l");
+        press(firstKey);
         type(file.toString());
-        // GTK ignores Open until it has listed the folder. The key means nothing to the app, if it arrives too late.
+        // GTK ignores its button until it has listed the folder. The key means nothing to the app, if it arrives too late.
         await("the end of the dialog", () -> {
-            press("alt+o");
+            press(lastKey);
             return machines.run(number, "xdotool search" + window).shell().exitValue() != 0;
         });
     }

@@ -179,7 +179,7 @@ final class Machines implements AutoCloseable {
                 .isTrue();
     }
 
-    private Path home(int machine) {
+    Path home(int machine) {
         return root.resolve("user" + machine);
     }
 

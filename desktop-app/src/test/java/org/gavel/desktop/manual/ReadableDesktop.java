@@ -26,6 +26,7 @@ import org.gavel.desktop.launch.SecondProcess;
 /**
  * Runs the real app and keeps a file with what its windows say, so that a test in another process can read them as a
  * user would. Each line has a text. For a button that can be pressed, a tab and its place on the screen follow.
+ * A button or a field also has a line with {@code #} and its ID.
  */
 public final class ReadableDesktop {
     /** Names the file. */
@@ -82,11 +83,15 @@ public final class ReadableDesktop {
         String text = node instanceof Labeled label
                 ? label.getText()
                 : node instanceof TextInputControl field ? field.getText() : null;
-        Bounds place =
-                node instanceof ButtonBase && !node.isDisabled() ? node.localToScreen(node.getLayoutBounds()) : null;
+        boolean inMenu = node.getParent() != null && node.getParent().getStyleClass().contains("menu-item");
+        boolean takesClicks = node instanceof ButtonBase || inMenu || node instanceof TextInputControl && node.getId() != null;
+        Bounds bounds = takesClicks && !node.isDisabled() ? node.localToScreen(node.getLayoutBounds()) : null;
+        String place = bounds == null ? "" : "\t" + (int) bounds.getCenterX() + " " + (int) bounds.getCenterY();
+        if (bounds != null && node.getId() != null) {
+            lines.add("#" + node.getId() + place);
+        }
         if (text != null && !text.isEmpty()) {
-            lines.add(text.replaceAll("\\p{Cf}", "").replaceAll("\\s+", " ")
-                    + (place == null ? "" : "\t" + (int) place.getCenterX() + " " + (int) place.getCenterY()));
+            lines.add(text.replaceAll("\\p{Cf}", "").replaceAll("\\s+", " ") + place);
         }
         if (node instanceof Parent parent) {
             parent.getChildrenUnmodifiable().forEach(child -> read(child, lines));
