@@ -128,6 +128,37 @@ class EventCommandsIT {
 
     @Tag("release")
     @Test
+    void shouldContinueADesksBackupOnAnotherComputerAndKeepItApartFromTheOriginal() throws Exception {
+        String passphrase = JsonParser.parseString(run(1, 0, "gavel-node event create Fair --currency € --json")
+                        .lines()
+                        .findFirst()
+                        .orElseThrow())
+                .getAsJsonObject()
+                .get("passphrase")
+                .getAsString();
+        String withWords = "echo " + passphrase + " | gavel-node event ";
+        run(1, 0, "gavel-node start lamp --duration 1h --event Fair");
+        run(1, 0, "gavel-node bid lamp-1 500 --as Kim --event Fair");
+        await(1, "gavel-node web-address --event Fair", "192.168.1.1:8080");
+        run(1, 0, "gavel-node pictures lamp-1 docs/pictures/phone.png --event Fair");
+        run(2, 0, withWords + "join Fair --no-nodes --passphrase-file -");
+        Path file = root.resolve("fair.gavel");
+        assertThat(run(2, 0, "gavel-node event backup Fair " + file)).contains("1 photo");
+        run(1, 0, "gavel-node bid lamp-1 900 --as Robin --event Fair");
+
+        String restore = withWords + "restore " + file + " --passphrase-file -";
+        assertThat(run(3, 4, restore)).contains("running on this network");
+        run(1, 0, "gavel-node event stop Fair");
+        assertThat(run(3, 0, restore)).contains(".restored-");
+        run(1, 0, "gavel-node event resume Fair");
+
+        run(3, 0, "gavel-node bid lamp-1 600 --as Noa --event Fair");
+        assertThat(run(1, 0, "gavel-node list --event Fair")).contains("900.00").doesNotContain("Noa");
+        assertThat(run(3, 0, "gavel-node event backup Fair " + file)).contains("1 photo");
+    }
+
+    @Tag("release")
+    @Test
     void shouldRefuseToStartWithABusyPortOrAFullDiskAndLeaveNothingBehind() throws Exception {
         machines.type(
                 1,

@@ -283,7 +283,7 @@ class EventWindowTest {
     void shouldStopTheEventAndOfferToResumeIt() {
         openEvent();
         TestWindow.run(() ->
-                window.find("event-menu", MenuButton.class).getItems().get(2).fire());
+                window.find("event-menu", MenuButton.class).getItems().get(3).fire());
         press(Ids.yes(HostingDialogs.STOP));
         awaitText("#start-computer", "Resume");
         press("start-back");

@@ -1,5 +1,6 @@
 package org.gavel.desktop.testing;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
@@ -280,6 +282,22 @@ public final class FakeEvent implements EventAccess, FeedSource {
     @Override
     public KnownEvent useNetwork(String name, String bind) throws InterruptedException {
         return started("move " + name + " to " + bind);
+    }
+
+    @Override
+    public KnownEvent resumeCopy(String name) throws InterruptedException {
+        return started("resume the copy of " + name);
+    }
+
+    @Override
+    public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
+        started("back up " + name + " in " + file.getFileName());
+        return new SavedBackup(file, 2, 0);
+    }
+
+    @Override
+    public KnownEvent restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
+        return started("restore " + file.getFileName() + " with " + passphrase + " on " + network.bind());
     }
 
     @Override

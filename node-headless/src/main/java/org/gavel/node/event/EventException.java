@@ -8,6 +8,8 @@ public final class EventException extends RuntimeException {
     public enum Kind {
         /** What the user typed, or something on this computer. */
         LOCAL,
+        /** The event's folder is a copy, which the user has not confirmed. */
+        COPIED,
         /** The event cannot be reached. */
         UNREACHABLE,
         /** The passphrase is not the event's. */
@@ -18,7 +20,7 @@ public final class EventException extends RuntimeException {
 
     private final Kind kind;
 
-    EventException(Kind kind, String message) {
+    public EventException(Kind kind, String message) {
         this(kind, message, null);
     }
 

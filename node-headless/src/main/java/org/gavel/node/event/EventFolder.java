@@ -110,16 +110,20 @@ public final class EventFolder {
     /** Writes the passphrase first, because the event exists as soon as its own file does. */
     void create(SavedEvent event, Phrase passphrase) {
         try {
-            Files.createDirectories(path);
-            PosixFileAttributeView permissions = Files.getFileAttributeView(path, PosixFileAttributeView.class);
-            if (permissions != null) {
-                permissions.setPermissions(PosixFilePermissions.fromString("rwx------"));
-            }
+            createDirectory();
             AtomicFile.write(passphraseFile(), passphrase + "\n");
         } catch (IOException e) {
             throw unwritable(e);
         }
         write(event);
+    }
+
+    void createDirectory() throws IOException {
+        Files.createDirectories(path);
+        PosixFileAttributeView permissions = Files.getFileAttributeView(path, PosixFileAttributeView.class);
+        if (permissions != null) {
+            permissions.setPermissions(PosixFilePermissions.fromString("rwx------"));
+        }
     }
 
     void write(SavedEvent event) {

@@ -91,10 +91,9 @@ public final class LocalChecks {
         return switch (problem) {
             case NONE -> "";
             case COPIED_FOLDER ->
-                "The event's data on this computer was copied, moved or restored, so it may lack bids. If no other"
-                        + " computer uses the original, run 'gavel-node event resume "
-                        + folder.read().name()
-                        + " --moved'." + details;
+                "The event's data on this computer was copied, moved or restored, so it may lack bids. If you have a"
+                        + " backup, open it instead. Otherwise, if no other computer uses the original, resume the event"
+                        + " and confirm that.";
             case NEWER_DATA -> "A newer version of Gavel has stored this event. Install that version on this computer.";
             case DISK ->
                 "Gavel cannot read or write the event's data on this computer. Free some disk space, or allow writing to "

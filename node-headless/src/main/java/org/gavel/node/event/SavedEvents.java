@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.gavel.node.runtime.storage.NodeFolders;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
@@ -51,16 +52,29 @@ public final class SavedEvents {
                 .replaceAll("[\\p{M}'’]", "")
                 .replaceAll("[^a-z0-9]+", "-");
         slug = slug.substring(0, Math.min(slug.length(), SLUG_CHARS_MAX)).replaceAll("^-|-$", "");
-        StringBuilder name = new StringBuilder(slug.isEmpty() ? "event" : slug).append('-');
-        new SecureRandom()
-                .ints(SUFFIX_CHARS, 0, SUFFIX_LETTERS.length())
-                .forEach(index -> name.append(SUFFIX_LETTERS.charAt(index)));
-        return name.toString();
+        return (slug.isEmpty() ? "event" : slug) + "-" + newSuffix();
     }
 
-    /** Returns true if {@link #newName} can give this name. Any other name from the network must not become a path. */
+    /** Returns an unused name for an event that is restored from a backup of this one. */
+    String restoredName(String ancestor) {
+        String name;
+        do {
+            name = RestoredName.of(ancestor, newSuffix());
+        } while (name.equals(ancestor) || Files.exists(folder(name).path()));
+        return name;
+    }
+
+    private static String newSuffix() {
+        StringBuilder suffix = new StringBuilder();
+        new SecureRandom()
+                .ints(SUFFIX_CHARS, 0, SUFFIX_LETTERS.length())
+                .forEach(index -> suffix.append(SUFFIX_LETTERS.charAt(index)));
+        return suffix.toString();
+    }
+
+    /** Returns true if an event can have this name. Any other name from the network must not become a path. */
     static boolean isName(String name) {
-        return NAME.matcher(name).matches();
+        return NAME.matcher(RestoredName.original(name)).matches();
     }
 
     /** Returns the folder of the event with this cluster name, if this computer knows one. */

@@ -55,7 +55,11 @@ final class ServiceControl {
     private boolean isStarted(EventFolder folder, ServiceState state) throws InterruptedException {
         if (state.phase() == ServiceState.Phase.FAILED) {
             stop(folder);
-            throw new EventException(EventException.Kind.LOCAL, LocalChecks.describe(state.problem(), folder));
+            throw new EventException(
+                    state.problem() == NodeProblem.COPIED_FOLDER
+                            ? EventException.Kind.COPIED
+                            : EventException.Kind.LOCAL,
+                    LocalChecks.describe(state.problem(), folder));
         }
         if (state.phase() == ServiceState.Phase.NOT_ADMITTED) {
             String cause = state.problem() == NodeProblem.CANNOT_SEND

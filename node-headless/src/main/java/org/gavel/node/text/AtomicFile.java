@@ -1,7 +1,8 @@
 package org.gavel.node.text;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -13,10 +14,16 @@ import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.disk.Fsync;
 
 /**
- * Replaces a small file atomically, so that a crash leaves either the old or the new text. A symbolic link to the file
- * is preserved.
+ * Replaces a file atomically, so that a crash leaves either the old or the new text. A symbolic link to the file is
+ * preserved.
  */
 public final class AtomicFile {
+    /** Writes the content of a file that may be too large for the memory. */
+    public interface Content {
+        /** Writes the content, without closing the stream. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     private AtomicFile() {}
 
     public static void write(Path named, String text) throws IOException {
@@ -27,11 +34,16 @@ public final class AtomicFile {
         Path file = target(named);
         Path temporary =
                 Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new");
-        replace(file, temporary, text.getBytes(StandardCharsets.UTF_8), disk);
+        replace(file, temporary, out -> out.write(text.getBytes(StandardCharsets.UTF_8)), disk);
     }
 
     /** Writes a file that people share. It keeps its permissions, or gets those of any new file. */
     public static void writeDocument(Path named, byte[] content) throws IOException {
+        writeDocument(named, out -> out.write(content));
+    }
+
+    /** Does the same for content that is produced while it is written. Any failure leaves the old file. */
+    public static void writeDocument(Path named, Content content) throws IOException {
         Path file = target(named);
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
@@ -51,13 +63,10 @@ public final class AtomicFile {
         return Files.exists(named) ? named.toRealPath() : named.toAbsolutePath();
     }
 
-    private static void replace(Path file, Path temporary, byte[] content, Fsync disk) throws IOException {
+    private static void replace(Path file, Path temporary, Content content, Fsync disk) throws IOException {
         try {
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
+                content.writeTo(Channels.newOutputStream(channel));
                 disk.force(temporary, channel, true);
             }
             FileNames.rename(temporary, file, disk);

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.requests.BackupCalls;
 import org.gavel.protocol.client.requests.ErasureCalls;
 import org.gavel.protocol.client.requests.FaultCalls;
 import org.gavel.protocol.client.requests.LedgerReader;
@@ -68,6 +69,7 @@ public final class AuctionClient {
     private final ErasureCalls erasures;
     private final NodePolls polls;
     private final RecoveryCalls recoveries;
+    private final BackupCalls backups;
     private final WebDirectoryReader webDirectory;
     private final WebCalls web;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
@@ -87,6 +89,7 @@ public final class AuctionClient {
         webDirectory = new WebDirectoryReader(calls, host.joinCode());
         polls = new NodePolls(host, links, settings.bidder());
         recoveries = new RecoveryCalls(calls, polls);
+        backups = new BackupCalls(host, links, settings.bidder(), this::status);
         ReplicaCalls replicas = new ReplicaCalls(host, polls, settings.bidder(), this::status);
         ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
@@ -316,6 +319,11 @@ public final class AuctionClient {
         return recoveries.recover(replica);
     }
 
+    /** Returns a hosted event's state, with everything that was acknowledged before this call. It needs a clerk, and a quorum in the ring and in every sale. */
+    public CompletableFuture<EventSnapshot> eventSnapshot() {
+        return backups.read();
+    }
+
     public boolean isClosed() {
         return closed;
     }
@@ -328,6 +336,7 @@ public final class AuctionClient {
         faults.close();
         erasures.close();
         polls.close();
+        backups.close();
         eachSession(AuctionSession::close);
     }
 
@@ -386,6 +395,7 @@ public final class AuctionClient {
                     calls.onReply(from, (Message.Reply) message);
                     erasures.onReply(from, (Message.Reply) message);
                     polls.onReply(from, (Message.Reply) message);
+                    backups.onReply((Message.Reply) message);
                 }
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
                 case REFUSED -> calls.onRefused((Message.Refused) message);

@@ -2,18 +2,15 @@ package org.gavel.protocol.seal;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.gavel.protocol.text.Base32;
 
 /**
  * The code that guests of a secured cluster need on their phones. It is 50 bits of an HMAC under the cluster key, so
- * all members compute the same code, and the key cannot be computed from it.
+ * all members compute the same code, and the key cannot be computed from it. A restored event keeps the code of the
+ * original, because it is printed on the cards.
  */
 public final class JoinCode {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int LENGTH = 10;
 
     private JoinCode() {}
@@ -23,17 +20,8 @@ public final class JoinCode {
         if (key == null) {
             return "";
         }
-        return Base32.digits(ByteBuffer.wrap(mac(key)).getLong(), LENGTH);
-    }
-
-    private static byte[] mac(ClusterKey key) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(key.root().getEncoded(), ALGORITHM));
-            return mac.doFinal("gavel join code 1".getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime lacks " + ALGORITHM, e);
-        }
+        return Base32.digits(
+                ByteBuffer.wrap(key.lastingMac("gavel join code 1")).getLong(), LENGTH);
     }
 
     /**

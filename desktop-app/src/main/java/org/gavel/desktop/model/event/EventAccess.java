@@ -1,5 +1,6 @@
 package org.gavel.desktop.model.event;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -8,6 +9,7 @@ import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.SavedBackup;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
@@ -48,6 +50,16 @@ public interface EventAccess {
 
     /** Returns false once the event has been deleted or forgotten here. */
     boolean isRemembered(String name);
+
+    /**
+     * Resumes an event whose folder was copied or moved, after the user has confirmed that nobody uses the original.
+     */
+    KnownEvent resumeCopy(String name) throws InterruptedException;
+
+    SavedBackup saveBackup(String name, Path file) throws InterruptedException;
+
+    /** Continues an event from a backup, as a new event of this computer. */
+    KnownEvent restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException;
 
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {

@@ -1,5 +1,6 @@
 package org.gavel.desktop.model.event;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -7,12 +8,15 @@ import java.util.function.Consumer;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.event.BackupRestorer;
+import org.gavel.node.event.BackupSaver;
 import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.LocalChecks;
+import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.node.event.ServiceState;
 import org.gavel.protocol.seal.Phrase;
@@ -85,6 +89,23 @@ public final class LocalEvents implements EventAccess {
         } catch (EventException e) {
             return awaitingAdmission(name, e);
         }
+    }
+
+    @Override
+    public KnownEvent resumeCopy(String name) throws InterruptedException {
+        EventFolder folder = events.saved().find(name);
+        events.resume(folder, folder.read().network(), true);
+        return read(folder);
+    }
+
+    @Override
+    public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
+        return BackupSaver.save(events.saved().find(name), file);
+    }
+
+    @Override
+    public KnownEvent restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
+        return read(BackupRestorer.restore(events, file, passphrase, network));
     }
 
     /** Returns the event if its service runs and keeps asking for admission, and otherwise throws the failure. */

@@ -15,7 +15,9 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.TaskDialog;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.SavedEvent;
@@ -31,7 +33,7 @@ public final class HostingDialogs {
     public static final String STOP = "stop-event";
 
     private static final String STARTING = "Starting the event on this computer. This can take half a minute.";
-    private static final double GAP_PX = 12;
+    static final double GAP_PX = 12;
 
     private final Desk desk;
     private final EventAccess access;
@@ -87,13 +89,30 @@ public final class HostingDialogs {
 
     /** Resumes an event without a question. */
     public void resume(KnownEvent event) {
+        CheckBox onlyCopy = new CheckBox("No other computer uses the original, so continue from this copy");
+        onlyCopy.setId(RESUME + "-copy");
+        onlyCopy.setWrapText(true);
+        Visibility.show(false, onlyCopy);
+        VBox form = new VBox(GAP_PX, Labels.wrapping("Resume it on its other computers too, if it has any."), onlyCopy);
         opening(
                         RESUME,
                         "Resume " + event.saved().title(),
-                        Labels.wrapping("Resume it on its other computers too, if it has any."),
+                        form,
                         "Try again",
-                        () -> () -> access.resume(event.name()))
+                        () -> onlyCopy.isSelected()
+                                ? () -> access.resumeCopy(event.name())
+                                : () -> resumeOrOffer(event, onlyCopy))
                 .start();
+    }
+
+    /** Shows the confirmation only once the event's folder has turned out to be a copy. */
+    private KnownEvent resumeOrOffer(KnownEvent event, Node confirmation) throws InterruptedException {
+        try {
+            return access.resume(event.name());
+        } catch (EventException e) {
+            desk.ui().execute(() -> Visibility.show(e.kind() == EventException.Kind.COPIED, confirmation));
+            throw e;
+        }
     }
 
     /** Lets a computer that is only a desk keep a copy of the event. */
@@ -127,7 +146,7 @@ public final class HostingDialogs {
                         stopped -> Notice.of(event.title(), "The event is stopped on this computer.")));
     }
 
-    private TaskDialog<KnownEvent> opening(
+    TaskDialog<KnownEvent> opening(
             String id, String heading, Node form, String verb, Supplier<Callable<KnownEvent>> read) {
         return new TaskDialog<>(
                 desk,
@@ -139,14 +158,14 @@ public final class HostingDialogs {
                         .withAction("Open", () -> desk.openEvent(event))));
     }
 
-    private void useName(String typed) {
+    void useName(String typed) {
         String name = HostingInput.name(typed);
         if (!name.equals(desk.settings().name())) {
             desk.feeds().rename(name);
         }
     }
 
-    private static TextField field(VBox form, String id, String label, String text) {
+    static TextField field(VBox form, String id, String label, String text) {
         TextField field = new TextField(text);
         field.setId(id);
         Label caption = Labels.of(label, "caption");

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.wire.ClusterListing;
 
 /** The clusters that the start screen lists. New ones come last, so that no row moves under the pointer. */
@@ -31,6 +32,12 @@ final class FoundClusters {
         return entries.values().stream().map(Entry::cluster).toList();
     }
 
+    /** A restored event has the title of the original, so its row says which one it is. */
+    static String eventKind(String name) {
+        String suffix = RestoredName.suffix(name);
+        return suffix.isEmpty() ? "Event" : "Restored event " + suffix;
+    }
+
     static String describe(ClusterListing cluster) {
         String access = !cluster.compatible()
                 ? "Runs another version of Gavel"
@@ -38,6 +45,7 @@ final class FoundClusters {
                         ? "You need its five words to join"
                         : cluster.secured() ? "You need its passphrase to join" : "Open to anyone";
         String computers = cluster.machines() + (cluster.machines() == 1 ? " computer" : " computers");
-        return (cluster.isEvent() ? "Event · " + computers : "Cluster · " + cluster.size()) + " · " + access;
+        return (cluster.isEvent() ? eventKind(cluster.name()) + " · " + computers : "Cluster · " + cluster.size())
+                + " · " + access;
     }
 }

@@ -48,7 +48,7 @@ sealed interface StartRow {
             LocalDate used =
                     LocalDate.ofInstant(Instant.ofEpochMilli(event.saved().lastUsedMs()), ZoneId.systemDefault());
             String pattern = used.getYear() == today.getYear() ? "d MMMM" : "d MMMM yyyy";
-            return "Event · " + state + " · Last used "
+            return FoundClusters.eventKind(event.name()) + " · " + state + " · Last used "
                     + (used.equals(today)
                             ? "today"
                             : "on "

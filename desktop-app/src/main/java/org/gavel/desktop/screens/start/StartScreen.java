@@ -30,6 +30,7 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.screens.hosting.BackupDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
@@ -86,6 +87,9 @@ public final class StartScreen {
     private Button host;
 
     @FXML
+    private Button backup;
+
+    @FXML
     private Button demo;
 
     @FXML
@@ -117,6 +121,8 @@ public final class StartScreen {
         help.setOnAction(event -> onHelp.run());
         host.setDisable(desk.readOnly() || desk.events().isEmpty());
         host.setOnAction(event -> dialogs().host(network(binds.get(0))));
+        backup.setDisable(host.isDisabled());
+        backup.setOnAction(event -> new BackupDialogs(desk, desk.events().orElseThrow()).open(network(binds.get(0))));
         Visibility.show(false, unreadable);
         demo.setDisable(desk.readOnly());
         back.setOnAction(event -> onBack.run());

@@ -11,6 +11,7 @@ import javafx.scene.control.MenuItem;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.screens.hosting.BackupDialogs;
 import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
@@ -47,6 +48,9 @@ public final class EventBar {
 
     @FXML
     private MenuItem settings;
+
+    @FXML
+    private MenuItem backup;
 
     @FXML
     private MenuItem stop;
@@ -88,6 +92,9 @@ public final class EventBar {
         others.setOnAction(event -> desk.findClusters());
         settings.setOnAction(event -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.TITLE));
         settings.setVisible(!desk.readOnly());
+        backup.setOnAction(event -> new BackupDialogs(desk, desk.events().orElseThrow())
+                .save(desk.event().orElseThrow().local()));
+        backup.setVisible(!desk.readOnly());
         stop.setOnAction(event -> new HostingDialogs(desk, desk.events().orElseThrow())
                 .stop(desk.event().orElseThrow()));
         erase.setOnAction(event -> new EndingDialogs(desk).eraseNames());

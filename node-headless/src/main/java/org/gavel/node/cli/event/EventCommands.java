@@ -36,6 +36,8 @@ public final class EventCommands {
                 .addSubcommand(new JoinEventCommand())
                 .addSubcommand(new SavedEventCommand.Resume())
                 .addSubcommand(new SavedEventCommand.Stop())
+                .addSubcommand(new BackupCommand())
+                .addSubcommand(new RestoreCommand())
                 .addSubcommand(new ListEventsCommand())
                 .addSubcommand(new EventStatusCommand())
                 .addSubcommand(new EventSettingsCommand())
@@ -60,7 +62,7 @@ public final class EventCommands {
     /** Returns the exit code for a failure. */
     public static int exitCode(EventException failure) {
         return switch (failure.kind()) {
-            case LOCAL -> ExitCode.USAGE;
+            case LOCAL, COPIED -> ExitCode.USAGE;
             case UNREACHABLE -> new NoClusterException("").exitCode();
             case WRONG_PASSPHRASE, REFUSED -> ExitCode.REFUSED;
         };

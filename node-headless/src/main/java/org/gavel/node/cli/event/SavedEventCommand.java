@@ -2,6 +2,9 @@ package org.gavel.node.cli.event;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
@@ -36,7 +39,13 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            events.resume(folder, where.changing(folder.read().network()), moved);
+            try {
+                events.resume(folder, where.changing(folder.read().network()), moved);
+            } catch (EventException e) {
+                throw e.kind() == EventException.Kind.COPIED
+                        ? new CliException(ExitCode.USAGE, e.getMessage() + " Here, --moved confirms it.", e)
+                        : e;
+            }
             printStarted(folder, toJson(folder));
         }
     }

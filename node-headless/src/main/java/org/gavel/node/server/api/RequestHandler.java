@@ -31,6 +31,7 @@ public final class RequestHandler {
     private final WebPages webPages;
     private final ListRequests lists;
     private final ItemRequests items;
+    private final BackupRequests backups;
     private final DiskEraser eraser;
     private final QueryQueue queries;
 
@@ -53,6 +54,7 @@ public final class RequestHandler {
         webPages = new WebPages(current);
         lists = new ListRequests(context, current, reporter);
         items = new ItemRequests(context, current);
+        backups = new BackupRequests(context, current, auctions);
     }
 
     public void onRequest(NodeRef client, Message.Request request) {
@@ -140,6 +142,7 @@ public final class RequestHandler {
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
             case SURVIVOR -> reply(client, request, ReplyCode.OK, replicaSummaries());
+            case BACKUP -> backups.onRequest(client, request);
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }

@@ -46,6 +46,8 @@ enum RequestKind {
     REPLICA("replica"),
     /** Asks a node which of its auctions have lost their quorum, and what it has of them. Every node answers it. */
     SURVIVOR("survivor"),
+    /** Asks the leader of a group for its state. Every node answers it. */
+    BACKUP("backup"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -68,7 +70,7 @@ enum RequestKind {
 
     /** Returns true if nodes other than the manager and the read-only responder answer the request too. */
     boolean isForEveryNode() {
-        return this == WEB || this == ERASED || this == REPLICA || this == SURVIVOR;
+        return this == WEB || this == ERASED || this == REPLICA || this == SURVIVOR || this == BACKUP;
     }
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */

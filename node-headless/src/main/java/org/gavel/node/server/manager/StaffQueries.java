@@ -41,9 +41,14 @@ public final class StaffQueries {
     }
 
     private GuestSecrets admitted(NodeRef client, Message.Request request, String work) {
+        requireClerk(client, request, work);
+        return ring.state().web().secrets();
+    }
+
+    /** Refuses a client that may not be a clerk. */
+    public void requireClerk(NodeRef client, Message.Request request, String work) {
         access.refusal(client, request.client(), work).ifPresent(refusal -> {
             throw new IllegalArgumentException(refusal);
         });
-        return ring.state().web().secrets();
     }
 }

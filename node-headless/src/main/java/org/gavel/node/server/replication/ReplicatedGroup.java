@@ -128,6 +128,19 @@ public final class ReplicatedGroup implements EntrySource {
         return roles.intake().propose(body, timeMs, roles.reconfiguration().isBlocking());
     }
 
+    /**
+     * Appends a no-op entry. Its commit proves that no later leader had acknowledged anything by the time of this call.
+     *
+     * @return its index, or -1 if this node does not serve or is changing the acceptors
+     */
+    public long appendNoOp() {
+        if (!isServing() || isReconfiguring()) {
+            return -1;
+        }
+        roles.wake();
+        return roles.leadership().appendEmpty();
+    }
+
     /** A client's command; {@code timeMs} is group time, never shown lower than an earlier entry's. */
     public SubmitResult submit(Message.Submit command, long timeMs) {
         if (!isServing()) {

@@ -36,6 +36,8 @@ public final class RingState implements StateMachine {
     /** A ring whose nodes are shared runs at most this many auctions, because one computer may have to hold them all. */
     public static final int SHARED_AUCTIONS_MAX = 16;
 
+    /** An auction's group number has the generation of its ring above this many bits. */
+    static final int GENERATION_SHIFT = 24;
     private static final int ENTRIES_READ_MAX = AuctionDirectory.OVER_MAX + ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX;
     private static final String MERGING = "this ring is merging with another ring of the cluster; try again in a moment";
 
@@ -301,7 +303,7 @@ public final class RingState implements StateMachine {
 
     /** Whom an operator forgot may count on from the same auction: its group is another one. */
     private long groupNumber() {
-        return view.id().foundation() + (EpochGeneration.of(view.id().epoch()) << 24) + 1 + auctionsStarted;
+        return view.id().foundation() + (EpochGeneration.of(view.id().epoch()) << GENERATION_SHIFT) + 1 + auctionsStarted;
     }
 
     private RingOutcome release(RingCommand.Release command) {
@@ -530,7 +532,7 @@ public final class RingState implements StateMachine {
         return JsonFields.bytes(toJson());
     }
 
-    private JsonObject toJson() {
+    JsonObject toJson() {
         return Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved, "auctionsStarted", auctionsStarted, "items", items.toJson(),
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),

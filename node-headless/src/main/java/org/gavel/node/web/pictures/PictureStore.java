@@ -21,7 +21,7 @@ import org.gavel.protocol.host.disk.FileNames;
  * Keeps pictures as files, one for each size. The folder is created with the first picture, and files with other names
  * are left alone. Any thread may call it, and reading never waits for a write.
  */
-final class PictureStore {
+public final class PictureStore {
     /** The name differs from "pictures", which the organiser may use in the same folder. */
     static final String FOLDER = "web-pictures";
 
@@ -40,7 +40,7 @@ final class PictureStore {
     }
 
     /** Returns a store that outlasts the process. */
-    static PictureStore inDataFolder(Path dataFolder) {
+    public static PictureStore inDataFolder(Path dataFolder) {
         return new PictureStore(dataFolder.resolve(FOLDER), null);
     }
 
@@ -72,7 +72,8 @@ final class PictureStore {
         return ids;
     }
 
-    synchronized void put(StoredPicture picture) throws IOException {
+    /** Stores a picture, unless it is there already. */
+    public synchronized void put(StoredPicture picture) throws IOException {
         if (closed) {
             throw new IOException("the node is shutting down");
         }

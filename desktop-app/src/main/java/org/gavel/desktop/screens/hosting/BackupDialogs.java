@@ -1,0 +1,152 @@
+package org.gavel.desktop.screens.hosting;
+
+import static org.gavel.desktop.screens.hosting.HostingDialogs.GAP_PX;
+
+import java.io.File;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import javafx.stage.FileChooser;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.TaskDialog;
+import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.SavedBackup;
+import org.gavel.node.text.SystemText;
+import org.gavel.protocol.identity.RestoredName;
+import org.gavel.protocol.seal.Phrase;
+
+/** Saves an event as a backup, and continues one from a backup. The file's name can be chosen or typed. */
+public final class BackupDialogs {
+    public static final String SAVE = "save-backup";
+    public static final String OPEN = "open-backup";
+
+    private static final String EXTENSION = ".gavel";
+    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("-uuuu-MM-dd-HHmm", Locale.ROOT);
+
+    private final Desk desk;
+    private final EventAccess access;
+
+    public BackupDialogs(Desk desk, EventAccess access) {
+        this.desk = desk;
+        this.access = access;
+    }
+
+    public void save(KnownEvent event) {
+        String name = RestoredName.original(event.name()) + STAMP.format(LocalDateTime.now()) + EXTENSION;
+        VBox form = new VBox(
+                GAP_PX,
+                Labels.wrapping("A backup has the sales, bids, guests, bills and photos. Bidding continues while it"
+                        + " is saved. Keep it away from this computer, for example on a memory stick."));
+        TextField file = fileField(form, SAVE, () -> desk.chooseFileToSave("Save a backup", name, filter()));
+        file.setText(SystemText.name(SystemText.path(SystemText.home()).resolve(name)));
+        form.getChildren().add(reminder(event.passphrase()));
+        new TaskDialog<>(
+                desk,
+                SAVE,
+                "Save a backup",
+                form,
+                new TaskDialog.Task<SavedBackup>(
+                        "Save",
+                        "Saving the backup…",
+                        () -> {
+                            Path chosen = path(file);
+                            return () -> access.saveBackup(event.name(), chosen);
+                        },
+                        backup -> desk.notify(notice(backup)),
+                        BackupDialogs::notice));
+    }
+
+    /** The words stay hidden at first, because guests may be able to see the screen. */
+    private static VBox reminder(Phrase passphrase) {
+        Label words = Labels.wrapping(passphrase.toString(), "strong");
+        words.setId(SAVE + "-words");
+        Visibility.show(false, words);
+        Button reveal = new Button("Show the five words");
+        reveal.setId(SAVE + "-reveal");
+        reveal.setOnAction(event -> Visibility.show(!words.isVisible(), words));
+        return new VBox(
+                GAP_PX / 2,
+                Labels.wrapping("Only the event's five words open the backup. Write them down.", "strong"),
+                reveal,
+                words);
+    }
+
+    private static Notice notice(SavedBackup backup) {
+        return backup.missingPictures() == 0
+                ? Notice.of("Backup saved", backup.sentence())
+                : Notice.warning("Backup saved without some photos", backup.sentence());
+    }
+
+    public void open(EventNetwork network) {
+        VBox form = new VBox(
+                GAP_PX,
+                Labels.wrapping("The event continues on this computer as it was when the backup was saved. Its other"
+                        + " computers must join it again. The original stays as it is."));
+        TextField file = fileField(form, OPEN, this::chooseFileToOpen);
+        TextField words = HostingDialogs.field(form, OPEN + "-words", "The event's five words", "");
+        TextField name = HostingDialogs.field(
+                form, OPEN + "-name", "Your name", desk.settings().name());
+        HostingDialogs hosting = new HostingDialogs(desk, access);
+        hosting.opening(OPEN, "Open a backup", form, "Open", () -> {
+            Path chosen = path(file);
+            Phrase passphrase = HostingInput.words(words.getText());
+            hosting.useName(name.getText());
+            return () -> access.restore(chosen, passphrase, network);
+        });
+    }
+
+    private Optional<Path> chooseFileToOpen() {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle("Open a backup");
+        chooser.getExtensionFilters().setAll(filter(), new FileChooser.ExtensionFilter("All files", "*"));
+        return Optional.ofNullable(chooser.showOpenDialog(desk.window())).map(File::toPath);
+    }
+
+    private static FileChooser.ExtensionFilter filter() {
+        return new FileChooser.ExtensionFilter("Gavel backups", "*" + EXTENSION);
+    }
+
+    private static TextField fileField(VBox form, String dialog, Supplier<Optional<Path>> chooser) {
+        TextField field = new TextField();
+        field.setId(dialog + "-file");
+        HBox.setHgrow(field, Priority.ALWAYS);
+        Button choose = new Button("Choose…");
+        choose.setId(dialog + "-choose");
+        choose.setMinWidth(Region.USE_PREF_SIZE);
+        choose.setOnAction(event -> chooser.get().map(SystemText::name).ifPresent(field::setText));
+        Label caption = Labels.of("File", "caption");
+        caption.setLabelFor(field);
+        form.getChildren().add(new VBox(GAP_PX / 3, caption, new HBox(GAP_PX / 2, field, choose)));
+        return field;
+    }
+
+    /** Windows puts quotes around a copied path. A name without a folder would end up wherever Gavel was started. */
+    private static Path path(TextField field) {
+        String advice = "Click Choose… and select the file.";
+        try {
+            Path path = SystemText.path(field.getText().strip().replaceAll("^\"|\"$", ""));
+            if (!path.isAbsolute()) {
+                throw new IllegalArgumentException(advice);
+            }
+            return path;
+        } catch (InvalidPathException e) {
+            throw new IllegalArgumentException(advice, e);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package org.gavel.node.event;
+
+import java.nio.file.Path;
+import org.gavel.node.text.SystemText;
+
+/**
+ * Describes a backup that has been saved.
+ *
+ * @param missingPictures how many photos it lacks, because no computer that answered had them
+ */
+public record SavedBackup(Path file, int pictures, int missingPictures) {
+    /** Says where the backup is, and what it lacks. */
+    public String sentence() {
+        String saved = "The event" + (pictures == 0 ? " is" : " and " + photos(pictures) + " are") + " saved in "
+                + SystemText.name(file) + ".";
+        return missingPictures == 0
+                ? saved
+                : saved + " It lacks " + photos(missingPictures) + " that no connected computer has. Switch the other"
+                        + " computers on or add the photos again, and save another backup.";
+    }
+
+    private static String photos(int count) {
+        return count + (count == 1 ? " photo" : " photos");
+    }
+}

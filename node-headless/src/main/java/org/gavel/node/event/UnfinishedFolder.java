@@ -1,0 +1,74 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.Stream;
+import org.gavel.protocol.host.disk.FileNames;
+
+/**
+ * The folder of an event while it is being restored. It is no event until its own file is written, and closing it
+ * before then deletes it. If the process is killed instead, a mark stays, by which the next restore deletes it.
+ */
+final class UnfinishedFolder implements AutoCloseable {
+    private static final String MARK = "restore.lock";
+
+    private final EventFolder folder;
+    private final FileChannel mark;
+
+    private UnfinishedFolder(EventFolder folder) throws IOException {
+        this.folder = folder;
+        mark = FileChannel.open(folder.path().resolve(MARK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    }
+
+    static UnfinishedFolder create(EventFolder folder) throws IOException {
+        deleteAbandoned(folder.path().getParent());
+        folder.createDirectory();
+        UnfinishedFolder created = new UnfinishedFolder(folder);
+        created.lock();
+        return created;
+    }
+
+    private static void deleteAbandoned(Path root) throws IOException {
+        List<Path> marked;
+        try (Stream<Path> folders = Files.isDirectory(root) ? Files.list(root) : Stream.empty()) {
+            marked = folders.filter(path -> Files.exists(path.resolve(MARK))).toList();
+        }
+        for (Path path : marked) {
+            UnfinishedFolder other = new UnfinishedFolder(new EventFolder(path));
+            if (other.lock()) {
+                other.close();
+            } else {
+                other.mark.close();
+            }
+        }
+    }
+
+    /** Returns false if another restore is at work here. */
+    private boolean lock() throws IOException {
+        try {
+            return mark.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        }
+    }
+
+    EventFolder folder() {
+        return folder;
+    }
+
+    /** A deletion removes the nodes' data before the mark, so that an interrupted one is repeated. */
+    @Override
+    public void close() throws IOException {
+        mark.close();
+        if (folder.exists()) {
+            FileNames.delete(folder.path().resolve(MARK));
+        } else {
+            folder.delete();
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package org.gavel.node.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.text.AtomicFile;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.wire.ClusterListing;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Opens a backup of format 1, whole and damaged, as far as that needs no running node. */
+class BackupFileTest {
+    static final Phrase WORDS = Phrase.parse("amber kite lemon otter wire");
+
+    private static final String ORIGINAL = "fair-2345";
+    private static final EventNetwork NETWORK = new EventNetwork("loopback", 4711, List.of());
+
+    @TempDir
+    Path home;
+
+    @TempDir
+    Path stick;
+
+    /** Returns the backup of an event with a finished, a running and a prepared sale, and one photo. */
+    static Path fixture() throws URISyntaxException {
+        return Path.of(BackupFileTest.class.getResource("format-1.gavel").toURI());
+    }
+
+    private SavedEvents events() {
+        return SavedEvents.ofUser(Map.of(), Computer.Platform.LINUX, home.toString());
+    }
+
+    private EventFolder store(Path file, Phrase passphrase) throws InterruptedException {
+        try (BackupReader backup = BackupReader.open(file)) {
+            return BackupRestorer.store(events(), backup, backup.readEvent(passphrase), passphrase, NETWORK);
+        }
+    }
+
+    private EventFolder saveOriginal() {
+        EventFolder folder = events().folder(ORIGINAL);
+        folder.create(new SavedEvent(ORIGINAL, "Fair", "€", ComputerRole.MEMBER, new Uid(7), NETWORK, 5, 8083), WORDS);
+        return folder;
+    }
+
+    private static List<Path> files(Path root) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private void assertRefused(Path file, String... words) throws IOException {
+        assertThatThrownBy(() -> store(file, WORDS))
+                .isInstanceOf(EventException.class)
+                .hasMessageContainingAll(words);
+        assertThat(files(home)).isEmpty();
+    }
+
+    private Path copy(byte[] bytes) throws IOException {
+        return Files.write(stick.resolve("fair.gavel"), bytes);
+    }
+
+    @Test
+    void shouldRestoreBesideTheStoppedOriginalWithThePrintedPort() throws Exception {
+        SavedEvent original = saveOriginal().read();
+
+        EventFolder restored = store(fixture(), WORDS);
+
+        assertThat(restored.read().name()).startsWith(ORIGINAL + ".restored-");
+        assertThat(restored.read())
+                .extracting(SavedEvent::title, SavedEvent::currency, SavedEvent::role, SavedEvent::webPort)
+                .containsExactly("Fair", "€", ComputerRole.JOINING, 8083);
+        assertThat(restored.passphrase()).isEqualTo(WORDS);
+        assertThat(files(restored.nodeData().resolve("web-pictures"))).hasSize(2);
+        assertThat(events().all(message -> {})).containsExactly(restored.read(), original);
+    }
+
+    @Test
+    void shouldShowNoNameWithoutThePassphrase() throws Exception {
+        assertThat(new String(Files.readAllBytes(fixture()), StandardCharsets.ISO_8859_1))
+                .doesNotContain("Fair", ORIGINAL, "Clock", "example.org");
+        assertThatThrownBy(() -> store(fixture(), Phrase.parse("kite amber lemon otter wire")))
+                .isInstanceOfSatisfying(EventException.class, refusal -> assertThat(refusal.kind())
+                        .isEqualTo(EventException.Kind.WRONG_PASSPHRASE));
+        assertThat(files(home)).isEmpty();
+    }
+
+    /** These are in the format, the salt, the first length, the ring, the photo, the last record and the trailer. */
+    @ParameterizedTest
+    @ValueSource(ints = {11, 12, 48, 2_000, -40, -9, -1})
+    void shouldRefuseAChangedBitAndLeaveNothing(int offset) throws Exception {
+        byte[] bytes = Files.readAllBytes(fixture());
+        bytes[Math.floorMod(offset, bytes.length)] ^= 1;
+        assertRefused(copy(bytes), "is damaged", "another backup");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 48, 2_000, -8, -1})
+    void shouldRefuseAPartOfABackupBeforeItNeedsThePassphrase(int end) throws Exception {
+        byte[] bytes = Files.readAllBytes(fixture());
+        Path part = copy(Arrays.copyOf(bytes, Math.floorMod(end, bytes.length)));
+        assertThatThrownBy(() -> BackupRestorer.check(part)).hasMessageContaining("is damaged");
+    }
+
+    @Test
+    void shouldRefuseTwoBackupsInOneFile() throws Exception {
+        byte[] bytes = Files.readAllBytes(fixture());
+        assertRefused(
+                copy(ByteBuffer.allocate(2 * bytes.length).put(bytes).put(bytes).array()), "has been added");
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows would reserve the whole size on the disk")
+    void shouldRefuseAnOversizedFileWithoutReadingIt() throws Exception {
+        Path file = copy(Files.readAllBytes(fixture()));
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(BackupFormat.FILE_BYTES_MAX + 1);
+        }
+        assertRefused(file, "larger than any backup");
+    }
+
+    @Test
+    void shouldRefuseOtherFilesAndANewerFormat() throws Exception {
+        assertRefused(copy(new byte[0]), "is not a backup");
+        assertRefused(stick, "is not a backup");
+        assertRefused(stick.resolve("missing.gavel"), "cannot be read", "no such file");
+
+        ByteBuffer newer = ByteBuffer.wrap(Files.readAllBytes(fixture()))
+                .putInt(BackupFormat.MAGIC.length(), BackupFormat.NUMBER + 1);
+        newer.putInt(BackupFormat.HEADER_BYTES - Integer.BYTES, BackupFormat.checksum(newer.array()));
+        assertRefused(copy(newer.array()), "newer version");
+    }
+
+    @Test
+    void shouldNotListAKilledRestoreAndDeleteItWithTheNext() throws Exception {
+        Path killed = Files.createDirectories(
+                events().folder(ORIGINAL + ".restored-2345").nodeData());
+        Files.createFile(killed.resolveSibling("restore.lock"));
+        Files.createFile(killed.resolve("node.json"));
+        assertThat(events().all(message -> {})).isEmpty();
+
+        try (UnfinishedFolder running = UnfinishedFolder.create(events().folder(ORIGINAL + ".restored-6789"))) {
+            store(fixture(), WORDS);
+
+            assertThat(killed.getParent()).doesNotExist();
+            assertThat(running.folder().path()).exists();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ORIGINAL, ORIGINAL + ".restored-2345", ORIGINAL + ".restored-6789"})
+    void shouldRefuseWhileAnAncestorOrASiblingAnswers(String answering) {
+        BackupReader.Contents restored = new BackupReader.Contents(ORIGINAL + ".restored-2345", "Fair", null);
+
+        assertThatThrownBy(() -> BackupRestorer.requireNoneRunning(events(), listing(answering), restored))
+                .hasMessageContainingAll("running on this network", "Join it");
+        assertThatCode(() -> BackupRestorer.requireNoneRunning(events(), listing("fair-6789"), restored))
+                .doesNotThrowAnyException();
+    }
+
+    private static List<ClusterListing> listing(String name) {
+        return List.of(new ClusterListing(name, 4, 1, true, true, "Fair"));
+    }
+
+    @Test
+    void shouldNotSaveOverAFileThatIsNoBackup() throws IOException {
+        Path lots = Files.writeString(stick.resolve("lots.csv"), "Lot,Title");
+
+        assertThatThrownBy(() -> BackupSaver.save(saveOriginal(), lots)).hasMessageContaining("is not a backup");
+        assertThat(lots).hasContent("Lot,Title");
+    }
+
+    @Test
+    void shouldKeepTheEarlierBackupIfSavingFailsHalfway() throws Exception {
+        Path earlier = copy(Files.readAllBytes(fixture()));
+
+        assertThatThrownBy(() -> AtomicFile.writeDocument(earlier, out -> {
+                    new BackupWriter(out, WORDS);
+                    throw new IOException("No space left on device");
+                }))
+                .hasMessageContaining("No space");
+
+        assertThat(files(stick)).containsExactly(earlier);
+        assertThat(earlier).hasSameBinaryContentAs(fixture());
+    }
+}
