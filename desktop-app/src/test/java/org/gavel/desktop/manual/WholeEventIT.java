@@ -138,7 +138,7 @@ class WholeEventIT {
         stage.fill("open-backup-words", words);
         stage.fill("open-backup-name", "Robin");
         stage.click("#" + Ids.yes("open-backup"));
-        stage.awaitText("still running");
+        stage.awaitText("is running on this network");
 
         choose(home, "Delete this event…");
         home.click("Delete the event");

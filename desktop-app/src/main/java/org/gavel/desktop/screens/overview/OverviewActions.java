@@ -92,7 +92,7 @@ final class OverviewActions {
 
     private void addLotsOrPhotos(boolean hasLots) {
         if (!hasLots) {
-            sales.add();
+            sales.sales().stream().findFirst().ifPresentOrElse(sale -> sales.showLots(sale.id()), sales::add);
             return;
         }
         withSale(sale -> {

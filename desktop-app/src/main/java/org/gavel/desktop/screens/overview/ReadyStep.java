@@ -89,7 +89,9 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
         if (sales.stream().anyMatch(sale -> sale.details().isEmpty())) {
             return new ReadyStep(Kind.LOTS, true, count(sales.size(), "sale"), "");
         } else if (lots == 0) {
-            return new ReadyStep(Kind.LOTS, false, "Choose your spreadsheet, or drop it here", "Add a sale…");
+            return sales.isEmpty()
+                    ? new ReadyStep(Kind.LOTS, false, "Type them in, or drop your spreadsheet here", "Add a sale…")
+                    : new ReadyStep(Kind.LOTS, false, "Your sale has no lots yet", "Add lots…");
         }
         long photos = sales.stream()
                 .mapToLong(sale -> pictured(sale, directory).size())

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import org.gavel.protocol.host.disk.FileNames;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -56,7 +57,7 @@ public final class HotMethods {
             Files.writeString(file, new Gson().toJson(List.of(directive(PATTERNS, false), directive("*.*", true))));
             diagnosticCommand("compilerDirectivesAdd", "\"" + file + "\"");
         } finally {
-            Files.delete(file);
+            FileNames.delete(file);
         }
     }
 
