@@ -89,7 +89,7 @@ public final class HostingDialogs {
 
     /** Resumes an event without a question. */
     public void resume(KnownEvent event) {
-        CheckBox onlyCopy = new CheckBox("No other computer uses the original, so continue from this copy");
+        CheckBox onlyCopy = new CheckBox("No other computer uses the original");
         onlyCopy.setId(RESUME + "-copy");
         onlyCopy.setWrapText(true);
         Visibility.show(false, onlyCopy);
