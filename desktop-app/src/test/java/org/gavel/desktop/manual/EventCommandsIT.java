@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -140,7 +141,8 @@ class EventCommandsIT {
         run(1, 0, "gavel-node start lamp --duration 1h --event Fair");
         run(1, 0, "gavel-node bid lamp-1 500 --as Kim --event Fair");
         await(1, "gavel-node web-address --event Fair", "192.168.1.1:8080");
-        run(1, 0, "gavel-node pictures lamp-1 docs/pictures/phone.png --event Fair");
+        Path photo = Files.copy(Path.of("../docs/pictures/phone.png"), root.resolve("lamp.png"));
+        run(1, 0, "gavel-node pictures lamp-1 " + photo + " --event Fair");
         run(2, 0, withWords + "join Fair --no-nodes --passphrase-file -");
         Path file = root.resolve("fair.gavel");
         assertThat(run(2, 0, "gavel-node event backup Fair " + file)).contains("1 photo");

@@ -189,8 +189,9 @@ class EventBackupTest {
         }
     }
 
+    /** With seed 4, a guest buys and pays between the freezing of the sale and that of the ring. */
     static IntStream seeds() {
-        return IntStream.rangeClosed(1, Integer.getInteger("gavel.backupSeeds", 3));
+        return IntStream.iterate(4, seed -> seed + 1).limit(Integer.getInteger("gavel.backupSeeds", 3));
     }
 
     /** Two seeds in three lose the computer of the auctioneer or the manager, just before or during the backup. */
