@@ -18,7 +18,10 @@ import org.testfx.util.WaitForAsyncUtils;
 /** One of the {@link Machines} with a screen of its own, on which a volunteer uses the app with mouse and keyboard. */
 final class Laptop {
     /** Twelve nodes and three windows share the test machine's cores. */
-    private static final long PATIENCE_S = 240;
+    private static final long PATIENCE_S = Long.getLong("gavel.patience", 240);
+
+    /** A button further down is out of sight, so the mouse wheel is turned. */
+    private static final int LOWEST_PX = 755;
 
     private final Machines machines;
     private final int number;
@@ -92,7 +95,12 @@ final class Laptop {
         String aimed = "";
         for (String line = find("the button " + text, button); !line.equals(aimed); line = find(text, button)) {
             aimed = line;
-            xdotool("mousemove " + line.split("\t")[1]);
+            String place = line.split("\t")[1];
+            if (Integer.parseInt(place.split(" ")[1]) > LOWEST_PX) {
+                xdotool("mousemove 600 400 click --repeat 2 5");
+                aimed = "";
+            }
+            xdotool("mousemove " + place);
             Files.delete(screenFile);
         }
         xdotool("click 1");

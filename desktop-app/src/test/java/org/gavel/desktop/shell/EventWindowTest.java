@@ -377,6 +377,20 @@ class EventWindowTest {
     }
 
     @Test
+    void shouldDeleteAStoppedEventFromTheStartScreen() {
+        event.remember(false, "lan");
+        TestWindow.run(app::findClusters);
+        awaitText("#start-computer", "Resume");
+
+        TestWindow.run(window.find("start-delete-" + FakeEvent.NAME, ButtonBase.class)::fire);
+        awaitText("#delete-event", "To save the results first, resume the event.");
+        press(Ids.yes(EndingDialogs.DELETE));
+
+        await("the deletion", event.remembered::isEmpty);
+        assertThat(event.calls).containsExactly("delete " + FakeEvent.NAME);
+    }
+
+    @Test
     void shouldAskAboutTheCopiesOfAComputerThatWasRemovedWhileOff() {
         openEvent();
         KnownEvent known = event.remembered.get(0);

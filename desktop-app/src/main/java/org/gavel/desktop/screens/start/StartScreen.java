@@ -31,6 +31,7 @@ import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.screens.hosting.BackupDialogs;
+import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
@@ -243,8 +244,22 @@ public final class StartScreen {
             addKey(KeyCode.R, open);
         }
         HBox box = new HBox(icon, words, open);
+        if (row instanceof StartRow.Remembered one && !desk.readOnly()) {
+            box.getChildren().add(2, deleteButton(one));
+        }
         box.getStyleClass().addAll("start-row", "divided");
         return box;
+    }
+
+    /** An event that cannot be resumed can be deleted only here. */
+    private Button deleteButton(StartRow.Remembered row) {
+        Button delete = new Button(null, new FontIcon(Feather.TRASH_2));
+        delete.setId("start-delete-" + row.event().name());
+        delete.getStyleClass().addAll("flat", "button-icon");
+        delete.setTooltip(new Tooltip("Delete this event…"));
+        delete.setAccessibleText("Delete " + row.title());
+        delete.setOnAction(pressed -> new EndingDialogs(desk).delete(row.event()));
+        return delete;
     }
 
     private void offer(FoundCluster cluster, Label name, Button open) {
