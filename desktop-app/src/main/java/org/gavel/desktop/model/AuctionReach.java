@@ -18,8 +18,8 @@ public final class AuctionReach {
 
     /** Returns whether the auction may be taking bids that the app does not learn of. */
     public static boolean isOutOfReach(AuctionInfo info, ClusterView view) {
-        boolean anyMember =
-                NodeView.perAuction(view.nodes()).stream().anyMatch(node -> Served.by(node.status()).isThatOf(info));
+        boolean anyMember = NodeView.perAuction(view.nodes()).stream()
+                .anyMatch(node -> Served.by(node.status()).isThatOf(info));
         return !anyMember && view.isStale() && view.power().equals(PowerView.NONE)
                 || isOutOfReach(info, view.nodes(), view.power());
     }

@@ -152,8 +152,14 @@ class EventCommandsIT {
         assertThat(run(3, 4, restore)).contains("running on this network");
         run(1, 0, "gavel-node event stop Fair");
         assertThat(run(3, 0, restore)).contains(".restored-");
+        assertThat(run(1, 4, "gavel-node event resume Fair")).contains("a backup was opened");
+        run(3, 0, "gavel-node event stop Fair");
         run(1, 0, "gavel-node event resume Fair");
+        machines.plug(3, false);
+        run(3, 0, "gavel-node event resume Fair");
+        machines.plug(3, true);
 
+        await(3, "gavel-node list --event Fair", "500.00");
         run(3, 0, "gavel-node bid lamp-1 600 --as Noa --event Fair");
         assertThat(run(1, 0, "gavel-node list --event Fair")).contains("900.00").doesNotContain("Noa");
         assertThat(run(3, 0, "gavel-node event backup Fair " + file)).contains("1 photo");

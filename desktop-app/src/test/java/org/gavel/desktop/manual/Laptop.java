@@ -72,7 +72,9 @@ final class Laptop {
     }
 
     void awaitGone(String text) {
-        await("the end of " + text, () -> Files.exists(screenFile) && screen().stream().noneMatch(line -> line.contains(text)));
+        await(
+                "the end of " + text,
+                () -> Files.exists(screenFile) && screen().stream().noneMatch(line -> line.contains(text)));
     }
 
     void awaitFocus(String id) {
@@ -138,12 +140,14 @@ final class Laptop {
         answerChooser(dialog, file, "ctrl+a", "alt+s");
     }
 
-    private void answerChooser(String dialog, Path file, String firstKey, String lastKey) throws IOException, InterruptedException {
+    private void answerChooser(String dialog, Path file, String firstKey, String lastKey)
+            throws IOException, InterruptedException {
         String window = " --onlyvisible --name '" + dialog + "'";
         xdotool("search --sync" + window + " windowactivate --sync");
         press(firstKey);
         type(file.toString());
-        // GTK ignores its button until it has listed the folder. The key means nothing to the app, if it arrives too late.
+        // GTK ignores its button until it has listed the folder. The key means nothing to the app, if it arrives too
+        // late.
         await("the end of the dialog", () -> {
             press(lastKey);
             return machines.run(number, "xdotool search" + window).shell().exitValue() != 0;

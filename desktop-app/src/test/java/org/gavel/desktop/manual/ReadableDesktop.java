@@ -25,8 +25,8 @@ import org.gavel.desktop.launch.SecondProcess;
 
 /**
  * Runs the real app and keeps a file with what its windows say, so that a test in another process can read them as a
- * user would. Each line has a text. For a button that can be pressed, a tab and its place on the screen follow.
- * A button or a field also has a line with {@code #} and its ID.
+ * user would. Each line has a text. For a button that can be pressed, a tab and its place on the screen follow. A
+ * button or a field also has a line with {@code #} and its ID.
  */
 public final class ReadableDesktop {
     /** Names the file. */
@@ -83,8 +83,10 @@ public final class ReadableDesktop {
         String text = node instanceof Labeled label
                 ? label.getText()
                 : node instanceof TextInputControl field ? field.getText() : null;
-        boolean inMenu = node.getParent() != null && node.getParent().getStyleClass().contains("menu-item");
-        boolean takesClicks = node instanceof ButtonBase || inMenu || node instanceof TextInputControl && node.getId() != null;
+        boolean inMenu =
+                node.getParent() != null && node.getParent().getStyleClass().contains("menu-item");
+        boolean takesClicks =
+                node instanceof ButtonBase || inMenu || node instanceof TextInputControl && node.getId() != null;
         Bounds bounds = takesClicks && !node.isDisabled() ? node.localToScreen(node.getLayoutBounds()) : null;
         String place = bounds == null ? "" : "\t" + (int) bounds.getCenterX() + " " + (int) bounds.getCenterY();
         if (bounds != null && node.getId() != null) {

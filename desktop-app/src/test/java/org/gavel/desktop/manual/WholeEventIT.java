@@ -48,7 +48,8 @@ class WholeEventIT {
         try (Machines room = new Machines(root)) {
             machines = room;
             room.switchOn();
-            Terminal tools = room.run(PHONE, "for tool in Xvfb openbox xdotool python3; do command -v $tool || exit; done");
+            Terminal tools =
+                    room.run(PHONE, "for tool in Xvfb openbox xdotool python3; do command -v $tool || exit; done");
             assumeTrue(tools.shell().exitValue() == 0, "Xvfb, openbox, xdotool or python3 is not installed");
             Laptop home = new Laptop(room, 1);
             Laptop stage = new Laptop(room, 2);
@@ -65,14 +66,17 @@ class WholeEventIT {
             bar.switchOn();
             bar.click("Resume");
             checkOut(stage);
-            assertThat(Stream.of(2, 3, 4)).allSatisfy(disk -> assertThat(filesWith(disk, LISTED_GUEST)).isNotEmpty());
+            assertThat(Stream.of(2, 3, 4)).allSatisfy(disk -> assertThat(filesWith(disk, LISTED_GUEST))
+                    .isNotEmpty());
             giveBack(stage, "Desk 3", "The event is on 2 computers");
             bar.awaitText("Host an event");
             bar.quit();
             giveBack(stage, "Desk 2", "The event is on one computer");
             eraseAndDelete(stage);
 
-            assertThat(Stream.of(1, 2, 3, 4)).allSatisfy(disk -> assertThat(filesWith(disk, LISTED_GUEST, PHONE_GUEST, words)).isEmpty());
+            assertThat(Stream.of(1, 2, 3, 4))
+                    .allSatisfy(disk -> assertThat(filesWith(disk, LISTED_GUEST, PHONE_GUEST, words))
+                            .isEmpty());
         }
     }
 
@@ -184,7 +188,7 @@ class WholeEventIT {
             stage.click("#overview-view-" + sale);
             stage.click("More");
             stage.click("End the sale…");
-            stage.click("End sale");
+            stage.click(sale.startsWith("live") ? "End sale" : "Close the lots");
         }
         stage.click("Overview");
         stage.awaitText("Bidding has ended");
@@ -243,7 +247,8 @@ class WholeEventIT {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 try {
-                    boolean isData = attributes.isRegularFile() && !file.getFileName().toString().startsWith("screen.");
+                    boolean isData = attributes.isRegularFile()
+                            && !file.getFileName().toString().startsWith("screen.");
                     String content = isData ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
                     if (Stream.of(texts).anyMatch(content::contains)) {
                         found.add(file);

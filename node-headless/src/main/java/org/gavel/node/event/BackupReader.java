@@ -58,7 +58,7 @@ final class BackupReader implements AutoCloseable {
     }
 
     /** Returns true if this is a file that begins like a backup, although it may be damaged. */
-    static boolean isBackup(Path path) throws IOException {
+    private static boolean isBackup(Path path) throws IOException {
         // Opening a pipe would block.
         if (!Files.readAttributes(path, BasicFileAttributes.class).isRegularFile()) {
             return false;
@@ -97,14 +97,27 @@ final class BackupReader implements AutoCloseable {
     }
 
     Contents readEvent(Phrase passphrase) {
-        cipher = new BackupCipher(passphrase, salt);
-        if (!MessageDigest.isEqual(check, cipher.check())) {
+        if (!unlock(passphrase)) {
             throw new EventException(
                     EventException.Kind.WRONG_PASSPHRASE,
                     "These are not the five words of this backup. Type those of the event from which it was saved,"
                             + " in their order.");
         }
         return explained(this::readContents);
+    }
+
+    /** Returns true if the file is a backup that this passphrase opens. */
+    static boolean opensWith(Path path, Phrase passphrase) {
+        try (BackupReader reader = open(path)) {
+            return reader.unlock(passphrase);
+        } catch (EventException e) {
+            return false;
+        }
+    }
+
+    private boolean unlock(Phrase passphrase) {
+        cipher = new BackupCipher(passphrase, salt);
+        return MessageDigest.isEqual(check, cipher.check());
     }
 
     private Contents readContents() throws IOException, MalformedException {

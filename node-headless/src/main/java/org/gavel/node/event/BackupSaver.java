@@ -33,7 +33,6 @@ public final class BackupSaver {
     private static final long PAGE_PAUSE_MS = 500;
 
     private final EventFolder folder;
-    private final EventSnapshot snapshot;
     private final RestorableEvent event;
     private final Set<String> pictureIds;
     private final List<String> servers = new ArrayList<>();
@@ -42,7 +41,6 @@ public final class BackupSaver {
     /** A snapshot that could not be restored must not replace an earlier backup, so it is checked first. */
     BackupSaver(EventFolder folder, EventSnapshot snapshot) {
         this.folder = folder;
-        this.snapshot = snapshot;
         try {
             event = new RestorableEvent(snapshot);
         } catch (MalformedException e) {
@@ -57,7 +55,7 @@ public final class BackupSaver {
      * @throws EventException with a message that can be shown as it is
      */
     public static SavedBackup save(EventFolder folder, Path file) throws InterruptedException {
-        requireReplaceable(file);
+        requireReplaceable(file, folder);
         if (folder.read().runsNodes() && !folder.isRunning()) {
             throw new EventException(
                     EventException.Kind.UNREACHABLE,
@@ -77,13 +75,12 @@ public final class BackupSaver {
         }
     }
 
-    private static void requireReplaceable(Path file) {
+    private static void requireReplaceable(Path file, EventFolder folder) {
         try {
-            boolean isEmpty = Files.isRegularFile(file) && Files.size(file) == 0;
-            if (Files.exists(file) && !isEmpty && !BackupReader.isBackup(file)) {
+            if (isTaken(file) && !BackupReader.opensWith(file, folder.passphrase())) {
                 throw new EventException(
                         EventException.Kind.LOCAL,
-                        SystemText.name(file) + " exists and is not a backup. Choose another name.");
+                        SystemText.name(file) + " exists and is not a backup of this event. Choose another name.");
             }
         } catch (IOException e) {
             throw unwritable(file, e);
@@ -112,17 +109,30 @@ public final class BackupSaver {
     SavedBackup write(Path file, List<String> urls) {
         servers.addAll(urls);
         try {
-            AtomicFile.writeDocument(file, this::writeTo);
+            AtomicFile.writeDocument(file, out -> {
+                writeTo(out);
+                if (pictures < pictureIds.size() && isTaken(file)) {
+                    throw new EventException(
+                            EventException.Kind.LOCAL,
+                            "No backup was saved, because some photos are on no computer that is on, and "
+                                    + SystemText.name(file) + " may have them. Choose another name.");
+                }
+            });
         } catch (IOException e) {
             throw unwritable(file, e);
         }
         return new SavedBackup(file, pictures, pictureIds.size() - pictures);
     }
 
+    /** A file chooser may leave an empty file behind. */
+    private static boolean isTaken(Path file) throws IOException {
+        return Files.exists(file) && !(Files.isRegularFile(file) && Files.size(file) == 0);
+    }
+
     private void writeTo(OutputStream out) throws IOException {
         SavedEvent saved = folder.read();
         BackupWriter writer = new BackupWriter(out, folder.passphrase());
-        writer.writeEvent(saved.name(), ClusterListing.asTitle(event.title()).orElse(saved.title()), snapshot);
+        writer.writeEvent(saved.name(), ClusterListing.asTitle(event.title()).orElse(saved.title()), event.snapshot());
         for (String id : pictureIds) {
             Optional<StoredPicture> picture = download(id);
             if (picture.isPresent()) {

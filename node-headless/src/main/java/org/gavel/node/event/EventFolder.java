@@ -245,7 +245,7 @@ public final class EventFolder {
         }
     }
 
-    private EventException undeletable(IOException cause) {
+    EventException undeletable(IOException cause) {
         return new EventException(
                 EventException.Kind.LOCAL,
                 "Gavel cannot delete everything in " + SystemText.name(path) + " (" + FileTrouble.reason(cause)

@@ -2,9 +2,11 @@ package org.gavel.node.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
+import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
@@ -96,6 +98,14 @@ public final class EventSentences {
                     + " removed while off. Delete the event there, unless you have done so.");
         }
         return paragraphs;
+    }
+
+    /** Says, of an event that was restored from a backup, where else its names are. */
+    public static Optional<String> original(String eventName) {
+        return RestoredName.suffix(eventName).isEmpty()
+                ? Optional.empty()
+                : Optional.of("This event was restored from a backup. The original keeps its names and five words until"
+                        + " you delete it on each computer that had it.");
     }
 
     /** Says what the deletion of an event destroys on this computer, and what it leaves. */

@@ -167,11 +167,12 @@ public final class EventService {
             }
             try {
                 Waiting.on(enrolment.check(client));
-                // The first node to stop is the one that serves the photos.
+                // No node stops before the photos are safe. If they never are, the handover gives up.
                 if (enrolment.stoppedNodes().isEmpty()) {
                     photosHandedOver = false;
                 } else if (!photosHandedOver) {
-                    photosHandedOver = PhotoHandover.run(Waiting.on(client.currentWebDirectory()), own.ids());
+                    photosHandedOver =
+                            PhotoHandover.run(Waiting.on(client.currentWebDirectory()), event.computer(), own.ids());
                 }
             } finally {
                 follow(enrolment, own);
@@ -185,7 +186,7 @@ public final class EventService {
         SavedEvent wanted = event.withRole(enrolment.role()).describedAs(enrolment.title(), enrolment.currency());
         if (!wanted.runsNodes()) {
             own.close();
-            leave(photosHandedOver ? enrolment.departure() : Departure.KEEP_COPIES);
+            leave(enrolment.departure());
             event = wanted;
             return;
         }
@@ -193,7 +194,9 @@ public final class EventService {
             folder.write(folder.read().withRole(wanted.role()).describedAs(wanted.title(), wanted.currency()));
             event = wanted;
         }
-        own.ids().forEach(node -> own.set(node, !enrolment.stoppedNodes().contains(node)));
+        own.ids()
+                .forEach(node -> own.set(
+                        node, !photosHandedOver || !enrolment.stoppedNodes().contains(node)));
     }
 
     /** Copies that cannot be deleted stay with a desk, which tells its user about them. */

@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
@@ -245,6 +246,9 @@ public final class Events {
             service.stop(folder);
         }
         if (!folder.isRunning()) {
+            if (folder.read().role() == ComputerRole.MEMBER) {
+                requireNoRival(folder.read(), search(network));
+            }
             folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
         }
         if (folder.read().runsNodes()) {
@@ -252,10 +256,31 @@ public final class Events {
         }
     }
 
+    /** An event and its restored backup accept the same printed codes, so they would split the bids between them. */
+    static void requireNoRival(SavedEvent event, List<ClusterListing> answering) {
+        List<String> family = answering.stream()
+                .map(ClusterListing::name)
+                .filter(name -> RestoredName.original(name).equals(RestoredName.original(event.name())))
+                .toList();
+        if (!family.isEmpty() && !family.contains(event.name())) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "Another version of '" + event.title()
+                            + "' is running on this network, because a backup was opened."
+                            + " Join that one, or stop it on all its computers first.");
+        }
+    }
+
     /** Stops this computer's nodes, and deletes all that it has of the event. */
     public void delete(EventFolder folder) throws InterruptedException {
         service.stop(folder);
         folder.delete();
+        try {
+            UnfinishedFolder.deleteAbandoned(
+                    folder.path().getParent()); // An interrupted restore may hold the same names.
+        } catch (IOException e) {
+            throw folder.undeletable(e);
+        }
     }
 
     /** Stops this computer's nodes. Their data stays. */

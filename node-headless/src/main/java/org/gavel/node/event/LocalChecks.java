@@ -22,7 +22,7 @@ public final class LocalChecks {
     /** Describes a computer for which {@link EventFolder#hasOldCopies} is true. */
     public static final String OLD_COPIES =
             "This computer was removed from the event, and still has its old copy, with the guests' names. That copy"
-                    + " may have bids, payments or photos that the event lacks. If none are missing, delete"
+                    + " may have bids or payments that the event lacks. If none are missing, delete"
                     + " the event on this computer.";
 
     /** The logs of four nodes and a few dozen photos fit in this space. */

@@ -1,10 +1,15 @@
 package org.gavel.node.event;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.gavel.node.catalogue.pictures.PictureClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebDirectory;
 
@@ -12,17 +17,23 @@ import org.gavel.protocol.web.WebDirectory;
 final class PhotoHandover {
     private PhotoHandover() {}
 
-    /** Returns true if a computer without these nodes has every photo. The page must still be running here. */
-    static boolean run(WebDirectory directory, List<Uid> ownNodes) throws InterruptedException {
-        if (directory.pictureIds().isEmpty()) {
+    /** Returns true if this computer may stop its page, because it will delete no photo that the others lack. */
+    static boolean run(WebDirectory directory, Uid computer, List<Uid> ownNodes) throws InterruptedException {
+        boolean keepsCopies = directory
+                .event()
+                .computer(computer)
+                .map(Computer::departure)
+                .equals(Optional.of(Departure.KEEP_COPIES));
+        if (keepsCopies || directory.pictureIds().isEmpty()) {
             return true;
         }
-        List<String> others = directory.addresses().stream()
-                .filter(address -> !ownNodes.contains(address.node()))
-                .map(WebAddress::url)
-                .toList();
-        List<String> targets = Waiting.on(WebAddresses.living(others, WebAddresses.TIMEOUT_MS));
+        Map<Boolean, List<String>> urls = directory.addresses().stream()
+                .collect(Collectors.partitioningBy(
+                        address -> ownNodes.contains(address.node()),
+                        Collectors.mapping(WebAddress::url, Collectors.toList())));
+        String own = urls.get(true).stream().findFirst().orElse("");
+        List<String> targets = Waiting.on(WebAddresses.living(urls.get(false), WebAddresses.TIMEOUT_MS));
         PictureClient client = new PictureClient();
-        return directory.pictureIds().stream().allMatch(id -> client.handOver(id, directory.urls(), targets));
+        return directory.pictureIds().stream().allMatch(id -> client.handOver(id, own, targets));
     }
 }

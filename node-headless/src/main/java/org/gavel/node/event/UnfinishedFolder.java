@@ -12,7 +12,8 @@ import org.gavel.protocol.host.disk.FileNames;
 
 /**
  * The folder of an event while it is being restored. It is no event until its own file is written, and closing it
- * before then deletes it. If the process is killed instead, a mark stays, by which the next restore deletes it.
+ * before then deletes it. If the process is killed instead, a mark stays, by which the next restore or deletion removes
+ * it.
  */
 final class UnfinishedFolder implements AutoCloseable {
     private static final String MARK = "restore.lock";
@@ -33,7 +34,7 @@ final class UnfinishedFolder implements AutoCloseable {
         return created;
     }
 
-    private static void deleteAbandoned(Path root) throws IOException {
+    static void deleteAbandoned(Path root) throws IOException {
         List<Path> marked;
         try (Stream<Path> folders = Files.isDirectory(root) ? Files.list(root) : Stream.empty()) {
             marked = folders.filter(path -> Files.exists(path.resolve(MARK))).toList();

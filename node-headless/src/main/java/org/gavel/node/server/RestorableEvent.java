@@ -31,11 +31,13 @@ import org.gavel.protocol.wire.Message;
  * restore needs no protocol of its own.
  */
 public final class RestorableEvent {
+    private final EventSnapshot snapshot;
     private final RingState saved = new RingState();
     private final Map<String, EventSnapshot.Auction> auctions = new HashMap<>();
 
     /** Checks that every state can be read, and that each unfinished auction has one. */
     public RestorableEvent(EventSnapshot snapshot) throws MalformedException {
+        this.snapshot = snapshot;
         saved.restore(snapshot.ring());
         for (DirectoryEntry entry : saved.auctionsRunning()) {
             EventSnapshot.Auction auction = snapshot.auctions().stream()
@@ -45,6 +47,10 @@ public final class RestorableEvent {
             new AuctionMachine().restore(auction.state());
             auctions.put(entry.auctionId(), auction);
         }
+    }
+
+    public EventSnapshot snapshot() {
+        return snapshot;
     }
 
     /** Returns the title in the ledger, or an empty string. */

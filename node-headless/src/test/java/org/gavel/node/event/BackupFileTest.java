@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -187,6 +190,46 @@ class BackupFileTest {
 
         assertThatThrownBy(() -> BackupSaver.save(saveOriginal(), lots)).hasMessageContaining("is not a backup");
         assertThat(lots).hasContent("Lot,Title");
+    }
+
+    @Test
+    void shouldNotSaveOverTheBackupOfAnotherEvent() throws Exception {
+        EventFolder other = events().folder("ball-abcd");
+        other.create(
+                new SavedEvent("ball-abcd", "Ball", "€", ComputerRole.MEMBER, new Uid(7), NETWORK, 5, 0),
+                Phrase.parse("wire otter lemon kite amber"));
+        Path earlier = copy(Files.readAllBytes(fixture()));
+
+        assertThatThrownBy(() -> BackupSaver.save(other, earlier)).hasMessageContaining("not a backup of this event");
+        assertThat(earlier).hasSameBinaryContentAs(fixture());
+    }
+
+    @Test
+    void shouldNotReplaceABackupWithOneThatLacksItsPhotos() throws Exception {
+        Path earlier = copy(Files.readAllBytes(fixture()));
+        HttpServer withoutPhotos = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        withoutPhotos.start();
+        try (BackupReader backup = BackupReader.open(earlier)) {
+            BackupSaver saver = new BackupSaver(
+                    saveOriginal(), backup.readEvent(WORDS).event().snapshot());
+            List<String> pages =
+                    List.of("http://127.0.0.1:" + withoutPhotos.getAddress().getPort());
+
+            assertThatThrownBy(() -> saver.write(earlier, pages)).hasMessageContaining("may have them");
+        } finally {
+            withoutPhotos.stop(0);
+        }
+        assertThat(earlier).hasSameBinaryContentAs(fixture());
+    }
+
+    @Test
+    void shouldResumeBesideARestoredBackupOnlyToRejoinItsOwnComputers() {
+        SavedEvent original = saveOriginal().read();
+        ClusterListing restored = new ClusterListing(ORIGINAL + ".restored-abcd", 4, 1, true, true, "Fair");
+
+        assertThatThrownBy(() -> Events.requireNoRival(original, List.of(restored)))
+                .hasMessageContaining("a backup was opened");
+        Events.requireNoRival(original, List.of(restored, new ClusterListing(ORIGINAL, 4, 1, true, true, "Fair")));
     }
 
     @Test

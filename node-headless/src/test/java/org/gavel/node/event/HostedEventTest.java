@@ -395,8 +395,14 @@ class HostedEventTest {
         event.add();
         second.await(PROTECTED);
 
-        List<NodeStatus> duties = event.world.livingNodes().stream().flatMap(node -> node.status().perAuction().stream()).toList();
-        assertThat(duties.stream().filter(duty -> duty.auction() != null && duty.auction().role().equals("serving")).map(NodeStatus::auctionId)).containsExactlyInAnyOrderElementsOf(sales);
+        List<NodeStatus> duties = event.world.livingNodes().stream()
+                .flatMap(node -> node.status().perAuction().stream())
+                .toList();
+        assertThat(duties.stream()
+                        .filter(duty ->
+                                duty.auction() != null && duty.auction().role().equals("serving"))
+                        .map(NodeStatus::auctionId))
+                .containsExactlyInAnyOrderElementsOf(sales);
 
         first.switchOff();
 

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.hosting;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.Button;
@@ -87,19 +88,20 @@ public final class EndingDialogs {
                 .whenCompleteAsync(
                         (missed, failure) -> {
                             desk.withdraw(waiting);
-                            desk.notify(outcome(missed, failure));
+                            desk.notify(outcome(name, missed, failure));
                         },
                         desk.ui());
     }
 
-    private Notice outcome(StrayCopies missed, Throwable failure) {
+    private Notice outcome(String eventName, StrayCopies missed, Throwable failure) {
         if (failure != null) {
             return Notice.warning(NOT_ERASED, desk.explain(failure, LedgerModel.sentence(failure)));
         }
-        return missed.isEmpty()
+        List<String> elsewhere = new ArrayList<>(EventSentences.of(missed));
+        EventSentences.original(eventName).ifPresent(elsewhere::add);
+        return elsewhere.isEmpty()
                 ? Notice.of("The names are erased", "No computer of the event has them any more.")
-                : Notice.warning(
-                        "Some computers may still have the names", String.join("\n\n", EventSentences.of(missed)));
+                : Notice.warning("The names are erased, but copies may remain", String.join("\n\n", elsewhere));
     }
 
     /** Deletes an event from this computer. It need not be open or running. */
@@ -113,7 +115,11 @@ public final class EndingDialogs {
             open.filter(status -> event.saved().runsNodes() && status.profile().isEvent())
                     .ifPresent(status -> controls.getChildren().add(warning(otherCopies(status))));
             String hint = "To save the results first, " + (event.isStopped() ? "resume" : "open") + " the event.";
-            controls.getChildren().add(open.isPresent() && !event.isStopped() ? saveButton(DELETE) : Labels.wrapping(hint, "small", "subtle"));
+            controls.getChildren()
+                    .add(
+                            open.isPresent() && !event.isStopped()
+                                    ? saveButton(DELETE)
+                                    : Labels.wrapping(hint, "small", "subtle"));
         }
         EventAccess access = desk.events().orElseThrow();
         String title = PlainText.line(event.saved().title());

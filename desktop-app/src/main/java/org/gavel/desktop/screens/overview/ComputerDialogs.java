@@ -60,7 +60,11 @@ final class ComputerDialogs {
         Dialogs.Question question = new Dialogs.Question(
                 "computer-remove",
                 "Remove " + EventSentences.names(removal.computers()) + " permanently?",
-                Removals.consequences(removal),
+                Removals.consequences(removal)
+                        + EventSentences.original(
+                                        desk.event().orElseThrow().local().name())
+                                .map("\n\n"::concat)
+                                .orElse(""),
                 several ? "Remove them" : "Remove it",
                 several ? "Keep them" : "Keep it");
         CheckBox forget = new CheckBox("Make it forget the event");

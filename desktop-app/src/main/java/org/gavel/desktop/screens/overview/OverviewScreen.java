@@ -251,7 +251,9 @@ public final class OverviewScreen implements Screen {
             if (ready.follow(ReadyStep.Stage.of(all)) == ReadyStep.Stage.PREPARATION) {
                 ready.show(ReadyStep.of(event, all, phones.directory()), known);
             } else {
-                ready.show(EveningSteps.of(event.profile(), event.computersOff(), all, source.ledger()), known && source.isLoaded());
+                ready.show(
+                        EveningSteps.of(event.profile(), event.computersOff(), all, source.ledger()),
+                        known && source.isLoaded());
             }
             askAboutOldCopies(event.local());
             computers.show(event);

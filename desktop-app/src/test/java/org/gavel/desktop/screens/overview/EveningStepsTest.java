@@ -77,9 +77,14 @@ class EveningStepsTest {
 
     @Test
     void shouldLeaveTheErasureOpenWhileAComputerIsOff() {
-        List<ReadyStep> steps = EveningSteps.of(event.directory().event(), List.of(event.desk2()), sales(BiddingState.ENDED), soldTo("Guest A").ledger());
+        List<ReadyStep> steps = EveningSteps.of(
+                event.directory().event(),
+                List.of(event.desk2()),
+                sales(BiddingState.ENDED),
+                soldTo("Guest A").ledger());
 
-        assertThat(steps.get(4)).isEqualTo(new ReadyStep(ReadyStep.Kind.ERASE, false, "Desk 2 may still have them", "Erase names…"));
+        assertThat(steps.get(4))
+                .isEqualTo(new ReadyStep(ReadyStep.Kind.ERASE, false, "Desk 2 may still have them", "Erase names…"));
     }
 
     @Test

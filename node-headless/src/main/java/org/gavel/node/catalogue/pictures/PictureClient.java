@@ -71,12 +71,13 @@ public final class PictureClient {
         }
     }
 
-    /** Makes sure that one of the targets has a picture, and returns false if that is impossible. */
-    public boolean handOver(String id, List<String> sources, List<String> targets) {
+    /** Makes sure that a picture outlasts its source: one of the targets has it, unless the source has none to lose. */
+    public boolean handOver(String id, String source, List<String> targets) {
         for (String target : targets) {
             try {
-                if (!has(target, id)) {
-                    upload(target, download(sources, id).orElseThrow(() -> new IOException("no source has it")));
+                Optional<StoredPicture> missing = has(target, id) ? Optional.empty() : download(source, id);
+                if (missing.isPresent()) {
+                    upload(target, missing.get());
                 }
                 return true;
             } catch (IOException e) {

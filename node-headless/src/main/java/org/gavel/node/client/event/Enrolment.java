@@ -154,7 +154,11 @@ public final class Enrolment {
     private CompletableFuture<Void> leave(AuctionHouse house) {
         return house.currentWebDirectory()
                 .thenCompose(directory -> {
-                    departure = directory.event().computer(id).map(Computer::departure).orElse(Departure.KEEP_COPIES);
+                    departure = directory
+                            .event()
+                            .computer(id)
+                            .map(Computer::departure)
+                            .orElse(Departure.KEEP_COPIES);
                     return house.changeEvent(new EventChange.RemoveComputer(id));
                 })
                 .thenRun(() -> role = ComputerRole.DESK);

@@ -128,13 +128,15 @@ public final class StatusPublisher {
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(context, current, auction, otherAuctions(auction), detector, links.counters(), faults));
+                StatusDetails.of(
+                        context, current, auction, otherAuctions(auction), detector, links.counters(), faults));
     }
 
     private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first) {
         return auctions.all().stream()
                 .filter(auction -> auction != first)
-                .map(auction -> StatusDetails.other(auction, ownRole(auction).word(), log(auction.group().status())))
+                .map(auction -> StatusDetails.other(
+                        auction, ownRole(auction).word(), log(auction.group().status())))
                 .toList();
     }
 

@@ -187,14 +187,14 @@ final class FollowerReplacement {
     }
 
     /**
-     * Returns true if the change would move the quorum onto one machine, although the ring has not yet given away the
-     * place of an acceptor that is presumed dead. That machine may be the faulty one: if it is deaf, all others look
-     * dead to it, and they could never elect a successor afterwards.
+     * Returns true if the change would move the quorum onto one machine, or another one, although the ring has not yet
+     * given away the place of an acceptor that is presumed dead. That machine may be the faulty one: if it is deaf, all
+     * others look dead to it, and they could never elect a successor afterwards.
      */
     private boolean concentratesWithoutConsent(List<Acceptor> current, List<Acceptor> wanted) {
-        return placement.isConcentrated(wanted.stream().map(Acceptor::node).toList())
-                && !placement.isConcentrated(
-                        current.stream().map(Acceptor::node).toList())
+        return placement.movesMajority(
+                        current.stream().map(Acceptor::node).toList(),
+                        wanted.stream().map(Acceptor::node).toList())
                 && current.stream()
                         .anyMatch(a -> !roster.isLiving(a.node().peer())
                                 && !roster.isLost(a)

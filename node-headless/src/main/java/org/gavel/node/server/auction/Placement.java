@@ -32,9 +32,17 @@ public final class Placement {
         return machines(nodes.stream()) >= AuctionGroup.ACCEPTORS;
     }
 
-    /** Returns true if a majority of these nodes runs on one machine. */
-    boolean isConcentrated(List<NodeRef> nodes) {
-        return nodes.stream().anyMatch(node -> 2 * onMachineOf(node, nodes) > nodes.size());
+    /** Returns true if a change of acceptors gives their majority to a machine that does not have it yet. */
+    boolean movesMajority(List<NodeRef> current, List<NodeRef> wanted) {
+        Optional<MachineId> after = machineOfMajority(wanted);
+        return after.isPresent() && !after.equals(machineOfMajority(current));
+    }
+
+    private Optional<MachineId> machineOfMajority(List<NodeRef> nodes) {
+        return nodes.stream()
+                .filter(node -> 2 * onMachineOf(node, nodes) > nodes.size())
+                .findFirst()
+                .map(machineOf);
     }
 
     /** Chooses the members of a new auction, in the order of the idle nodes. */

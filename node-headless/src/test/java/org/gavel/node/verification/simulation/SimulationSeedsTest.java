@@ -64,6 +64,13 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
+    /** Two acceptors share a healthy machine, and the auctioneer's machine turns deaf while it is also the manager. */
+    @Test
+    void shouldNotMoveTheQuorumOfSharedNodesToADeafMachine() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(68_000_208, 68_000_208, 48_000, 6, 6, 0, 2, null, 1, true, 0, 3, 2, false, false, Mode.LIVENESS, false, true));
+        assertThat(campaign.summary().coverage().of("liveness: a bid")).isPositive();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeAMajorityOfMachinesWhateverTheOthersDo(boolean secured) throws InterruptedException {
