@@ -24,6 +24,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
@@ -424,6 +425,25 @@ class HostedEventTest {
                 .cause()
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("16 unfinished sales at a time; end or cancel one first");
+    }
+
+    @Test
+    void shouldStartItsNodesAgainIfTheEventFallsSilentDuringAHandover() {
+        event = new SimulatedEvent(20);
+        event.world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
+        Laptop first = event.add();
+        Laptop second = event.add();
+        second.run(second.plan(first.computer()));
+        while (first.nodes().anyMatch(SimulatedNode::isAlive)) {
+            assertThat(event.world.nowMs()).isLessThan(3 * SimulatedEvent.PATIENCE_MS);
+            event.world.run(2_000);
+            first.update();
+        }
+
+        second.switchOff();
+
+        assertThat(first.update()).isEqualTo(ComputerRole.MEMBER);
+        assertThat(first.nodes()).allMatch(SimulatedNode::isAlive);
     }
 
     @Test

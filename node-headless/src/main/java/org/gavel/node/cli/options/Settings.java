@@ -103,6 +103,7 @@ public final class Settings implements IDefaultValueProvider {
             "event set --wifi",
             "event set --contact",
             "event join --passphrase-file",
+            "event restore --passphrase-file",
             "bench --data",
             "bench --history",
             "demo --history",

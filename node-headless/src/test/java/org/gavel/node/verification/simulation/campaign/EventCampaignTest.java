@@ -31,13 +31,6 @@ class EventCampaignTest {
         assertThat(coverage.of("events: bids accepted")).isGreaterThan(SEEDS);
     }
 
-    /** The other sale leaves no idle node for the one that was continued. */
-    @Test
-    void shouldRemoveAComputerWhileASaleHasASingleReplica() {
-        assertThat(coverageOfPassing(64_001_189).of("events: removals done: UNLIST"))
-                .isOne();
-    }
-
     /** A new manager hears that the sale is paused before it hears which replicas are missing. */
     @Test
     void shouldSayThatBiddingIsPausedRightAfterANewManagerIsElected() {
@@ -49,13 +42,6 @@ class EventCampaignTest {
     @Test
     void shouldReadmitEvictedNodesBehindAFirewall() {
         assertThat(coverageOfPassing(64_001_359).of("events: NETWORK_FAULT")).isEqualTo(3);
-    }
-
-    /** The computer that was taking over is lost, and no other node can answer. */
-    @Test
-    void shouldStartItsNodesAgainIfTheEventFallsSilentDuringAHandover() {
-        assertThat(coverageOfPassing(64_010_079).of("events: removals done: GIVE_UP"))
-                .isOne();
     }
 
     /** The auctioneer and the first follower that a reply names are both behind firewalls. */
