@@ -129,7 +129,7 @@ final class Connection implements Feeds {
         settings = without;
         open(() -> source.live(without), () -> {
             desk.open(ScreenId.CLUSTER);
-            desk.findClusters();
+            desk.startWithChoice();
         });
     }
 

@@ -139,6 +139,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     /** Makes the start screen the first screen. No cluster was named, so a given passphrase is meant for any. */
+    @Override
     public void startWithChoice() {
         Phrase given = settings().words();
         givenPassphrase = cluster -> given;

@@ -90,6 +90,9 @@ public interface Desk {
     /** Shows the start screen, which lists the clusters in reach. */
     default void findClusters() { }
 
+    /** Shows the start screen without a way back. */
+    default void startWithChoice() { }
+
     /** Where to look when the feed is live. */
     default FeedSettings settings() {
         return feeds().settings();

@@ -113,7 +113,8 @@ public final class EventSentences {
         return (event.runsNodes()
                         ? "This stops the event on this computer, and deletes its sales, photos, guests, bills and five words here."
                         : "This computer forgets the event and its five words, and deletes any copy that it has.")
-                + " This cannot be undone. Backups, saved files and any copies on other computers stay, but this copy may be the only one.";
+                + " This cannot be undone. Backups, saved files and any copies on other computers stay, but this copy may be the only one."
+                + original(event.name()).map(" "::concat).orElse("");
     }
 
     /** Lists computers, such as "Desk 1, Desk 2 and Stage". */

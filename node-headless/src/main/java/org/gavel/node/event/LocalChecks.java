@@ -22,8 +22,8 @@ public final class LocalChecks {
     /** Describes a computer for which {@link EventFolder#hasOldCopies} is true. */
     public static final String OLD_COPIES =
             "This computer was removed from the event, and still has its old copy, with the guests' names. That copy"
-                    + " may have bids or payments that the event lacks. If none are missing, delete"
-                    + " the event on this computer.";
+                    + " may have bids or payments that the event lacks. Check the bills. If nothing is missing, delete"
+                    + " the event on this computer. Otherwise enter it again at the checkout, or keep the copy for an expert to read.";
 
     /** The logs of four nodes and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;

@@ -8,6 +8,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.identity.RestoredName;
 
 /** Chooses the TCP port of an event's page for phones. Printed cards name it, so an event keeps its first one. */
 final class WebPorts {
@@ -17,9 +18,9 @@ final class WebPorts {
     private WebPorts() {}
 
     /**
-     * Returns a port that is free on that network, or 0 to let the system choose. The event's own port comes first. The
-     * ports of other events come last, even if those are stopped, and the event that was used longest ago gives way
-     * first.
+     * Returns a port that is free on that network, or 0 to let the system choose. The event's own port comes first, and
+     * then that of its original or of a restored backup. The ports of other events come last, even if those are
+     * stopped, and the event that was used longest ago gives way first.
      *
      * @param saved this computer's events, the one that was used last first
      */
@@ -33,7 +34,9 @@ final class WebPorts {
                 .map(SavedEvent::webPort)
                 .toList();
         Stream<Integer> own = saved.stream()
-                .filter(one -> one.runsNodes() && one.name().equals(event))
+                .filter(one ->
+                        one.runsNodes() && RestoredName.original(one.name()).equals(RestoredName.original(event)))
+                .sorted(Comparator.comparing(one -> !one.name().equals(event)))
                 .map(SavedEvent::webPort);
         Stream<Integer> others = IntStream.rangeClosed(FIRST, LAST)
                 .boxed()

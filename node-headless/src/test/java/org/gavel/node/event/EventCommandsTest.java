@@ -25,8 +25,10 @@ class EventCommandsTest {
     @BeforeEach
     void saveAnEvent(@TempDir Path home) {
         String root = home.toString();
-        program.environment = Map.of("GAVEL_CONFIG", "none", "HOME", root, "XDG_STATE_HOME", root, "LOCALAPPDATA", root);
-        folder = SavedEvents.ofUser(program.environment, Computer.Platform.current(), root).folder(NAME);
+        program.environment =
+                Map.of("GAVEL_CONFIG", "none", "HOME", root, "XDG_STATE_HOME", root, "LOCALAPPDATA", root);
+        folder = SavedEvents.ofUser(program.environment, Computer.Platform.current(), root)
+                .folder(NAME);
         EventNetwork network = new EventNetwork("loopback", 4711, List.of());
         folder.create(
                 new SavedEvent(NAME, "Fair", "€", ComputerRole.MEMBER, new Uid(7), network, 5, 0),

@@ -252,6 +252,7 @@ class HostedEventTest {
         event.world.run(30_000);
         second.update();
         event.world.run(5_000);
+        assertThat(second.computer().name()).isEqualTo(gone.name());
         first.run(first.plan(second.computer()).forgetting(true));
         assertThat(second.handOver()).as("it learns of its removal").isEqualTo(ComputerRole.DESK);
         assertThat(second.enrolment.departure()).isEqualTo(Departure.KEEP_COPIES);

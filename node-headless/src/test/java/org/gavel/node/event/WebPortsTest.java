@@ -30,6 +30,12 @@ class WebPortsTest {
     }
 
     @Test
+    void shouldGiveARestoredEventThePortOfItsStoppedOriginal() {
+        assertThat(WebPorts.choose("gala.restored-abcd", List.of(saved("gala", 8080)), port -> true))
+                .isEqualTo(8080);
+    }
+
+    @Test
     void shouldShareThePortOfTheOldestEventOnceAllAreTaken() {
         List<SavedEvent> events = IntStream.rangeClosed(WebPorts.FIRST, WebPorts.LAST)
                 .mapToObj(port -> saved("event-" + port, port))

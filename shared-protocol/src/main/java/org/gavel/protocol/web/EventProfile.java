@@ -98,8 +98,17 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
                 throw new IllegalArgumentException(other.name() + " is still handing over; wait until it has left");
             }
         }
-        String name = known.map(Computer::name).orElseGet(this::nameForNewComputer);
+        String name = known.map(Computer::name)
+                .orElseGet(() -> put.leaving() ? nameForReturningComputer() : nameForNewComputer());
         return replacing(known, new Computer(put.id(), name, put.platform(), put.nodes(), put.departure()));
+    }
+
+    /** A computer that lists itself as leaving was removed while it was off, and must not be taken for another. */
+    private String nameForReturningComputer() {
+        String fresh = nameForNewComputer();
+        List<String> removed = get(EventField.REMOVED_WHILE_OFF).lines().toList();
+        String name = removed.isEmpty() ? fresh : removed.size() == 1 ? removed.get(0) : "A removed computer";
+        return named(name).isEmpty() ? name : fresh;
     }
 
     private String nameForNewComputer() {

@@ -15,6 +15,7 @@ import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Pseudonyms;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
 
@@ -23,6 +24,9 @@ public final class EventWatcher {
     static final long CHECK_MS = 2_000;
     /** A computer that has just started looks like one behind a firewall, so a finding must last this many checks. */
     static final int LASTING_CHECKS = 4;
+
+    private static final String REMOVED =
+            "This computer was removed from the event while it was off. Leave it on: it leaves again within a minute, and then asks about its old copy.";
 
     private final EventAccess access;
     private final Executor worker;
@@ -54,6 +58,11 @@ public final class EventWatcher {
 
     public EventStatus status() {
         List<String> problems = new ArrayList<>(local.problems());
+        if (profile.computer(local.saved().computer())
+                .filter(own -> own.departure() == Departure.KEEP_COPIES)
+                .isPresent()) {
+            problems.add(REMOVED);
+        }
         if (!unreadable.isEmpty()) {
             problems.add(unreadable);
         }

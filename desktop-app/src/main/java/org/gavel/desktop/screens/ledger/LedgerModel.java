@@ -149,7 +149,9 @@ public final class LedgerModel {
     public static String sentence(String message) {
         return message.isEmpty()
                 ? ""
-                : Character.toUpperCase(message.charAt(0)) + message.substring(1) + (message.endsWith(".") ? "" : ".");
+                : Character.toUpperCase(message.charAt(0))
+                        + message.substring(1)
+                        + (message.endsWith(".") || message.endsWith("?") ? "" : ".");
     }
 
     /** Formats an amount as the other screens do. A refund has a minus sign. */

@@ -83,7 +83,7 @@ final class ComputersCard extends VBox {
         reveal.setText(now ? "Hide" : "Show");
     }
 
-    void show(EventStatus event) {
+    void show(EventStatus event, boolean over) {
         KnownEvent local = event.local();
         passphrase = local.passphrase().toString();
         background.setText(
@@ -95,6 +95,9 @@ final class ComputersCard extends VBox {
         if (!event.protection().equals(shownProtection)) {
             show(event.protection());
         }
+        // Nobody needs more computers once the bidding is over.
+        boolean needless = over && event.protection().level() == Protection.Level.UNPROTECTED;
+        Visibility.show(!advice.getText().isEmpty() && !needless, advice);
         List<EventHealth.Row> computers =
                 event.health().map(EventHealth::computers).orElse(List.of());
         if (!computers.equals(shown)) {
@@ -124,7 +127,6 @@ final class ComputersCard extends VBox {
         sentence.setText(ReadingOrder.leftToRight(EventSentences.of(protection)));
         sentence.getStyleClass().setAll("label", "strong", tone + "-text");
         advice.setText(EventSentences.advice(protection));
-        Visibility.show(!advice.getText().isEmpty(), advice);
     }
 
     private Node row(EventHealth.Row row) {

@@ -1,10 +1,12 @@
 package org.gavel.desktop.screens.overview;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.screens.overview.ReadyStep.Kind;
+import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Pseudonyms;
@@ -26,9 +28,11 @@ final class EveningSteps {
     }
 
     /** @param off the event's computers that are not connected */
-    static List<ReadyStep> of(EventProfile profile, List<Computer> off, List<SaleSummary> sales, Ledger ledger) {
+    static List<ReadyStep> of(
+            String eventName, EventProfile profile, List<Computer> off, List<SaleSummary> sales, Ledger ledger) {
         EveningSteps steps = new EveningSteps(profile, sales, ledger);
-        return List.of(steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names(off));
+        return List.of(
+                steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names(eventName, off));
     }
 
     private ReadyStep selling() {
@@ -86,13 +90,22 @@ final class EveningSteps {
                 : new ReadyStep(Kind.RETURN, over, "The event is on one computer", "");
     }
 
-    private ReadyStep names(List<Computer> off) {
+    private ReadyStep names(String eventName, List<Computer> off) {
         boolean erased = over && !Pseudonyms.anyRealName(ledger);
         if (erased && !off.isEmpty()) {
             return new ReadyStep(Kind.ERASE, false, EventSentences.names(off) + " may still have them", "Erase names…");
         }
         return erased
-                ? new ReadyStep(Kind.ERASE, true, "The bills name no guest", "Delete this event…")
+                ? new ReadyStep(Kind.ERASE, true, otherCopies(eventName), "Delete this event…")
                 : new ReadyStep(Kind.ERASE, false, "Also phone numbers and e-mails", over ? "Erase names…" : "");
+    }
+
+    /** Gavel cannot know whether those copies have been deleted, so the reminder stays. */
+    private String otherCopies(String eventName) {
+        List<String> copies = new ArrayList<>(StrayCopies.removed(profile).stream()
+                .map(name -> "the copy on " + name)
+                .toList());
+        EventSentences.original(eventName).ifPresent(any -> copies.add("the original of this restored event"));
+        return copies.isEmpty() ? "The bills name no guest" : "Also delete " + EventSentences.list(copies);
     }
 }

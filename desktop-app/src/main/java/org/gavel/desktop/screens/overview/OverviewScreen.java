@@ -24,6 +24,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.SaleSummary;
@@ -252,11 +253,12 @@ public final class OverviewScreen implements Screen {
                 ready.show(ReadyStep.of(event, all, phones.directory()), known);
             } else {
                 ready.show(
-                        EveningSteps.of(event.profile(), event.computersOff(), all, source.ledger()),
+                        EveningSteps.of(
+                                event.local().name(), event.profile(), event.computersOff(), all, source.ledger()),
                         known && source.isLoaded());
             }
             askAboutOldCopies(event.local());
-            computers.show(event);
+            computers.show(event, BiddingState.of(all) == BiddingState.ENDED);
             showCode(event, phones);
             salesCard.show(all, phones.directory(), known);
             showTotals(

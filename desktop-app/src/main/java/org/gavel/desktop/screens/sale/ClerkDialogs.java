@@ -232,6 +232,12 @@ final class ClerkDialogs {
             closeAll();
             return;
         }
+        if (sale.get().info().saleWay() == SaleWay.LIVE
+                && sale.get().rows().stream().anyMatch(row -> row.lot().isOpen())) {
+            desk.notify(Notice.warning(
+                    "A lot is still open", "On the Clerk tab, press S to sell it or P to pass it. Then end the sale."));
+            return;
+        }
         String text = ClerkQuestion.before(
                         SaleWord.end(), sale.get().info(), Map.of(), sale.get().money()::format)
                 .map(ClerkQuestion::text)

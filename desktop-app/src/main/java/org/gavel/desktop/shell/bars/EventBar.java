@@ -83,7 +83,13 @@ public final class EventBar {
     private Button help;
 
     private record Content(
-            ScreenId screen, String title, BiddingState bidding, boolean projects, boolean running, String user) {}
+            ScreenId screen,
+            String title,
+            BiddingState bidding,
+            boolean between,
+            boolean projects,
+            boolean running,
+            String user) {}
 
     public EventBar(Desk desk, SaleControls sales, Runnable onHelp) {
         this.desk = desk;
@@ -119,6 +125,8 @@ public final class EventBar {
                 front,
                 event.title(),
                 BiddingState.of(all),
+                BiddingState.of(all) == BiddingState.NOT_STARTED
+                        && all.stream().anyMatch(sale -> sale.state() == BiddingState.ENDED),
                 all.stream().anyMatch(sale -> sale.details().isPresent()),
                 event.local().running(),
                 desk.settings().name());
@@ -130,7 +138,10 @@ public final class EventBar {
         title.setText(ReadingOrder.leftToRight(content.title()));
         menu.setAccessibleText("Event " + content.title());
         stop.setVisible(content.running() && !desk.readOnly());
-        bidding.setText("Bidding " + content.bidding().words().toLowerCase(Locale.ROOT));
+        bidding.setText(
+                content.between()
+                        ? "No sale is open"
+                        : "Bidding " + content.bidding().words().toLowerCase(Locale.ROOT));
         bidding.getStyleClass().setAll("label", "chip", content.bidding().tone());
         projector.setDisable(!content.projects());
         user.setText(content.user().isEmpty() ? "Set your name" : content.user());

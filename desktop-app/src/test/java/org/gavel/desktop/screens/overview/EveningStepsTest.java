@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.Test;
 
 class EveningStepsTest {
@@ -28,7 +29,7 @@ class EveningStepsTest {
     }
 
     private List<ReadyStep> steps(BiddingState state) {
-        return EveningSteps.of(event.directory().event(), List.of(), sales(state), books.ledger());
+        return EveningSteps.of(FakeEvent.NAME, event.directory().event(), List.of(), sales(state), books.ledger());
     }
 
     private List<Boolean> done() {
@@ -78,6 +79,7 @@ class EveningStepsTest {
     @Test
     void shouldLeaveTheErasureOpenWhileAComputerIsOff() {
         List<ReadyStep> steps = EveningSteps.of(
+                FakeEvent.NAME,
                 event.directory().event(),
                 List.of(event.desk2()),
                 sales(BiddingState.ENDED),
@@ -85,6 +87,21 @@ class EveningStepsTest {
 
         assertThat(steps.get(4))
                 .isEqualTo(new ReadyStep(ReadyStep.Kind.ERASE, false, "Desk 2 may still have them", "Erase names…"));
+    }
+
+    @Test
+    void shouldGoOnNamingTheCopiesThatAnErasureCannotReach() {
+        event.change(new EventChange.SetField(EventField.REMOVED_WHILE_OFF, "Stage"));
+
+        List<ReadyStep> steps = EveningSteps.of(
+                FakeEvent.NAME + ".restored-abcd",
+                event.directory().event(),
+                List.of(),
+                sales(BiddingState.ENDED),
+                soldTo("Guest A").ledger());
+
+        assertThat(steps.get(4).detail())
+                .isEqualTo("Also delete the copy on Stage and the original of this restored event");
     }
 
     @Test
