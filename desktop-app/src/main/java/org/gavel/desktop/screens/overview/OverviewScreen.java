@@ -273,7 +273,7 @@ public final class OverviewScreen implements Screen {
         });
     }
 
-    /** Asks once. The Overview goes on naming the copies among its problems. */
+    /** Asks once. The Overview continues to name the copies among its problems. */
     private void askAboutOldCopies(KnownEvent event) {
         if (event.oldCopies() && !desk.readOnly() && askedAbout.add(event.name())) {
             new EndingDialogs(desk).delete(event);
