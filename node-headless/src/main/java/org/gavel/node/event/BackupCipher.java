@@ -47,7 +47,7 @@ final class BackupCipher {
         }
     }
 
-    /** Returns the bytes by which a wrong passphrase is told from a damaged file. */
+    /** Returns the bytes that distinguish a wrong passphrase from a damaged file. */
     byte[] check() {
         return check.clone();
     }

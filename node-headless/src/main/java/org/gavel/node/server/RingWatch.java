@@ -76,7 +76,9 @@ final class RingWatch {
     /** Returns who has a say on an overdue peer: the members of the auctions that it shares with this node, or else of the ring. */
     List<NodeRef> witnesses(NodeRef suspect) {
         Stream<NodeRef> group;
-        if (auctions.isMember(suspect.peer())) {
+        // A manager's verdict evicts a member, so half of an auction, which may be one faulty machine, is not enough for it.
+        boolean evicts = seat.isManager() && seat.ring().isMember(suspect.peer());
+        if (!evicts && auctions.isMember(suspect.peer())) {
             group = livingMembers(sharedWith(suspect).sorted(Comparator.comparing(auction -> !auction.isLedBy(suspect))));
         } else {
             group = seat.view() == null ? Stream.empty() : seat.view().nodes().stream().filter(n -> !seat.ring().isDead(n.uid()));

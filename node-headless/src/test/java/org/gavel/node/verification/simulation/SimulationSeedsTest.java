@@ -64,6 +64,13 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
+    /** The manager serves a sale with another node of its machine, and both stop hearing a member that the ring needs. */
+    @Test
+    void shouldNotEvictAMemberOnTheWordOfOneFaultyMachine() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(70_000_255, 70_000_255, 42_000, 6, 6, 0, 1, null, 1, true, 0, 2, 2, false, false, Mode.LIVENESS, false, true));
+        assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
+    }
+
     /** Two acceptors share a healthy machine, and the auctioneer's machine turns deaf while it is also the manager. */
     @Test
     void shouldNotMoveTheQuorumOfSharedNodesToADeafMachine() throws InterruptedException {
