@@ -178,10 +178,13 @@ class UdpHostTest {
         Ear earC = new Ear();
         UdpHost c = host(earC, s -> s.withCrashHints(false));
         c.execute(() -> c.watch(b.address()));
-        a.execute(() -> {
+        // The socket that watches shares a's port, so a datagram that arrives before it is closed may be lost with it.
+        ask(a, () -> {
             a.watch(b.address());
             a.unwatch(b.address());
+            return true;
         });
+        ask(a, () -> true);
         b.close();
         say(a, b.address(), "x");
         say(c, b.address(), "x");
