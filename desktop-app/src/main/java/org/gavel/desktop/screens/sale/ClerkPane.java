@@ -4,9 +4,12 @@ import java.time.ZonedDateTime;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
@@ -208,9 +211,24 @@ final class ClerkPane extends HBox implements SaleTab {
         refresh();
     }
 
+    /**
+     * The pane may open before the sale has told this window that its user is a clerk, when no control takes the focus.
+     */
+    private boolean hasUnusedFocus() {
+        Node owner = getScene() == null ? null : getScene().getFocusOwner();
+        return owner != null
+                && (owner == becomeClerk
+                        || Stream.<Node>iterate(this, Objects::nonNull, Node::getParent)
+                                .anyMatch(owner::equals));
+    }
+
     private void refresh() {
         boolean clerk = sale.isClerk() && !desk.readOnly();
+        boolean becameClerk = clerk && !work.isVisible();
         Visibility.show(clerk, work);
+        if (becameClerk && hasUnusedFocus()) {
+            line.requestFocus();
+        }
         Visibility.show(!clerk, nonClerk);
         if (!clerk && answer.getParent() != nonClerk) {
             nonClerk.getChildren().add(answer); // A user who may not become a clerk sees the reason here.
