@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.node.server.state.AuctionStage;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -196,6 +197,32 @@ class LedgerInClusterTest {
         lost.forEach(cluster::restartWithDisk);
         cluster.run(30_000);
         assertThat(read(dora).warnings()).isEmpty();
+    }
+
+    @Test
+    void shouldTreatASaleAsPausedIfItLosesItsQuorumBeforeItsFirstElection() {
+        cluster.start(9).settle();
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 100, "€", Steps.USUAL);
+        clara.client.startSale(SaleRequest.of("evening", "evening", terms));
+        cluster.await("the assignment", () -> cluster.state().auction(EVENING).isPresent(), 5_000);
+        List<Running> group = cluster.nodes.stream()
+                .filter(node -> cluster.auction(EVENING).group().contains(node.uid()))
+                .toList();
+        group.forEach(one ->
+                group.stream().filter(other -> other != one).forEach(other -> cluster.net.cut(one.host, other.host)));
+        cluster.await("leave to elect", () -> cluster.auction(EVENING).stage() == AuctionStage.ELECTING, 5_000);
+        group.stream().skip(1).forEach(node -> node.host.powerOff());
+        cluster.run(30_000);
+
+        assertThat(await(dora.client.status()).auctions()).singleElement().satisfies(sale -> assertThat(sale.notice())
+                .startsWith("evening-1 is paused: "));
+        CompletableFuture<Ledger> read = dora.client.ledger();
+        cluster.await("the ledger, without the timeout for a sale", read::isDone, 1_000);
+        assertThat(read.join().gaps()).singleElement().asString().startsWith("evening-1 cannot be reached");
+
+        await(clara.client.recover(await(clara.client.survivingReplicas()).get(0)));
+        say(clara, EVENING, SaleWord.lots(List.of(new SaleLot("1", "Lamp", "", 1_00, 0, 0, "", ""))));
+        assertThat(read(dora).gaps()).isEmpty();
     }
 
     @Test

@@ -86,6 +86,11 @@ public final class AuctioneerElection extends LeaderElection {
         return everElected;
     }
 
+    /** Returns true if the group has had an auctioneer, or the ring has allowed it to elect its first. */
+    boolean isAllowed() {
+        return everElected || firstAllowed;
+    }
+
     /** Records that the group had an auctioneer before this process started. */
     void markElectedBefore() {
         everElected = true;

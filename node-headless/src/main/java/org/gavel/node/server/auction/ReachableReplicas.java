@@ -39,7 +39,7 @@ public final class ReachableReplicas {
     }
 
     /**
-     * Reports on a paused auction. Returns nothing if the auction is running, has not begun or has ended.
+     * Reports on a paused auction. Returns nothing if the auction is running, may not elect yet or has ended.
      *
      * @param isReachable what the caller knows about which nodes are reachable, in addition to the roster
      */
@@ -54,13 +54,13 @@ public final class ReachableReplicas {
         return report(replica.state(), log.committedConfiguration(), List.of());
     }
 
-    /** Returns the nodes that the auction is waiting for, or nothing if it has a quorum or has not begun. */
+    /** Returns the nodes that the auction is waiting for, or nothing if it has a quorum or may not elect yet. */
     Optional<List<NodeRef>> awaitedNodes(Predicate<NodeRef> isReachable) {
         return withoutQuorum(isReachable).map(configuration -> missing(configuration, isReachable));
     }
 
     private Optional<Configuration> withoutQuorum(Predicate<NodeRef> isReachable) {
-        if (!election.hasEverElected() || (log.isServing() ? !replica.isPaused() : election.auctioneer() != null)) {
+        if (!election.isAllowed() || (log.isServing() ? !replica.isPaused() : election.auctioneer() != null)) {
             return Optional.empty();
         }
         // An uncommitted configuration may have been committed elsewhere, so an election needs its quorum too.

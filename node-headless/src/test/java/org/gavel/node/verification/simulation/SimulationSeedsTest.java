@@ -64,6 +64,13 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
+    /** A sale loses its quorum before its first election, and every reading of the ledger used to wait for it. */
+    @Test
+    void shouldTakePaymentsBesideASaleThatCannotBegin() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(72_000_341, 72_000_341, 42_000, 6, 6, 0, 1, null, 1, true, 0, 2, 2, false, false, Mode.LIVENESS, false, true));
+        assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
+    }
+
     /** The manager serves a sale with another node of its machine, and both stop hearing a member that the ring needs. */
     @Test
     void shouldNotEvictAMemberOnTheWordOfOneFaultyMachine() throws InterruptedException {
