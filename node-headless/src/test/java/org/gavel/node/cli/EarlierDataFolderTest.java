@@ -34,8 +34,8 @@ class EarlierDataFolderTest {
     @TempDir
     Path folder;
 
-    private final World world = new World(1, WorldSettings.DEFAULTS.withLasting(true));
     private final Program program = new Program();
+    private World world = new World(1, WorldSettings.DEFAULTS.withLasting(true));
 
     /**
      * One of five nodes wrote these logs. They hold a finished live sale, a finished single auction and the start of a
@@ -77,19 +77,11 @@ class EarlierDataFolderTest {
 
     /**
      * A hosted event was stopped with a live sale finished and a silent one running. It has a title, a correction, two
-     * charges and a payment. Each node's folder is named after its UID.
+     * charges and a payment.
      */
     @Test
     void shouldResumeAHostedEventAndMergeItsBills() throws IOException {
-        List<SimulatedNode> nodes = new ArrayList<>();
-        try (Stream<Path> files = Files.list(FIXTURES.resolve("7e0383ae"))) {
-            for (Path node : files.filter(Files::isDirectory).sorted().toList()) {
-                String uid = node.getFileName().toString();
-                nodes.add(load("7e0383ae/" + uid, uid));
-            }
-        }
-        nodes.forEach(node -> world.restart(node, true, true));
-        program.opener = new SimulatedHouse(world)::open;
+        resumeEvent("7e0383ae");
 
         assertPrintsAsBefore("7e0383ae", "sale late-2", "results", "checkout", "ledger", "guests");
 
@@ -120,6 +112,42 @@ class EarlierDataFolderTest {
                 .isEqualTo(1600L);
     }
 
+    /**
+     * A hosted event was stopped with a live sale finished and a silent one running, which used all its nodes. It has a
+     * picture, a maximum, a charge and a part payment.
+     */
+    @Test
+    void shouldResumeAHostedEventAndAddASaleToItsNodes() throws IOException {
+        world = new World(1, WorldSettings.DEFAULTS.asEvent().withLasting(true));
+        resumeEvent("11fdb4b9-event");
+
+        assertPrintsAsBefore(
+                "11fdb4b9-event", "sale late-2", "pictures late-2", "results", "checkout", "ledger", "guests");
+        Path lots = Files.writeString(folder.resolve("lots.csv"), "Title,Start price\nCake,5\n");
+        run("sell", lots.toString(), "--way", "silent", "--name", "cakes", "--each", "1h");
+        assertThat(priceAfterBid("cakes-3/1", "5")).isEqualTo(500);
+        assertThat(priceAfterBid("late-2/3", "45"))
+                .as("the stored maximum of 60.00 answers")
+                .isEqualTo(5_000);
+    }
+
+    private long priceAfterBid(String lot, String amount) {
+        return run("bid", lot, amount, "--as", "pia").get(0).get("priceCents").getAsLong();
+    }
+
+    /** Starts the nodes of a fixture in which each node's folder is named after its UID. */
+    private void resumeEvent(String fixture) throws IOException {
+        List<SimulatedNode> nodes = new ArrayList<>();
+        try (Stream<Path> files = Files.list(FIXTURES.resolve(fixture))) {
+            for (Path node : files.filter(Files::isDirectory).sorted().toList()) {
+                String uid = node.getFileName().toString();
+                nodes.add(load(fixture + "/" + uid, uid));
+            }
+        }
+        nodes.forEach(node -> world.restart(node, true, true));
+        program.opener = new SimulatedHouse(world)::open;
+    }
+
     /** Asserts that each command prints every field that the earlier version printed, with the same value. */
     private void assertPrintsAsBefore(String fixture, String... commands) throws IOException {
         for (String command : commands) {
@@ -129,7 +157,7 @@ class EarlierDataFolderTest {
             assertThat(today).as(command).isNotEmpty().hasSameSizeAs(earlier);
             for (int i = 0; i < earlier.size(); i++) {
                 // The running sale's log and clock have moved on, and another user asks.
-                List.of("seq", "timeMs", "you").forEach(earlier.get(i)::remove);
+                List.of("seq", "timeMs", "closesAtMs", "you").forEach(earlier.get(i)::remove);
                 assertThat(today.get(i).asMap())
                         .as(command)
                         .containsAllEntriesOf(earlier.get(i).asMap());
