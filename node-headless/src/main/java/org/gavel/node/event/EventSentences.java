@@ -20,21 +20,22 @@ public final class EventSentences {
     /** Says in one sentence, without a full stop, which failures the event survives. */
     public static String of(Protection protection) {
         List<Computer> computers = protection.computers();
+        String activity = protection.afterBidding() ? "the checkout" : "bidding";
         return switch (protection.kind()) {
             case PROTECTED -> "Protected: any one computer may fail";
-            case STILL_PROTECTED -> areOff(computers) + ": bidding continues, and one more computer may fail";
+            case STILL_PROTECTED -> areOff(computers) + ": " + activity + " continues, and one more computer may fail";
             case PAGES_BLOCKED -> "Not protected: phones cannot reach " + names(computers);
             case COPYING -> "Not protected yet: the event is being copied";
-            case TWO_COMPUTERS -> "Two computers: if either fails, bidding pauses";
+            case TWO_COMPUTERS -> "Two computers: if either fails, " + activity + " pauses";
             case ONLY_HERE -> "Runs on this computer only";
             case ONLY_THERE -> "Runs on " + names(computers) + " only";
             case CONNECTING -> "Connecting to the event…";
             case HANDING_OVER -> names(computers) + " is handing over its copies";
             case VULNERABLE ->
-                areOff(computers) + ": bidding continues, but " + (computers.size() == 1 ? "a second" : "another")
-                        + " failure would pause it";
+                areOff(computers) + ": " + activity + " continues, but "
+                        + (computers.size() == 1 ? "a second" : "another") + " failure would pause it";
             case ONLY_BIDDING -> areOff(computers) + ": bidding continues, but check-in and payments are paused";
-            case BIDDING_PAUSED -> areOff(computers) + ": bidding is paused";
+            case BIDDING_PAUSED -> areOff(computers) + ": " + activity + " is paused";
             case SALE_STRANDED -> "A sale is paused: it was stored on a computer that has been removed";
             case RECONNECTING -> "The computers are reconnecting";
             case CUT_OFF -> "This computer is cut off from the others";

@@ -90,6 +90,20 @@ class HostedEventTest {
     }
 
     @Test
+    void shouldSpeakOfTheCheckoutOnceBiddingHasEnded() {
+        event = new SimulatedEvent(1);
+        Laptop first = event.add();
+        first.client("robin").start(StartRequest.of("lamp", 10_000)).join();
+        Laptop second = event.add();
+        first.await("Two computers: if either fails, the checkout pauses");
+        Laptop third = event.add();
+        first.await(PROTECTED);
+
+        third.switchOff();
+        second.await("Desk 3 is off or unreachable: the checkout continues, but a second failure would pause it");
+    }
+
+    @Test
     void shouldShareTheTitleAndTheCurrency() {
         host(1);
         Laptop second = event.add();

@@ -86,6 +86,10 @@ record Presence(ClusterStatus status) {
                 .toList();
     }
 
+    boolean haveAllSalesEnded() {
+        return !status.auctions().isEmpty() && sales().isEmpty();
+    }
+
     boolean hasEnded(AuctionInfo sale) {
         return sales().stream().noneMatch(other -> other.auctionId().equals(sale.auctionId()));
     }

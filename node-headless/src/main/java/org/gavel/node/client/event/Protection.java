@@ -12,8 +12,9 @@ import org.gavel.protocol.wire.Worded;
  *
  * @param computers the computers that the kind is about
  * @param awaited those of them that should be switched on
+ * @param afterBidding whether all sales have ended, so that a failure affects only the checkout
  */
-public record Protection(Kind kind, List<Computer> computers, List<Computer> awaited) {
+public record Protection(Kind kind, List<Computer> computers, List<Computer> awaited, boolean afterBidding) {
     /** An event survives the loss of any one computer if it runs on this many. */
     public static final int COMPUTERS_MIN = 3;
 
@@ -74,6 +75,10 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         }
     }
 
+    private Protection(Kind kind, List<Computer> computers, List<Computer> awaited) {
+        this(kind, computers, awaited, false);
+    }
+
     /** Returns a state in which all the named computers are awaited. */
     public static Protection of(Kind kind, List<Computer> computers) {
         return new Protection(kind, computers, computers);
@@ -100,6 +105,12 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
      * @param own this computer's ID
      */
     static Protection judge(Presence presence, List<Computer> computers, List<Computer> withoutPage, Uid own) {
+        Protection found = classify(presence, computers, withoutPage, own);
+        return new Protection(found.kind, found.computers, found.awaited, presence.haveAllSalesEnded());
+    }
+
+    private static Protection classify(
+            Presence presence, List<Computer> computers, List<Computer> withoutPage, Uid own) {
         List<Computer> on = computers.stream().filter(presence::isUp).toList();
         List<Computer> off = computers.stream().filter(one -> !on.contains(one)).toList();
         if (!presence.isWritable() || presence.isAnySalePaused()) {
