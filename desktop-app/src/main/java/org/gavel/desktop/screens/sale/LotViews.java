@@ -75,7 +75,7 @@ final class LotViews {
     private static ItemView.Listing listing(LotRow row, ItemView.Clock clock) {
         LotInfo lot = row.lot();
         String state = clock.leftMs() >= 0 ? Durations.clock(clock.leftMs()) : isWaiting(lot) ? "" : lot.state();
-        String style = lot.isOpen() ? "open" : isWaiting(lot) ? "to-come" : "over";
+        String style = lot.isOpen() ? "open" : clock.section() == ItemView.Section.UPCOMING ? "to-come" : "over";
         return new ItemView.Listing(row.mine(), row.starred(), "", isSoldOut(lot) ? "sold out" : state, style, "");
     }
 
@@ -94,7 +94,9 @@ final class LotViews {
         if (row.lot().isOpen()) {
             return new ItemView.Clock(ItemView.Section.OPEN, sale.leftMs(row.lot(), nowMs), sale.isClockStopped());
         }
-        return isWaiting(row.lot()) ? new ItemView.Clock(ItemView.Section.UPCOMING, -1, false) : ItemView.Clock.ENDED;
+        return isWaiting(row.lot()) && !sale.isOver()
+                ? new ItemView.Clock(ItemView.Section.UPCOMING, -1, false)
+                : ItemView.Clock.ENDED;
     }
 
     private static boolean isWaiting(LotInfo lot) {
@@ -127,6 +129,9 @@ final class LotViews {
     }
 
     private static String othersStatus(SaleModel sale, LotInfo lot) {
+        if (isWaiting(lot) && sale.isOver()) {
+            return "The sale ended before this lot was offered.";
+        }
         if (lot.hasFixedPrice()) {
             return isWaiting(lot)
                     ? "Not open yet."
@@ -180,10 +185,12 @@ final class LotViews {
             case OPEN ->
                 sale.info().phase() == SalePhase.PAUSED ? "The sale is paused. You can bid again when it resumes." : "";
             case WAITING ->
-                name + " is not open yet. "
-                        + (row.starred()
-                                ? "You will be notified when it opens."
-                                : "Star it to be notified when it opens.");
+                sale.isOver()
+                        ? name + " was not offered."
+                        : name + " is not open yet. "
+                                + (row.starred()
+                                        ? "You will be notified when it opens."
+                                        : "Star it to be notified when it opens.");
             case SOLD ->
                 name + " was sold to " + sale.highBidder(lot) + " for "
                         + sale.money().format(lot.priceCents());

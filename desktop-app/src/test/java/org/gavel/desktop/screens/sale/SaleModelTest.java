@@ -70,6 +70,16 @@ class SaleModelTest {
     }
 
     @Test
+    void shouldNotAnnounceALotOfASaleThatHasEnded() {
+        update(SampleSale.waiting("live", 2, SampleSale.ME).state("finished"));
+
+        ItemView card = LotViews.item(sale, sale.row("2"), null, true, 0);
+
+        assertThat(card.clock()).isEqualTo(ItemView.Clock.ENDED);
+        assertThat(card.status()).isEqualTo("The sale ended before this lot was offered.");
+    }
+
+    @Test
     void shouldCombineSimultaneousChangesIntoOneNotification() {
         SampleSale lots = SampleSale.waiting("silent", 5, SampleSale.NOA);
         for (int i = 1; i <= 5; i++) {
