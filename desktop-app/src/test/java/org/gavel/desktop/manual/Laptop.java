@@ -18,7 +18,7 @@ import org.testfx.util.WaitForAsyncUtils;
 /** One of the {@link Machines} with a screen of its own, on which a volunteer uses the app with mouse and keyboard. */
 final class Laptop {
     /** Twelve nodes and three windows share the test machine's cores. */
-    private static final long PATIENCE_S = Long.getLong("gavel.patience", 240);
+    private static final long PATIENCE_S = 240;
 
     /** A button further down is out of sight, so the mouse wheel is turned. */
     private static final int LOWEST_PX = 755;

@@ -229,7 +229,7 @@ public final class CheckoutScreen implements Screen {
         addItem(print, "Paddle cards…", () -> files.paddleCards(source.ledger()));
         addItem(print, "Lot cards…", () -> files.lotCards(source.ledger()));
         addItem(print, "Poster for phones…", files::poster);
-        addItem(print, "Results as a spreadsheet…", () -> files.results(source.ledger()));
+        addItem(print, "Results as a spreadsheet…", files::results);
         addItem(event, "Settings…", () -> EventSettingsDialog.show(desk, EventSettingsDialog.Focus.TITLE));
         addItem(event, "Import a guest list…", guests::choose);
         addItem(event, "Leave out a rehearsal…", dialogs::sales);

@@ -167,8 +167,7 @@ public final class EndingDialogs {
     private Button saveButton(String dialog) {
         Button save = new Button("Save the results first…");
         save.setId(dialog + "-save");
-        save.setOnAction(pressed -> desk.notifyFailure(
-                desk.house().ledger().thenAcceptAsync(new LedgerFiles(desk)::results, desk.ui()), "Not saved"));
+        save.setOnAction(pressed -> desk.ui().execute(new LedgerFiles(desk)::results));
         return save;
     }
 }

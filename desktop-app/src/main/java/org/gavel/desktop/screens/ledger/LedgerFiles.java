@@ -147,15 +147,17 @@ public final class LedgerFiles {
         choose("Save the poster", "poster.html", file -> writeCards(file, poster, phones.links()), pageFilter());
     }
 
-    public void results(Ledger ledger) {
+    /** Reads the ledger once the file is chosen, because other desks go on working in the meantime. */
+    public void results() {
         choose(
                 "Save the results",
                 "results.xlsx",
                 file -> desk.notifyFailure(
                         desk.house()
-                                .visibleContacts()
-                                .thenAcceptAsync(
-                                        contacts -> writeResults(
+                                .ledger()
+                                .thenAcceptBothAsync(
+                                        desk.house().visibleContacts(),
+                                        (ledger, contacts) -> writeResults(
                                                 file,
                                                 ledger,
                                                 Report.ofEvent(ledger).withContacts(contacts)),

@@ -30,8 +30,7 @@ public final class TotalsDialog {
             content.getChildren().add(Labels.wrapping("Nothing has been sold or charged yet."));
         }
         Overlay overlay = new Overlay("grand-total", "Totals", content, WIDTH_EM);
-        overlay.addButton(
-                "Save as a spreadsheet…", () -> desk.ui().execute(() -> new LedgerFiles(desk).results(ledger)));
+        overlay.addButton("Save as a spreadsheet…", () -> desk.ui().execute(new LedgerFiles(desk)::results));
         Button close = overlay.addButton("Close", () -> {});
         overlay.setDefault(close);
         overlay.setInitialFocus(close);

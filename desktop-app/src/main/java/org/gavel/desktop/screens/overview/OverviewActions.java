@@ -62,7 +62,7 @@ final class OverviewActions {
             case PHONE -> PhoneDialogs.invite(desk);
             case CARDS -> print();
             case PAYMENTS -> desk.open(ScreenId.CHECKOUT);
-            case RESULTS -> new LedgerFiles(desk).results(source.ledger());
+            case RESULTS -> new LedgerFiles(desk).results();
             case RETURN -> returnComputer();
             case ERASE -> eraseOrDelete(step.done());
             default -> startBidding();

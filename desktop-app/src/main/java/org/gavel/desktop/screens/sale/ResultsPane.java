@@ -88,7 +88,7 @@ final class ResultsPane extends VBox implements SaleTab {
         LedgerFiles files = new LedgerFiles(desk);
         saving.getChildren()
                 .addAll(
-                        button("Save spreadsheet…", Ids.Sale.SAVE, () -> files.results(source.ledger())),
+                        button("Save spreadsheet…", Ids.Sale.SAVE, files::results),
                         button("Save bills…", Ids.Sale.BILLS, () -> files.allBills(source.ledger())));
         HBox row =
                 new HBox(by, sum, saving, button("Checkout", "results-checkout", () -> desk.open(ScreenId.CHECKOUT)));
