@@ -31,9 +31,11 @@ public final class Dialogs {
         return showDangerous(desk, Form.of(question, Labels.wrapping(ReadingOrder.leftToRight(question.words())), go));
     }
 
-    /** Asks the same way, with controls of the caller's below the question. */
-    public static void confirm(Desk desk, Question question, Node controls, Runnable go) {
-        showDangerous(desk, Form.of(question, new VBox(12, Labels.wrapping(ReadingOrder.leftToRight(question.words())), controls), go));
+    /** Asks the same way, with controls of the caller's below the question, and returns the button that agrees. */
+    public static Button confirm(Desk desk, Question question, Node controls, Runnable go) {
+        Form form = Form.of(question, new VBox(12, Labels.wrapping(ReadingOrder.leftToRight(question.words())), controls), go);
+        showDangerous(desk, form);
+        return form.yes();
     }
 
     private static Overlay showDangerous(Desk desk, Form form) {

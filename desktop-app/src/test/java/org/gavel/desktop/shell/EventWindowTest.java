@@ -384,6 +384,7 @@ class EventWindowTest {
 
         TestWindow.run(window.find("start-delete-" + FakeEvent.NAME, ButtonBase.class)::fire);
         awaitText("#delete-event", "To save the results first, resume the event.");
+        assertThat(texts("#delete-event")).anyMatch(text -> text.contains("it may pause there"));
         press(Ids.yes(EndingDialogs.DELETE));
 
         await("the deletion", event.remembered::isEmpty);

@@ -36,6 +36,7 @@ public final class EventService {
 
     private boolean moved;
     private volatile boolean photosHandedOver;
+    private volatile boolean photosStuck;
     private ServiceState reported;
 
     /**
@@ -116,7 +117,7 @@ public final class EventService {
                 phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }
             awake.keepDisplayOn(selling);
-            report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem()));
+            report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem(), photosStuck));
             if (ms % CHECK_MS == 0 && networks.mustLeave(bind, CHECK_MS)) {
                 return;
             }
@@ -173,6 +174,7 @@ public final class EventService {
                 } else if (!photosHandedOver) {
                     photosHandedOver =
                             PhotoHandover.run(Waiting.on(client.currentWebDirectory()), event.computer(), own.ids());
+                    photosStuck = !photosHandedOver;
                 }
             } finally {
                 follow(enrolment, own);

@@ -22,8 +22,17 @@ public final class LocalChecks {
     /** Describes a computer for which {@link EventFolder#hasOldCopies} is true. */
     public static final String OLD_COPIES =
             "This computer was removed from the event, and still has its old copy, with the guests' names. That copy"
-                    + " may have bids or payments that the event lacks. Check the bills. If nothing is missing, delete"
+                    + " may have bids, payments or photos that the event lacks. Check the bills and the lots. If nothing is missing, delete"
                     + " the event on this computer. Otherwise enter it again at the checkout, or keep the copy for an expert to read.";
+
+    /** Describes a computer that has both an event and one restored from its backup, or two such restored events. */
+    public static final String OTHER_VERSION =
+            "This computer also has another version of this event, because a backup was opened. Each version keeps its"
+                    + " own guests' names. Delete the one that you do not need.";
+
+    static final String PHOTOS_STUCK =
+            "This computer cannot be removed from the event, because no other computer takes its photos. Check that"
+                    + " their firewalls allow Gavel, and remove it again.";
 
     /** The logs of four nodes and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;
@@ -73,6 +82,12 @@ public final class LocalChecks {
         }
         if (folder.hasOldCopies()) {
             problems.add(OLD_COPIES);
+        }
+        if (state.filter(ServiceState::photosStuck).isPresent()) {
+            problems.add(PHOTOS_STUCK);
+        }
+        if (folder.siblings().hasOtherVersionOf(folder.name())) {
+            problems.add(OTHER_VERSION);
         }
         if (state.filter(it -> !it.awake()).isPresent()) {
             problems.add("Gavel cannot keep this computer awake. Turn off sleep in its power settings.");

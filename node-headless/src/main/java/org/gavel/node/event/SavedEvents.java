@@ -111,6 +111,13 @@ public final class SavedEvents {
         return events;
     }
 
+    /** Returns true if another event here descends from the same original as this one, or is that original. */
+    boolean hasOtherVersionOf(String name) {
+        return folderNames(message -> {}).stream()
+                .filter(other -> !other.equals(name) && named(other).isPresent())
+                .anyMatch(other -> RestoredName.original(other).equals(RestoredName.original(name)));
+    }
+
     private List<String> folderNames(Consumer<String> onUnreadable) {
         if (!Files.isDirectory(root)) {
             return List.of();

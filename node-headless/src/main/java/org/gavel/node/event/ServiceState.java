@@ -13,8 +13,9 @@ import org.gavel.protocol.wire.Worded;
  * @param bind the network that the nodes use, in the form of {@code --bind}
  * @param awake whether the service keeps the computer from sleeping
  * @param problem what keeps a node from working
+ * @param photosStuck whether the last attempt to hand the photos to another computer has failed
  */
-public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem problem) {
+public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem problem, boolean photosStuck) {
     private static final int TEXT_CHARS_MAX = 10_000;
 
     /** How far the start has come. */
@@ -32,7 +33,17 @@ public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem 
     }
 
     JsonObject toJson() {
-        return Json.object("phase", phase.word(), "bind", bind, "awake", awake, "problem", problem.word());
+        return Json.object(
+                "phase",
+                phase.word(),
+                "bind",
+                bind,
+                "awake",
+                awake,
+                "problem",
+                problem.word(),
+                "photosStuck",
+                photosStuck);
     }
 
     static ServiceState fromJson(JsonFields in) throws MalformedException {
@@ -40,7 +51,8 @@ public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem 
                 in.word("phase", Phase.class),
                 in.text("bind", TEXT_CHARS_MAX),
                 in.flagOr("awake", false),
-                problem(in.text("problem", TEXT_CHARS_MAX)));
+                problem(in.text("problem", TEXT_CHARS_MAX)),
+                in.flagOr("photosStuck", false));
     }
 
     /** A service of an earlier version that is still running reports a sentence or an empty string. */

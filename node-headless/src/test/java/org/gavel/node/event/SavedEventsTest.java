@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -22,6 +23,7 @@ import org.gavel.node.cli.ledger.CheckoutCommand;
 import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.runtime.NodeProblem;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
@@ -180,6 +182,31 @@ class SavedEventsTest {
         assertThat(LocalChecks.problems(folder)).doesNotContain(LocalChecks.OLD_COPIES);
         assertThat(folder.path()).isDirectoryNotContaining("glob:**/nodes*");
         assertThat(folder.passphrase()).isEqualTo(WORDS);
+    }
+
+    @Test
+    void shouldReportAnotherVersionOfAnEventUntilItIsDeleted() {
+        EventFolder original = save("fair-abcd", "Fair");
+        EventFolder restored = save("fair-abcd.restored-wxyz", "Fair");
+        EventFolder unrelated = save("fair-wxyz", "Fair");
+        assertThat(List.of(original, restored))
+                .allSatisfy(folder -> assertThat(LocalChecks.problems(folder)).contains(LocalChecks.OTHER_VERSION));
+        assertThat(LocalChecks.problems(unrelated)).doesNotContain(LocalChecks.OTHER_VERSION);
+
+        restored.delete();
+
+        assertThat(LocalChecks.problems(original)).doesNotContain(LocalChecks.OTHER_VERSION);
+    }
+
+    @Test
+    void shouldSayWhyAComputerCannotBeRemoved() throws IOException {
+        EventFolder folder = save("fair-abcd", "Fair");
+        try (FileChannel service = folder.openLock()) {
+            service.lock();
+            folder.report(new ServiceState(ServiceState.Phase.RUNNING, "loopback", true, NodeProblem.NONE, true));
+
+            assertThat(LocalChecks.problems(folder)).contains(LocalChecks.PHOTOS_STUCK);
+        }
     }
 
     @Test

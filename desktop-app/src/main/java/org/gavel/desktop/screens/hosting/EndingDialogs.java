@@ -3,6 +3,9 @@ package org.gavel.desktop.screens.hosting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -30,9 +33,12 @@ public final class EndingDialogs {
     public static final String DELETE = "delete-event";
 
     private static final String NOT_ERASED = "The names were not erased";
+    private static final String RETURN_ADVICE = " To give only this computer back, remove it on the Overview instead.";
     private static final double GAP_PX = 12;
 
     private final Desk desk;
+    /** Is true while the results are being saved, so that nothing is destroyed before they are. */
+    private final BooleanProperty saving = new SimpleBooleanProperty();
 
     public EndingDialogs(Desk desk) {
         this.desk = desk;
@@ -65,8 +71,7 @@ public final class EndingDialogs {
                             warning((open == 1 ? "1 bill is" : open + " bills are")
                                     + " not settled. Afterwards, only the paddle tells you whose."));
         }
-        Dialogs.confirm(
-                desk,
+        confirm(
                 new Dialogs.Question(
                         ERASE,
                         "Erase the guests' names?",
@@ -99,6 +104,7 @@ public final class EndingDialogs {
         }
         List<String> elsewhere = new ArrayList<>(EventSentences.of(missed));
         EventSentences.original(eventName).ifPresent(elsewhere::add);
+        desk.event().flatMap(event -> otherVersion(event.local())).ifPresent(elsewhere::add);
         return elsewhere.isEmpty()
                 ? Notice.of("The names are erased", "No computer of the event has them any more.")
                 : Notice.warning("The names are erased, but copies may remain", String.join("\n\n", elsewhere));
@@ -112,8 +118,13 @@ public final class EndingDialogs {
         if (event.oldCopies()) {
             controls.getChildren().add(warning(LocalChecks.OLD_COPIES));
         } else {
-            open.filter(status -> event.saved().runsNodes() && status.profile().isEvent())
-                    .ifPresent(status -> controls.getChildren().add(warning(otherCopies(status))));
+            if (event.saved().runsNodes()) {
+                controls.getChildren()
+                        .add(warning(open.filter(status -> status.profile().isEvent())
+                                .map(EndingDialogs::otherCopies)
+                                .orElse("If the event is on other computers too, it may pause there."
+                                        + RETURN_ADVICE)));
+            }
             String hint = "To save the results first, " + (event.isStopped() ? "resume" : "open") + " the event.";
             controls.getChildren()
                     .add(
@@ -121,10 +132,10 @@ public final class EndingDialogs {
                                     ? saveButton(DELETE)
                                     : Labels.wrapping(hint, "small", "subtle"));
         }
+        otherVersion(event).ifPresent(text -> controls.getChildren().add(0, warning(text)));
         EventAccess access = desk.events().orElseThrow();
         String title = PlainText.line(event.saved().title());
-        Dialogs.confirm(
-                desk,
+        confirm(
                 new Dialogs.Question(
                         DELETE,
                         "Delete “" + title + "” from this computer?",
@@ -154,8 +165,13 @@ public final class EndingDialogs {
                 .toList();
         return others.isEmpty()
                 ? "No other computer has the event."
-                : "The event is also on " + EventSentences.names(others) + ", and may pause there. To give only this"
-                        + " computer back, remove it on the Overview instead.";
+                : "The event is also on " + EventSentences.names(others) + ", and may pause there." + RETURN_ADVICE;
+    }
+
+    private static Optional<String> otherVersion(KnownEvent event) {
+        return event.problems().stream()
+                .filter(LocalChecks.OTHER_VERSION::equals)
+                .findAny();
     }
 
     private static Label warning(String text) {
@@ -167,7 +183,16 @@ public final class EndingDialogs {
     private Button saveButton(String dialog) {
         Button save = new Button("Save the results first…");
         save.setId(dialog + "-save");
-        save.setOnAction(pressed -> desk.ui().execute(new LedgerFiles(desk)::results));
+        save.setOnAction(pressed -> desk.ui().execute(() -> new LedgerFiles(desk).results(this::awaitSaving)));
         return save;
+    }
+
+    private void awaitSaving(CompletableFuture<?> saved) {
+        saving.set(true);
+        saved.whenCompleteAsync((result, failure) -> saving.set(false), desk.ui());
+    }
+
+    private void confirm(Dialogs.Question question, VBox controls, Runnable go) {
+        Dialogs.confirm(desk, question, controls, go).disableProperty().bind(saving);
     }
 }

@@ -147,24 +147,34 @@ public final class LedgerFiles {
         choose("Save the poster", "poster.html", file -> writeCards(file, poster, phones.links()), pageFilter());
     }
 
-    /** Reads the ledger once the file is chosen, because other desks go on working in the meantime. */
     public void results() {
+        results(saving -> {});
+    }
+
+    /**
+     * Reads the ledger once the file is chosen, because other desks go on working in the meantime.
+     *
+     * @param onSaving receives a future that completes when the attempt to save has ended
+     */
+    public void results(Consumer<CompletableFuture<?>> onSaving) {
         choose(
                 "Save the results",
                 "results.xlsx",
-                file -> desk.notifyFailure(
-                        desk.house()
-                                .ledger()
-                                .thenAcceptBothAsync(
-                                        desk.house().visibleContacts(),
-                                        (ledger, contacts) -> writeResults(
-                                                file,
-                                                ledger,
-                                                Report.ofEvent(ledger).withContacts(contacts)),
-                                        desk.ui()),
-                        NOT_SAVED),
+                file -> onSaving.accept(saveResults(file)),
                 new ExtensionFilter("Excel, LibreOffice, Google Sheets", "*.xlsx"),
                 new ExtensionFilter("CSV (this computer's regional format)", "*.csv"));
+    }
+
+    private CompletableFuture<Void> saveResults(Path file) {
+        CompletableFuture<Void> saved = desk.house()
+                .ledger()
+                .thenAcceptBothAsync(
+                        desk.house().visibleContacts(),
+                        (ledger, contacts) -> writeResults(
+                                file, ledger, Report.ofEvent(ledger).withContacts(contacts)),
+                        desk.ui());
+        desk.notifyFailure(saved, NOT_SAVED);
+        return saved;
     }
 
     private void writeResults(Path file, Ledger ledger, Report report) {

@@ -36,7 +36,7 @@ public final class EraseNamesCommand extends ClientCommand {
             "the names of operators and nodes",
             "the winners' names in the PostgreSQL table gavel_results, if the cluster uses a database",
             "all names on any node that is not listed as erased; it erases them when it rejoins this cluster",
-            "backups, console logs, recordings, guest lists, and saved results, bills and cards",
+            "backups, other versions of a restored event, console logs, recordings, guest lists, and saved results, bills and cards",
             "whatever is stored on each bidder's and clerk's own computer",
             "deleted data that a recovery tool may find on a disk that is not encrypted");
 
