@@ -24,9 +24,10 @@ final class PhotoHandover {
                 .computer(computer)
                 .map(Computer::departure)
                 .equals(Optional.of(Departure.KEEP_COPIES));
-        if (keepsCopies || directory.pictureIds().isEmpty()) {
-            return true;
-        }
+        return directory.pictureIds().isEmpty() || upload(directory, ownNodes) || keepsCopies;
+    }
+
+    private static boolean upload(WebDirectory directory, List<Uid> ownNodes) throws InterruptedException {
         Map<Boolean, List<String>> urls = directory.addresses().stream()
                 .collect(Collectors.partitioningBy(
                         address -> ownNodes.contains(address.node()),
