@@ -80,7 +80,7 @@ public final class BackupSaver {
             if (isTaken(file) && !BackupReader.opensWith(file, folder.passphrase())) {
                 throw new EventException(
                         EventException.Kind.LOCAL,
-                        SystemText.name(file) + " exists and is not a backup of this event. Choose another name.");
+                        SystemText.name(file) + " is not a backup of this event, or is damaged. Choose another name.");
             }
         } catch (IOException e) {
             throw unwritable(file, e);

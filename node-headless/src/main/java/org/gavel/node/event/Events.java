@@ -246,7 +246,7 @@ public final class Events {
             service.stop(folder);
         }
         if (!folder.isRunning()) {
-            if (folder.read().role() == ComputerRole.MEMBER) {
+            if (folder.read().runsNodes()) {
                 requireNoRival(folder.read(), search(network));
             }
             folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
