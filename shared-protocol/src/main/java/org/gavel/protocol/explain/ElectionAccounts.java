@@ -274,7 +274,8 @@ public final class ElectionAccounts {
         Suspicions suspicions = Suspicions.behind(term, former, beganMs(recent, latestStart), voters);
         List<TraceEvent> verdicts =
                 first || mayHideHandOver(serving, former, own, term, suspicions) ? List.of() : suspicions.events();
-        List<TraceEvent> notices = all.stream()
+        // A leader that is cut off may step down after its successor has begun to serve, which explains nothing.
+        List<TraceEvent> notices = (hasSentToken(former, serving, own) ? all : term).stream()
                 .filter(e -> e.is(TraceKind.DRAINING)
                         && e.group() == serving.group()
                         && e.node().equals(former)
@@ -363,11 +364,12 @@ public final class ElectionAccounts {
                 .map(TraceEvent::node)
                 .collect(Collectors.toCollection(HashSet::new));
         side.add(serving.node());
-        return own.stream()
-                        .anyMatch(e -> e.epoch() == serving.epoch()
-                                && e.isReceipt()
-                                && e.peer().equals(former))
-                || !suspicions.isUpheldByAny(side);
+        return hasSentToken(former, serving, own) || !suspicions.isUpheldByAny(side);
+    }
+
+    /** Returns true if another node received a message of this election from the previous leader. */
+    private static boolean hasSentToken(Uid former, TraceEvent serving, List<TraceEvent> own) {
+        return own.stream().anyMatch(e -> e.epoch() == serving.epoch() && e.isReceipt() && e.peer().equals(former));
     }
 
     /** Returns the nodes that followed the previous leader, and had neither left nor been declared dead since. */

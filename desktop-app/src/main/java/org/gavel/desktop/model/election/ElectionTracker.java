@@ -106,6 +106,11 @@ public final class ElectionTracker {
         });
         leaders.put(event.group(), event.node());
         forgetVerdicts(event.node(), event.atMs());
+        // A leader that stepped down in an earlier term may end this one in another way.
+        verdicts.removeIf(old -> old.is(TraceKind.DRAINING)
+                && old.group() == event.group()
+                && old.node().equals(event.node())
+                && old.atMs() < event.atMs());
     }
 
     /** The node leads at this time, so what was said about an earlier failure of it explains no later election. */
