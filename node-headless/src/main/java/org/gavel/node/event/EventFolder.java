@@ -196,7 +196,11 @@ public final class EventFolder {
 
     /** Returns true if this computer has left the event without deleting its copies. */
     public boolean hasOldCopies() {
-        return !read().runsNodes() && (Files.exists(nodeData()) || Files.exists(doomedData()));
+        return !read().runsNodes() && hasCopies();
+    }
+
+    boolean hasCopies() {
+        return Files.exists(nodeData()) || Files.exists(doomedData());
     }
 
     private Path doomedData() {

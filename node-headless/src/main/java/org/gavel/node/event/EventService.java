@@ -36,7 +36,11 @@ public final class EventService {
 
     private boolean moved;
     private volatile boolean photosHandedOver;
+    /** Is true while a running handover has found no computer for the photos. */
+    private volatile boolean photosRefused;
+    /** Is true once such a handover has given up. */
     private volatile boolean photosStuck;
+
     private ServiceState reported;
 
     /**
@@ -170,11 +174,14 @@ public final class EventService {
                 Waiting.on(enrolment.check(client));
                 // No node stops before the photos are safe. If they never are, the handover gives up.
                 if (enrolment.stoppedNodes().isEmpty()) {
+                    photosStuck |= photosRefused;
+                    photosRefused = false;
                     photosHandedOver = false;
                 } else if (!photosHandedOver) {
                     photosHandedOver =
                             PhotoHandover.run(Waiting.on(client.currentWebDirectory()), event.computer(), own.ids());
-                    photosStuck = !photosHandedOver;
+                    photosRefused = !photosHandedOver;
+                    photosStuck = false;
                 }
             } finally {
                 follow(enrolment, own);

@@ -23,7 +23,7 @@ public final class LocalChecks {
     public static final String OLD_COPIES =
             "This computer was removed from the event, and still has its old copy, with the guests' names. That copy"
                     + " may have bids, payments or photos that the event lacks. Check the bills and the lots. If nothing is missing, delete"
-                    + " the event on this computer. Otherwise enter it again at the checkout, or keep the copy for an expert to read.";
+                    + " the event on this computer. Otherwise add what is missing to the event, or keep the copy for an expert to read.";
 
     /** Describes a computer that has both an event and one restored from its backup, or two such restored events. */
     public static final String OTHER_VERSION =
@@ -31,8 +31,8 @@ public final class LocalChecks {
                     + " own guests' names. Delete the one that you do not need.";
 
     static final String PHOTOS_STUCK =
-            "This computer cannot be removed from the event, because no other computer takes its photos. Check that"
-                    + " their firewalls allow Gavel, and remove it again.";
+            "The last attempt to remove this computer failed, because no other computer took its photos. To remove it,"
+                    + " check that their firewalls allow Gavel, and try again.";
 
     /** The logs of four nodes and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;

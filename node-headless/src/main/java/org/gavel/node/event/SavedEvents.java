@@ -111,10 +111,11 @@ public final class SavedEvents {
         return events;
     }
 
-    /** Returns true if another event here descends from the same original as this one, or is that original. */
+    /** Returns true if this computer has the data of another event with the same original, or of that original. */
     boolean hasOtherVersionOf(String name) {
         return folderNames(message -> {}).stream()
-                .filter(other -> !other.equals(name) && named(other).isPresent())
+                .filter(other -> !other.equals(name)
+                        && named(other).filter(EventFolder::hasCopies).isPresent())
                 .anyMatch(other -> RestoredName.original(other).equals(RestoredName.original(name)));
     }
 

@@ -185,15 +185,15 @@ class SavedEventsTest {
     }
 
     @Test
-    void shouldReportAnotherVersionOfAnEventUntilItIsDeleted() {
-        EventFolder original = save("fair-abcd", "Fair");
-        EventFolder restored = save("fair-abcd.restored-wxyz", "Fair");
-        EventFolder unrelated = save("fair-wxyz", "Fair");
+    void shouldReportAnotherVersionOfAnEventUntilItsCopiesAreDeleted() throws IOException {
+        EventFolder original = saveWithCopies("fair-abcd");
+        EventFolder restored = saveWithCopies("fair-abcd.restored-wxyz");
+        EventFolder unrelated = saveWithCopies("fair-wxyz");
         assertThat(List.of(original, restored))
                 .allSatisfy(folder -> assertThat(LocalChecks.problems(folder)).contains(LocalChecks.OTHER_VERSION));
         assertThat(LocalChecks.problems(unrelated)).doesNotContain(LocalChecks.OTHER_VERSION);
 
-        restored.delete();
+        restored.deleteCopies();
 
         assertThat(LocalChecks.problems(original)).doesNotContain(LocalChecks.OTHER_VERSION);
     }

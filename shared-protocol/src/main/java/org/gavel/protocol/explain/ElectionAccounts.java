@@ -275,12 +275,13 @@ public final class ElectionAccounts {
         List<TraceEvent> verdicts =
                 first || mayHideHandOver(serving, former, own, term, suspicions) ? List.of() : suspicions.events();
         // A leader that is cut off may step down after its successor has begun to serve, which explains nothing.
-        List<TraceEvent> notices = (hasSentToken(former, serving, own) ? all : term).stream()
-                .filter(e -> e.is(TraceKind.DRAINING)
-                        && e.group() == serving.group()
-                        && e.node().equals(former)
-                        && (before == null || e.atMs() >= before.atMs()))
-                .toList();
+        List<TraceEvent> notices = (hasSentToken(former, serving, own) ? all : term)
+                .stream()
+                        .filter(e -> e.is(TraceKind.DRAINING)
+                                && e.group() == serving.group()
+                                && e.node().equals(former)
+                                && (before == null || e.atMs() >= before.atMs()))
+                        .toList();
         Cause cause = first ? Cause.FIRST : former.equals(serving.node()) ? Cause.ITSELF : cause(verdicts, notices);
         long beganMs =
                 beganMs(Attempts.sinceFirstSign(recent, cause == Cause.YIELDED ? notices : verdicts), latestStart);
@@ -369,7 +370,10 @@ public final class ElectionAccounts {
 
     /** Returns true if another node received a message of this election from the previous leader. */
     private static boolean hasSentToken(Uid former, TraceEvent serving, List<TraceEvent> own) {
-        return own.stream().anyMatch(e -> e.epoch() == serving.epoch() && e.isReceipt() && e.peer().equals(former));
+        return own.stream()
+                .anyMatch(e -> e.epoch() == serving.epoch()
+                        && e.isReceipt()
+                        && e.peer().equals(former));
     }
 
     /** Returns the nodes that followed the previous leader, and had neither left nor been declared dead since. */
