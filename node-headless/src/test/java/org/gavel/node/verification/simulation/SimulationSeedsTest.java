@@ -71,6 +71,13 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
     }
 
+    /** A node gets an auction's result in a snapshot, deletes its replica, and is evicted before the next look at its disk. */
+    @Test
+    void shouldFindAResultInTheStoredSnapshotOfAnEvictedNode() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(74_000_794, 74_000_794, 42_000, 6, 6, 0, 1, null, 1, true, 0, 2, 2, false, false, Mode.LIVENESS, false, true));
+        assertThat(campaign.summary().coverage().of("liveness: a start")).isPositive();
+    }
+
     /** The manager serves a sale with another node of its machine, and both stop hearing a member that the ring needs. */
     @Test
     void shouldNotEvictAMemberOnTheWordOfOneFaultyMachine() throws InterruptedException {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -19,6 +20,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * Checks that no node destroys what users have entered, whatever happens to the other nodes. It looks at each disk
@@ -138,16 +140,33 @@ public final class StoredDataCheck {
     /** An auction's log may be deleted once the ring's log on the same node has the result. */
     private static boolean hasResult(SimulatedNode node, String auctionId) {
         RingState state = node.inside().ringState();
-        if (state != null
-                && state.auction(auctionId)
-                        .filter(auction -> auction.stage() == AuctionStage.FINISHED)
-                        .isPresent()) {
-            return true;
+        return state != null && isFinished(state, auctionId)
+                || logs(node, Links.RING_GROUP).anyMatch(log -> hasResult(log, auctionId));
+    }
+
+    /** A node that has left the ring has no state in memory, and may have received the result in a snapshot. */
+    private static boolean hasResult(Store.Recovered log, String auctionId) {
+        return log.snapshot() != null && isFinished(restore(log.snapshot()), auctionId)
+                || log.entries().stream()
+                        .map(entry -> new String(entry, StandardCharsets.ISO_8859_1))
+                        .anyMatch(entry -> entry.contains("\"settle\"") && entry.contains("\"" + auctionId + "\""));
+    }
+
+    private static RingState restore(byte[] snapshot) {
+        try {
+            RingState state = new RingState();
+            state.restore(SnapshotImage.decode(snapshot).machine());
+            return state;
+        } catch (MalformedException e) {
+            throw new Violation(
+                    InvariantNames.NOTHING_DESTROYED, "a stored snapshot cannot be read: " + e.getMessage());
         }
-        return logs(node, Links.RING_GROUP)
-                .flatMap(log -> log.entries().stream())
-                .map(entry -> new String(entry, StandardCharsets.ISO_8859_1))
-                .anyMatch(entry -> entry.contains("\"settle\"") && entry.contains("\"" + auctionId + "\""));
+    }
+
+    private static boolean isFinished(RingState state, String auctionId) {
+        return state.auction(auctionId)
+                .filter(auction -> auction.stage() == AuctionStage.FINISHED)
+                .isPresent();
     }
 
     private static boolean holds(SimulatedNode node, Held held) {
