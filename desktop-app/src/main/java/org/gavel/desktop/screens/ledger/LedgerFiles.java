@@ -152,7 +152,7 @@ public final class LedgerFiles {
     }
 
     /**
-     * Reads the ledger once the file is chosen, because other desks go on working in the meantime.
+     * Reads the ledger once the file is chosen, because other desks keep working in the meantime.
      *
      * @param onSaving receives a future that completes when the attempt to save has ended
      */
