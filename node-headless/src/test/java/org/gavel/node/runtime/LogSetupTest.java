@@ -22,7 +22,26 @@ class LogSetupTest {
 
     @Test
     void shouldBeFoundByLogbackWhoseOwnDefaultIsToLogEverything() {
-        assertThat(logger.getEffectiveLevel()).isEqualTo(Level.WARN);
+        Logger root = logger.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME);
+
+        assertThat(root.iteratorForAppenders().next().getClass()).isEqualTo(defaultAppender());
+    }
+
+    private static Class<?> defaultAppender() {
+        return newRootLogger().iteratorForAppenders().next().getClass();
+    }
+
+    @Test
+    void shouldLogOnlyWarningsByDefault() {
+        assertThat(newRootLogger().getLevel()).isEqualTo(Level.WARN);
+    }
+
+    /** An earlier test in this JVM may have run a node with {@code --verbose}, which sets the level. */
+    private static Logger newRootLogger() {
+        System.clearProperty(LogSetup.LEVEL);
+        LoggerContext context = new LoggerContext();
+        new LogSetup().configure(context);
+        return context.getLogger(Logger.ROOT_LOGGER_NAME);
     }
 
     @Test
