@@ -2,6 +2,7 @@ package org.gavel.node.event;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import org.gavel.node.client.event.Networks;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
@@ -15,9 +16,9 @@ import org.gavel.protocol.identity.Address;
  */
 public record EventNetwork(String bind, int port, List<Address> peers) {
     /** The local network, whichever that is at the time. */
-    public static final String LAN = "lan";
+    public static final String LAN = Networks.LAN;
 
-    public static final String LOOPBACK = "loopback";
+    public static final String LOOPBACK = Networks.LOOPBACK;
     public static final EventNetwork DEFAULT = new EventNetwork(LAN, UdpHostSettings.DISCOVERY_PORT, List.of());
 
     public EventNetwork {

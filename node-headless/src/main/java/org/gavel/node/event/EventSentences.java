@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.protocol.identity.RestoredName;
@@ -25,7 +26,7 @@ public final class EventSentences {
             case PROTECTED -> "Protected: any one computer may fail";
             case STILL_PROTECTED -> areOff(computers) + ": " + activity + " continues, and one more computer may fail";
             case PAGES_BLOCKED -> "Not protected: phones cannot reach " + names(computers);
-            case COPYING -> "Not protected yet: the event is being copied";
+            case COPYING -> "Not protected yet: " + progress(protection.photos());
             case TWO_COMPUTERS -> "Two computers: if either fails, " + activity + " pauses";
             case ONLY_HERE -> "Runs on this computer only";
             case ONLY_THERE -> "Runs on " + names(computers) + " only";
@@ -53,7 +54,8 @@ public final class EventSentences {
                         + " check the network, and that the firewalls there and here allow Gavel.";
             case PAGES_BLOCKED -> "Check that the firewall there allows Gavel.";
             case SALE_STRANDED -> STRANDED_ADVICE;
-            case COPYING -> "This takes less than a minute.";
+            case COPYING ->
+                protection.photos().isComplete() ? "This takes less than a minute." : "Leave all computers on.";
             case TWO_COMPUTERS -> "Add a third computer.";
             case ONLY_HERE, ONLY_THERE -> "That is enough to prepare. For the evening, add two more computers.";
             case HANDING_OVER -> "Leave it on until it is no longer listed.";
@@ -127,6 +129,12 @@ public final class EventSentences {
     public static String list(List<String> names) {
         int last = names.size() - 1;
         return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
+    }
+
+    private static String progress(PhotoCopies photos) {
+        return photos.isComplete()
+                ? "the event is being copied"
+                : photos.copied() + " of " + photos.total() + (photos.total() == 1 ? " photo" : " photos") + " copied";
     }
 
     private static String areOff(List<Computer> off) {

@@ -2,11 +2,16 @@ package org.gavel.node.event;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.util.Random;
 import java.util.function.Consumer;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
+import org.gavel.node.client.event.NetworkChoice;
+import org.gavel.node.client.event.PhotoHandover;
+import org.gavel.node.client.web.WebAddresses;
+import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
@@ -29,17 +34,15 @@ public final class EventService {
     private final Consumer<String> log;
     private final Computer.Platform platform = Computer.Platform.current();
     private final NetworkChoice networks;
+    private final PhotoHandover photos;
     private volatile EventNodes nodes;
     private volatile SavedEvent event;
     /** Is true while a sale has begun and is not over, as far as the event last said. */
     private volatile boolean selling;
 
     private boolean moved;
-    private volatile boolean photosHandedOver;
-    /** Is true while a running handover has found no computer for the photos. */
-    private volatile boolean photosRefused;
-    /** Is true once such a handover has given up. */
-    private volatile boolean photosStuck;
+    /** Is null until the nodes have started. */
+    private volatile Enrolment latestEnrolment;
 
     private ServiceState reported;
 
@@ -51,7 +54,10 @@ public final class EventService {
     public EventService(EventFolder folder, boolean moved, Consumer<String> log) {
         this.moved = moved;
         event = folder.read();
-        networks = new NetworkChoice(event.name(), event.network());
+        LocalDevices devices =
+                new LocalDevices(event.name(), event.network(), PictureStore.inDataFolder(folder.nodeData()));
+        networks = new NetworkChoice(event.network().bind(), devices, new Random()::nextLong);
+        photos = new PhotoHandover(WebAddresses::storedPictures, devices);
         this.folder = folder;
         this.log = log;
     }
@@ -121,8 +127,9 @@ public final class EventService {
                 phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }
             awake.keepDisplayOn(selling);
+            boolean photosStuck = latestEnrolment != null && latestEnrolment.arePhotosStuck();
             report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem(), photosStuck));
-            if (ms % CHECK_MS == 0 && networks.mustLeave(bind, CHECK_MS)) {
+            if (ms % CHECK_MS == 0 && Waiting.on(networks.mustLeave(bind, CHECK_MS))) {
                 return;
             }
             Thread.sleep(TICK_MS);
@@ -147,8 +154,9 @@ public final class EventService {
             while (own.ids().isEmpty()) {
                 Thread.sleep(TICK_MS);
             }
-            Enrolment enrolment =
-                    new Enrolment(event.computer(), platform, own.ids(), event.role(), event.title(), event.currency());
+            Enrolment enrolment = new Enrolment(
+                    event.computer(), platform, own.ids(), event.role(), event.title(), event.currency(), photos);
+            latestEnrolment = enrolment;
             while (event.runsNodes()) {
                 try (GavelClient client = EventClients.open(event.name(), folder.passphrase(), event.network(), bind)) {
                     serve(enrolment, client, own);
@@ -172,17 +180,6 @@ public final class EventService {
             }
             try {
                 Waiting.on(enrolment.check(client));
-                // No node stops before the photos are safe. If they never are, the handover gives up.
-                if (enrolment.stoppedNodes().isEmpty()) {
-                    photosStuck |= photosRefused;
-                    photosRefused = false;
-                    photosHandedOver = false;
-                } else if (!photosHandedOver) {
-                    photosHandedOver =
-                            PhotoHandover.run(Waiting.on(client.currentWebDirectory()), event.computer(), own.ids());
-                    photosRefused = !photosHandedOver;
-                    photosStuck = false;
-                }
             } finally {
                 follow(enrolment, own);
             }
@@ -203,9 +200,7 @@ public final class EventService {
             folder.write(folder.read().withRole(wanted.role()).describedAs(wanted.title(), wanted.currency()));
             event = wanted;
         }
-        own.ids()
-                .forEach(node -> own.set(
-                        node, !photosHandedOver || !enrolment.stoppedNodes().contains(node)));
+        own.ids().forEach(node -> own.set(node, !enrolment.stoppedNodes().contains(node)));
     }
 
     /** Copies that cannot be deleted stay with a desk, which tells its user about them. */

@@ -31,8 +31,8 @@ public final class LocalChecks {
                     + " own guests' names. Delete the one that you do not need.";
 
     static final String PHOTOS_STUCK =
-            "The last attempt to remove this computer failed, because no other computer took its photos. To remove it,"
-                    + " check that their firewalls allow Gavel, and try again.";
+            "This computer cannot leave the event yet, because no other computer has taken its photos. Leave it on,"
+                    + " and check that the others have disk space and that their firewalls allow Gavel.";
 
     /** The logs of four nodes and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;

@@ -13,7 +13,7 @@ import org.gavel.protocol.wire.Worded;
  * @param bind the network that the nodes use, in the form of {@code --bind}
  * @param awake whether the service keeps the computer from sleeping
  * @param problem what keeps a node from working
- * @param photosStuck whether the last handover gave up because no other computer took the photos
+ * @param photosStuck whether this computer cannot leave because no other one takes its photos
  */
 public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem problem, boolean photosStuck) {
     private static final int TEXT_CHARS_MAX = 10_000;

@@ -54,8 +54,9 @@ final class WebSession implements AutoCloseable {
         String joinCode = JoinCode.of(settings.admission().key());
         WebApi api = new WebApi(
                 model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phones::onAdmitted);
-        routes.addAll(api.routes());
+
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
+        routes.addAll(api.routes(pictures::storedIds));
         routes.addAll(pictures.routes());
     }
 

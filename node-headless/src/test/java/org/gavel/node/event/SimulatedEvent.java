@@ -6,8 +6,10 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
@@ -15,6 +17,7 @@ import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.verification.simulation.SimulatedClient;
@@ -88,7 +91,8 @@ final class SimulatedEvent {
                         .uid());
             }
             house = client("");
-            enrolment = new Enrolment(id, Computer.Platform.WINDOWS, ids, role, "Fair", "€");
+            enrolment =
+                    new Enrolment(id, Computer.Platform.WINDOWS, ids, role, "Fair", "€", new PhotoHandover(null, null));
         }
 
         private void useKey() {
@@ -182,7 +186,10 @@ final class SimulatedEvent {
 
         EventHealth health(List<String> livingUrls, Uid own) {
             return EventHealth.of(
-                    house.status().join(), house.currentWebDirectory().join(), livingUrls, own);
+                    house.status().join(),
+                    house.currentWebDirectory().join(),
+                    livingUrls.stream().collect(Collectors.toMap(url -> url, url -> Set.of())),
+                    own);
         }
 
         /** Waits until this computer shows the sentence. */

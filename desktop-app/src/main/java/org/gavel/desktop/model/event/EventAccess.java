@@ -63,6 +63,6 @@ public interface EventAccess {
 
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {
-        return EventHealth.read(house, own, WebAddresses::living);
+        return EventHealth.read(house, own, WebAddresses::storedPictures);
     }
 }

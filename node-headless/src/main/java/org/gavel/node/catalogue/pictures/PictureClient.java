@@ -59,7 +59,7 @@ public final class PictureClient {
     }
 
     /** Uploads a picture that the ring names. */
-    void upload(String server, StoredPicture picture) throws IOException {
+    public void upload(String server, StoredPicture picture) throws IOException {
         HttpURLConnection connection = open("PUT", server, picture.id(), "");
         connection.setRequestProperty("Content-Type", "application/octet-stream");
         connection.setDoOutput(true);
@@ -69,22 +69,6 @@ public final class PictureClient {
         if (!isFound(connection)) {
             throw new IOException("it knows no lot with this picture");
         }
-    }
-
-    /** Makes sure that a picture outlasts its source: one of the targets has it, unless the source has none to lose. */
-    public boolean handOver(String id, String source, List<String> targets) {
-        for (String target : targets) {
-            try {
-                Optional<StoredPicture> missing = has(target, id) ? Optional.empty() : download(source, id);
-                if (missing.isPresent()) {
-                    upload(target, missing.get());
-                }
-                return true;
-            } catch (IOException e) {
-                // The next target may have it, or take it.
-            }
-        }
-        return false;
     }
 
     private static Optional<byte[]> get(String server, String id, PictureSize size) throws IOException {

@@ -60,7 +60,7 @@ final class EventStatusCommand extends SavedEventCommand {
     private static EventHealth read(EventFolder folder) throws InterruptedException {
         SavedEvent event = folder.read();
         try (GavelClient client = EventClients.open(folder)) {
-            return Waiting.on(EventHealth.read(client, event.computer(), WebAddresses::living));
+            return Waiting.on(EventHealth.read(client, event.computer(), WebAddresses::storedPictures));
         } catch (NoClusterException | NoAnswerException e) {
             if (event.runsNodes() && !folder.isRunning()) {
                 throw new NoClusterException(

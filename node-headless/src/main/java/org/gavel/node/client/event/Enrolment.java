@@ -36,6 +36,8 @@ public final class Enrolment {
     private final Uid id;
     private final Computer.Platform platform;
     private final List<Uid> nodes;
+    private final PhotoHandover photos;
+    private volatile boolean photosStuck;
     private ComputerRole role;
     private String title;
     private String currency;
@@ -48,7 +50,14 @@ public final class Enrolment {
 
     /** Continues from what the computer has saved. */
     public Enrolment(
-            Uid id, Computer.Platform platform, List<Uid> nodes, ComputerRole role, String title, String currency) {
+            Uid id,
+            Computer.Platform platform,
+            List<Uid> nodes,
+            ComputerRole role,
+            String title,
+            String currency,
+            PhotoHandover photos) {
+        this.photos = photos;
         this.id = id;
         this.platform = platform;
         this.nodes = List.copyOf(nodes);
@@ -72,6 +81,11 @@ public final class Enrolment {
     /** Returns what a computer that has become a desk must do with its data. It keeps it unless told otherwise. */
     public Departure departure() {
         return departure;
+    }
+
+    /** Returns true while this computer cannot leave, because no other one takes its photos. */
+    public boolean arePhotosStuck() {
+        return photosStuck;
     }
 
     public List<Uid> stoppedNodes() {
@@ -159,9 +173,15 @@ public final class Enrolment {
                             .computer(id)
                             .map(Computer::departure)
                             .orElse(Departure.KEEP_COPIES);
-                    return house.changeEvent(new EventChange.RemoveComputer(id));
+                    return photos.run(directory, id);
                 })
-                .thenRun(() -> role = ComputerRole.DESK);
+                .thenCompose(handedOver -> {
+                    photosStuck = !handedOver && departure != Departure.KEEP_COPIES;
+                    return photosStuck
+                            ? completedFuture(null)
+                            : house.changeEvent(new EventChange.RemoveComputer(id))
+                                    .thenRun(() -> role = ComputerRole.DESK);
+                });
     }
 
     private CompletableFuture<Void> handOver(AuctionHouse house) {

@@ -2,8 +2,9 @@ package org.gavel.node.client.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
@@ -34,25 +35,20 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
         return new EventHealth(Protection.of(kind), rows, List.of());
     }
 
-    /**
-     * Asks the event. It fails if the event does not answer.
-     *
-     * @param livingUrls tries the directory's web addresses, and returns those that answer
-     */
-    public static CompletableFuture<EventHealth> read(
-            AuctionHouse house, Uid own, Function<WebDirectory, CompletableFuture<List<String>>> livingUrls) {
-        return house.webDirectory()
-                .thenCompose(directory -> livingUrls.apply(directory).thenCompose(living -> house.status()
-                        .thenApply(status -> of(status, directory, living, own))));
+    /** Asks the event and its page servers. It fails if the event does not answer. */
+    public static CompletableFuture<EventHealth> read(AuctionHouse house, Uid own, PageServers pages) {
+        return house.webDirectory().thenCompose(directory -> pages.storedPictures(directory)
+                .thenCompose(answers -> house.status().thenApply(status -> of(status, directory, answers, own))));
     }
 
     /**
      * Judges an event.
      *
-     * @param livingUrls the web addresses that have just answered this computer
+     * @param answers the picture IDs at each web address that has just answered this computer
      * @param own this computer's ID
      */
-    public static EventHealth of(ClusterStatus status, WebDirectory directory, List<String> livingUrls, Uid own) {
+    public static EventHealth of(
+            ClusterStatus status, WebDirectory directory, Map<String, Set<String>> answers, Uid own) {
         Presence presence = new Presence(status);
         List<Computer> computers = presence.computers(directory.event());
         List<Row> rows = computers.stream()
@@ -66,7 +62,7 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
             boolean isBlocked = directory.addresses().stream()
                     .anyMatch(address -> row.computer().nodes().contains(address.node())
                             && presence.isUp(address.node())
-                            && !livingUrls.contains(address.url()));
+                            && !answers.containsKey(address.url()));
             if (isBlocked && !row.own()) {
                 problems.add(new EventProblem.PageBlocked(row.computer()));
             }
@@ -79,10 +75,11 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
         }
         List<Computer> withoutPage = computers.stream()
                 .filter(one -> !directory.addresses().isEmpty()
-                        && directory.addresses().stream()
-                                .noneMatch(address ->
-                                        one.nodes().contains(address.node()) && livingUrls.contains(address.url())))
+                        && PhotoCopies.answeringUrl(directory, one, answers).isEmpty())
                 .toList();
-        return new EventHealth(Protection.judge(presence, computers, withoutPage, own), rows, List.copyOf(problems));
+        PhotoCopies photos = PhotoCopies.count(
+                directory, computers.stream().filter(presence::isUp).toList(), answers);
+        return new EventHealth(
+                Protection.judge(presence, computers, withoutPage, photos, own), rows, List.copyOf(problems));
     }
 }

@@ -13,8 +13,10 @@ import org.gavel.protocol.wire.Worded;
  * @param computers the computers that the kind is about
  * @param awaited those of them that should be switched on
  * @param afterBidding whether all sales have ended, so that a failure affects only the checkout
+ * @param photos how far the photos have been copied
  */
-public record Protection(Kind kind, List<Computer> computers, List<Computer> awaited, boolean afterBidding) {
+public record Protection(
+        Kind kind, List<Computer> computers, List<Computer> awaited, boolean afterBidding, PhotoCopies photos) {
     /** An event survives the loss of any one computer if it runs on this many. */
     public static final int COMPUTERS_MIN = 3;
 
@@ -41,7 +43,7 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
         STILL_PROTECTED(Level.PROTECTED),
         /** Phones cannot open the page on the computers, and at most one other serves it. */
         PAGES_BLOCKED(Level.UNPROTECTED),
-        /** There are enough computers, but the replicas are not spread over them yet. */
+        /** There are enough computers, but the replicas or the photos are not spread over them yet. */
         COPYING(Level.UNPROTECTED),
         TWO_COMPUTERS(Level.UNPROTECTED),
         ONLY_HERE(Level.UNPROTECTED),
@@ -76,7 +78,7 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
     }
 
     private Protection(Kind kind, List<Computer> computers, List<Computer> awaited) {
-        this(kind, computers, awaited, false);
+        this(kind, computers, awaited, false, PhotoCopies.NONE);
     }
 
     /** Returns a state in which all the named computers are awaited. */
@@ -104,13 +106,14 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
      * @param withoutPage the computers on which phones cannot open the page
      * @param own this computer's ID
      */
-    static Protection judge(Presence presence, List<Computer> computers, List<Computer> withoutPage, Uid own) {
-        Protection found = classify(presence, computers, withoutPage, own);
-        return new Protection(found.kind, found.computers, found.awaited, presence.haveAllSalesEnded());
+    static Protection judge(
+            Presence presence, List<Computer> computers, List<Computer> withoutPage, PhotoCopies photos, Uid own) {
+        Protection found = classify(presence, computers, withoutPage, photos, own);
+        return new Protection(found.kind, found.computers, found.awaited, presence.haveAllSalesEnded(), photos);
     }
 
     private static Protection classify(
-            Presence presence, List<Computer> computers, List<Computer> withoutPage, Uid own) {
+            Presence presence, List<Computer> computers, List<Computer> withoutPage, PhotoCopies photos, Uid own) {
         List<Computer> on = computers.stream().filter(presence::isUp).toList();
         List<Computer> off = computers.stream().filter(one -> !on.contains(one)).toList();
         if (!presence.isWritable() || presence.isAnySalePaused()) {
@@ -130,6 +133,9 @@ public record Protection(Kind kind, List<Computer> computers, List<Computer> awa
             List<Computer> blocked = on.stream().filter(withoutPage::contains).toList();
             if (!blocked.isEmpty() && on.size() - blocked.size() < PAGES_MIN) {
                 return of(Kind.PAGES_BLOCKED, blocked);
+            }
+            if (!photos.isComplete()) {
+                return of(Kind.COPYING);
             }
             return of(failed.isEmpty() ? Kind.PROTECTED : Kind.STILL_PROTECTED, failed);
         }

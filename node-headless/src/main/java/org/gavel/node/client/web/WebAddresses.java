@@ -1,14 +1,19 @@
 package org.gavel.node.client.web;
 
+import com.google.gson.JsonElement;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -21,8 +26,8 @@ public final class WebAddresses {
     /** How long a node may take to answer. It allows for the first request of a node that has just started. */
     public static final int TIMEOUT_MS = 2_000;
 
-    /** Far more than the answer of a web node, which mostly consists of the addresses of the others. */
-    private static final int ANSWER_BYTES_MAX = 100_000;
+    /** The longest answer lists 16,000 pictures, and as many that were just replaced, in 35 bytes each. */
+    private static final int ANSWER_BYTES_MAX = 1_200_000;
 
     private WebAddresses() {}
 
@@ -51,12 +56,38 @@ public final class WebAddresses {
         return first.thenApply(found -> found.map(url -> new WebLinks(url, directory.joinCode())));
     }
 
+    /** Returns the IDs of the pictures that are stored at each of the directory's URLs that answers. */
+    public static CompletableFuture<Map<String, Set<String>>> storedPictures(WebDirectory directory) {
+        Map<String, Set<String>> answers = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(directory.urls().stream()
+                        .map(url -> probe(
+                                        url + "/api/v1/pictures",
+                                        directory.joinCode(),
+                                        TIMEOUT_MS,
+                                        WebAddresses::pictureIds)
+                                .thenAccept(answer -> answer.ifPresent(ids -> answers.put(url, ids))))
+                        .toArray(CompletableFuture<?>[]::new))
+                .thenApply(nothing -> answers);
+    }
+
+    private static Set<String> pictureIds(JsonFields answer) throws MalformedException {
+        return answer.array("pictures", ANSWER_BYTES_MAX).stream()
+                .filter(JsonElement::isJsonPrimitive)
+                .map(JsonElement::getAsString)
+                .collect(Collectors.toSet());
+    }
+
+    /** Another program may have taken the port, so the answer has to look like a web node's. */
     private static List<CompletableFuture<Optional<String>>> probeAll(List<String> urls, int timeoutMs) {
         return urls.stream()
-                .map(url -> CompletableFuture.supplyAsync(
-                                () -> Optional.of(url).filter(it -> answers(it, timeoutMs)), WebAddresses::runInThread)
-                        .completeOnTimeout(Optional.empty(), timeoutMs, TimeUnit.MILLISECONDS))
+                .map(url -> probe(url + "/api/v1/event", "", timeoutMs, answer -> answer.has("cluster") ? url : null))
                 .toList();
+    }
+
+    private static <T> CompletableFuture<Optional<T>> probe(
+            String url, String joinCode, int timeoutMs, JsonFields.Reader<T> reader) {
+        return CompletableFuture.supplyAsync(() -> get(url, joinCode, timeoutMs, reader), WebAddresses::runInThread)
+                .completeOnTimeout(Optional.empty(), timeoutMs, TimeUnit.MILLISECONDS);
     }
 
     private static void runInThread(Runnable probe) {
@@ -65,22 +96,22 @@ public final class WebAddresses {
         thread.start();
     }
 
-    /** Another program may have taken the port, so the answer has to look like a web node's. */
-    private static boolean answers(String url, int timeoutMs) {
+    private static <T> Optional<T> get(String url, String joinCode, int timeoutMs, JsonFields.Reader<T> reader) {
         try {
-            HttpURLConnection connection = (HttpURLConnection)
-                    URI.create(url + "/api/v1/event").toURL().openConnection(Proxy.NO_PROXY);
+            HttpURLConnection connection =
+                    (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+            connection.setRequestProperty("Gavel-Join-Code", joinCode);
             connection.setConnectTimeout(timeoutMs);
             connection.setReadTimeout(timeoutMs);
             connection.setInstanceFollowRedirects(false);
             try (InputStream body = connection.getInputStream()) {
-                return JsonFields.parse(body.readNBytes(ANSWER_BYTES_MAX), "the answer")
-                        .has("cluster");
+                return Optional.ofNullable(
+                        reader.read(JsonFields.parse(body.readNBytes(ANSWER_BYTES_MAX), "the answer")));
             } finally {
                 connection.disconnect();
             }
         } catch (IOException | MalformedException | IllegalArgumentException e) {
-            return false;
+            return Optional.empty();
         }
     }
 }

@@ -97,6 +97,14 @@ final class Credentials {
      * @param inBody the code from the request's body, or null to use the header
      */
     void requireJoinCode(Call call, String inBody) {
+        checkJoinCode(call, inBody);
+        if (isSecured()) {
+            onAdmitted.accept(call.address());
+        }
+    }
+
+    /** Requires the join code likewise, but does not take the caller for a guest's phone. */
+    void checkJoinCode(Call call, String inBody) {
         if (!isSecured()) {
             return;
         }
@@ -110,7 +118,6 @@ final class Credentials {
             mistakes.take(call.address());
             throw unauthorized("wrong-join-code", "The join code is wrong. Scan the organiser's QR code again.");
         }
-        onAdmitted.accept(call.address());
     }
 
     static Problem unauthorized(String code, String detail) {

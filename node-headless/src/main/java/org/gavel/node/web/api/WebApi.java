@@ -5,11 +5,14 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import com.google.gson.JsonObject;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.gavel.node.web.http.Body;
+import org.gavel.node.web.http.Call;
 import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Reply;
@@ -17,7 +20,7 @@ import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.wire.Json;
 
-/** Lists the routes of the page and of the API, except those of pictures. */
+/** Lists the routes of the page and of the API, except those of single pictures. */
 public final class WebApi {
     private static final String API = "/api/v1";
 
@@ -59,7 +62,8 @@ public final class WebApi {
         streams.start();
     }
 
-    public List<HttpRoute> routes() {
+    /** Returns the routes. The supplier lists the IDs of the pictures that this node stores. */
+    public List<HttpRoute> routes(Supplier<Set<String>> pictureIds) {
         return List.of(
                 new HttpRoute("GET", "/", call -> completedFuture(page.index())),
                 new HttpRoute(
@@ -70,6 +74,7 @@ public final class WebApi {
                 new HttpRoute("GET", API + "/event", call -> completedFuture(event())),
                 new HttpRoute("GET", API + "/events", events::ofAll),
                 new HttpRoute("GET", API + "/me", guests::me),
+                new HttpRoute("GET", API + "/pictures", call -> completedFuture(pictures(call, pictureIds))),
                 new HttpRoute("GET", API + "/me/short-code", arrivals::shortCode),
                 new HttpRoute("POST", API + "/sign-ins", arrivals::signIn),
                 new HttpRoute("POST", API + "/bidders", arrivals::checkIn),
@@ -80,6 +85,12 @@ public final class WebApi {
                 new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}", sales::lot),
                 new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
                 new HttpRoute("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
+    }
+
+    /** An ID is all that it takes to fetch a picture, so strangers must not see the list. */
+    private Reply pictures(Call call, Supplier<Set<String>> ids) {
+        credentials.checkJoinCode(call, null);
+        return Reply.json(200, Json.object("pictures", Json.array(ids.get(), Function.identity())));
     }
 
     private Reply event() {

@@ -62,13 +62,24 @@ public final class PictureStore {
 
     /** Returns the IDs of which any file is stored. */
     Set<String> ids() throws IOException {
+        return ids("*.jpg");
+    }
+
+    private Set<String> ids(String glob) throws IOException {
         Set<String> ids = new HashSet<>();
-        for (Path file : list(folder, "*.jpg")) {
+        for (Path file : list(folder, glob)) {
             Matcher name = STORED.matcher(file.getFileName().toString());
             if (name.matches() && StoredPicture.isId(name.group(1))) {
                 ids.add(name.group(1));
             }
         }
+        return ids;
+    }
+
+    /** Returns the IDs of the pictures that are stored in both sizes. */
+    public Set<String> completeIds() throws IOException {
+        Set<String> ids = ids("*.small.jpg");
+        ids.retainAll(ids("*.large.jpg"));
         return ids;
     }
 
@@ -98,7 +109,7 @@ public final class PictureStore {
     }
 
     /** Removes what a crash or a bad disk left behind: damaged pictures, unfinished files and temporary stores. */
-    void repair() throws IOException {
+    public void repair() throws IOException {
         removeUnfinished();
         for (String id : ids()) {
             removeIfDamaged(id);
@@ -117,12 +128,14 @@ public final class PictureStore {
     }
 
     private synchronized void removeIfDamaged(String id) throws IOException {
-        if (!has(id)
-                || !StoredPicture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE))
-                        .id()
-                        .equals(id)) {
+        if (!has(id) || !read(id).id().equals(id)) {
             remove(id);
         }
+    }
+
+    /** Reads a picture that the store has. */
+    public StoredPicture read(String id) throws IOException {
+        return StoredPicture.of(read(id, PictureSize.SMALL), read(id, PictureSize.LARGE));
     }
 
     private byte[] read(String id, PictureSize size) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -84,6 +85,16 @@ public final class WebPictures implements AutoCloseable {
 
     public List<HttpRoute> routes() {
         return List.of(route(PictureSize.SMALL), route(PictureSize.LARGE), new HttpRoute("PUT", PATH, this::put));
+    }
+
+    /** Returns the IDs of the pictures that this node can serve without asking another. */
+    public Set<String> storedIds() {
+        try {
+            return store.completeIds();
+        } catch (IOException e) {
+            warn(e);
+            return Set.of();
+        }
     }
 
     private HttpRoute route(PictureSize size) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -44,7 +45,8 @@ final class ApiServer implements AutoCloseable {
 
     ApiServer(String joinCode, Limits limits, List<HttpRoute> otherRoutes) throws IOException {
         port = HttpPort.open(new InetSocketAddress("127.0.0.1", 0), limits);
-        routes.addAll(new WebApi(model, "hall", joinCode, limits, thread, port::isPaused, address -> {}).routes());
+        routes.addAll(new WebApi(model, "hall", joinCode, limits, thread, port::isPaused, address -> {})
+                .routes(() -> Set.of("a".repeat(32))));
         routes.addAll(otherRoutes);
         port.start(routes);
         stranger = new Phone("http://127.0.0.1:" + port.port(), openApi);

@@ -153,6 +153,8 @@ class OpenApiTest {
     private void usePictures() throws Exception {
         String path = API + "/pictures/" + lamp.id();
         String unknown = API + "/pictures/" + "0".repeat(32);
+        visitor.get(API + "/pictures").ok();
+        assertThat(server.stranger.get(API + "/pictures").status()).isEqualTo(401);
         visitor.send("PUT", path, vase.bytes());
         visitor.send("PUT", path, lamp.bytes());
         visitor.send("PUT", path, lamp.bytes());

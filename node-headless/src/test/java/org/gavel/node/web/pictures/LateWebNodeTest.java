@@ -3,7 +3,6 @@ package org.gavel.node.web.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.gavel.node.catalogue.pictures.PictureClient;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.catalogue.pictures.PictureReport;
@@ -32,28 +31,6 @@ class LateWebNodeTest {
             cluster.node(0).stop();
 
             assertThat(new PictureClient().download(late, id)).isPresent();
-        }
-    }
-
-    @Test
-    void shouldHandAPictureOverOnlyIfATargetEndsUpWithIt(@TempDir Path folder) throws Exception {
-        try (WebCluster cluster = new WebCluster(3, 1)) {
-            String item =
-                    WebCluster.await(cluster.clerk().list()).items().get(0).id();
-            String id = new PicturePublisher(cluster.clerk())
-                    .publishFile(item, null, TestPictures.photo(folder.resolve("any.jpg"), 42))
-                    .pictures()
-                    .get("1");
-            String source = cluster.node(0).url();
-            List<String> target = List.of(cluster.add(true).url());
-            PictureClient client = new PictureClient();
-
-            assertThat(client.handOver(id, source, List.of())).isFalse();
-            assertThat(client.handOver("0".repeat(id.length()), source, target))
-                    .as("a picture that is lost already")
-                    .isTrue();
-            WebCluster.until("the target takes the picture", () -> client.handOver(id, source, target));
-            assertThat(client.download(target, id)).isPresent();
         }
     }
 }

@@ -4,15 +4,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.RemovalException;
 import org.gavel.node.verification.simulation.MachineFault;
@@ -143,7 +146,8 @@ final class SimulatedComputer {
     /** Starts or resumes the event here. */
     void switchOn() {
         world.network().note(machine + " is switched on");
-        enrolment = new Enrolment(id, Computer.Platform.LINUX, nodeIds, role, "Fair", "€");
+        enrolment =
+                new Enrolment(id, Computer.Platform.LINUX, nodeIds, role, "Fair", "€", new PhotoHandover(null, null));
         stoppedNodes = List.of();
         if (nodes().isEmpty()) {
             world.letNodesBootstrap(role == ComputerRole.CREATING);
@@ -282,14 +286,15 @@ final class SimulatedComputer {
     }
 
     /** No page is served. This stands in for trying each address, and for the web node that lists its own. */
-    private CompletableFuture<List<String>> livingUrls(AuctionHouse house, WebDirectory directory) {
+    private CompletableFuture<Map<String, Set<String>>> livingUrls(AuctionHouse house, WebDirectory directory) {
         if (runsWebNode() && !directory.urls().contains(url())) {
             house.announceWebAddress(nodeIds.get(0), url());
         }
         return CompletableFuture.completedFuture(
                 venue.computers(one -> one == this || canTalk() && one.isWorking()).stream()
                         .map(SimulatedComputer::url)
-                        .toList());
+                        .distinct()
+                        .collect(Collectors.toMap(url -> url, url -> Set.of())));
     }
 
     private void watch(AuctionHouse house) {

@@ -1,8 +1,6 @@
-package org.gavel.node.event;
+package org.gavel.node.client.event;
 
 import java.util.Optional;
-import org.gavel.node.client.ClusterLocation;
-import org.gavel.protocol.host.udp.BindAddress;
 
 /**
  * Decides whether a computer with several networks must move its nodes to reach the event's other computers. Once it
@@ -13,16 +11,15 @@ final class PeerFinder {
     private String metOn;
 
     /** Returns the name of the interface to move to, if any. */
-    Optional<String> move(ClusterLocation location) {
+    Optional<String> move(Networks.Survey location) {
         if (location.own().isEmpty()) {
             return Optional.empty();
         }
         if (location.own().size() == 1 && location.others().containsAll(location.own())) {
-            metOn = metOn == null ? location.own().get(0).card() : metOn;
+            metOn = metOn == null ? location.own().get(0) : metOn;
             return Optional.empty();
         }
         return location.others().stream()
-                .map(BindAddress::card)
                 .filter(name -> metOn == null || name.equals(metOn))
                 .findFirst();
     }
