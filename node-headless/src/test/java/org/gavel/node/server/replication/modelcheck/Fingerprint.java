@@ -25,7 +25,7 @@ final class Fingerprint {
     /** Class.field that decides nothing here; {@code highestEpoch} only tells leaps of a thousand million epochs, and what to ask for when a node is known ended. */
     private static final Set<String> UNSEEN = Set.of("ElectionTrace.passed", "ElectionTrace.swallowed", "ElectionTrace.because", "LcrElection.round",
             "RingHops.tokensSent", "RingHops.electedSent", "RingHops.resends", "RingHops.repairs", "HopGate.dropped", "Replica.snapshotBytes",
-            "ReplicaLog.outcomes", "LogEntry.bytes", "GroupRoles.highestEpoch");
+            "ReplicaLog.outcomes", "GroupRoles.highestEpoch");
 
     private final Set<String> unseenHere;
     private final Map<Class<?>, Field[]> fields;

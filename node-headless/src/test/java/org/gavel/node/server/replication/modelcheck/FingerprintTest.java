@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +25,15 @@ class FingerprintTest {
         int fetch = tables.message(new Message.Fetch(2, 3));
         assertThat(tables.message(tables.message(new Message.Fenced(2, 3)))).isInstanceOf(Message.Fenced.class);
         assertThat(tables.message(new Message.Fetch(2, 3))).isEqualTo(fetch);
+    }
+
+    @Test
+    void shouldTellLogEntriesApart() {
+        assertThat(of(emptyEntry(1))).isEqualTo(of(emptyEntry(1))).isNotEqualTo(of(emptyEntry(2)));
+    }
+
+    private static LogEntry emptyEntry(long epoch) {
+        return LogEntry.create(0, epoch, 1, 0, LogEntry.Kind.EMPTY, Uid.NOBODY, 0, 0, 0, new byte[0]);
     }
 
     @Test

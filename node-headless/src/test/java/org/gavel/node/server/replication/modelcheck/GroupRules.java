@@ -113,10 +113,13 @@ final class GroupRules {
             if (!world.isAlive(state, node) || facts.ownEpoch() == 0 || !facts.deciding().stream().allMatch(c -> enough(state, c, facts.ownEpoch()))) {
                 continue;
             }
+            if (facts.candidate() && !world.resizeLetsWin(state, node, c -> enough(state, c, facts.ownEpoch()))) {
+                continue;
+            }
             if (facts.candidate()) {
                 throw new Broken("take-over-ends", world.name(node) + " still asks for epoch " + facts.ownEpoch());
             }
-            if (!facts.serving() || facts.commit() < facts.last() || facts.changing()) {
+            if (!facts.serving() || facts.commit() < facts.last() || facts.changing() && !world.awaitsCrashedLearner(state, facts)) {
                 throw new Broken("leader-gets-through", world.name(node) + " rests at " + facts.commit() + " of " + facts.last() + " in epoch " + facts.ownEpoch());
             }
         }

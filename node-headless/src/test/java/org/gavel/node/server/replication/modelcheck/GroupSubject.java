@@ -29,16 +29,17 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
     /** Of the one session: highest bid applied here, and highest given to this node as the leader of its epoch. */
     private long applied;
     private long submitted;
-    /** Uid of who is to be put out once the spare has caught up; 0 for nobody. */
-    private long puttingOut;
-    private boolean spareIsThere;
+    /** The acceptors to change to once the learners have caught up; empty if no change waits. */
+    private List<Integer> wanted = List.of();
+    /** A bit for each node that has yet to catch up. */
+    private int learners;
 
     GroupSubject(GroupCast cast, int node) {
         this.cast = cast;
         self = cast.refs().get(node);
         host = new SmallHost(self, cast.storeIsSlow());
         List<Acceptor> acceptors = cast.acceptors().stream().map(cast::acceptor).toList();
-        Configuration base = node == GroupCast.SPARE ? null : new Configuration(0, 0, acceptors, "{}");
+        Configuration base = node != 0 && !cast.acceptors().contains(node) ? null : new Configuration(0, 0, acceptors, "{}");
         ReplicatedGroup[] made = new ReplicatedGroup[1];
         host.pass(() -> made[0] = new ReplicatedGroup(7, self, cast.logId(node), base, host, host, this, this, cast.settings()));
         group = made[0];
@@ -58,7 +59,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
         } else if (stimulus instanceof Stimulus.Call call) {
             host.pass(() -> call(call));
         }
-        if (puttingOut != 0 && spareIsThere) {
+        if (!wanted.isEmpty() && learners == 0) {
             host.pass(this::change);
         }
     }
@@ -68,10 +69,13 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
             case GroupWorld.NOMINATE -> group.takeOver(call.first());
             case GroupWorld.BID -> bid(call.first());
             case GroupWorld.REPLACE -> {
-                puttingOut = call.first();
-                spareIsThere = false;
-                group.addLearner(cast.refs().get(GroupCast.SPARE), cast.logId(GroupCast.SPARE));
+                List<Integer> next = new ArrayList<>(nodes(group.committedConfiguration()));
+                next.removeIf(node -> node + 1 == call.first());
+                next.add(GroupCast.SPARE);
+                prepareChange(next);
             }
+            case GroupWorld.DOWN -> group.peerDown(cast.refs().get((int) call.first()));
+            case GroupWorld.RESIZE -> prepareChange(cast.resized());
             default -> throw new IllegalArgumentException("no call: " + call);
         }
     }
@@ -85,13 +89,22 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
         submitted = sequence;
     }
 
+    private void prepareChange(List<Integer> next) {
+        wanted = List.copyOf(next);
+        for (int node : next) {
+            if (!nodes(group.committedConfiguration()).contains(node) && !cast.refs().get(node).equals(self)) {
+                learners |= 1 << node;
+                group.addLearner(cast.refs().get(node), cast.logId(node));
+            }
+        }
+    }
+
     private void change() {
-        List<Acceptor> wanted = new ArrayList<>(group.committedConfiguration().acceptors());
-        long out = puttingOut;
-        wanted.removeIf(a -> a.node().uid().value() == out);
-        wanted.add(cast.acceptor(GroupCast.SPARE));
-        puttingOut = 0;
-        group.reconfigure(wanted, "{}");
+        List<Acceptor> acceptors = wanted.stream().map(cast::acceptor).toList();
+        wanted = List.of();
+        if (!group.reconfigure(acceptors, "{}")) {
+            throw new Broken("leader-gets-through", self + " refuses a change whose learners have caught up");
+        }
     }
 
     @Override
@@ -118,8 +131,8 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
         out.any(host.writes());
         out.number(applied);
         out.number(submitted);
-        out.number(puttingOut);
-        out.number(spareIsThere ? 1 : 0);
+        out.any(wanted);
+        out.number(learners);
     }
 
     @Override
@@ -141,7 +154,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
 
     /** A leader's change of acceptors waits for its newcomer to be caught up, to hold all, or for its commit. */
     private boolean isChanging() {
-        return puttingOut != 0 || host.timers().contains("NEWCOMER") || group.latestConfiguration().index() > group.committedConfiguration().index();
+        return !wanted.isEmpty() || host.timers().contains("NEWCOMER") || group.latestConfiguration().index() > group.committedConfiguration().index();
     }
 
     private static List<Integer> nodes(Configuration configuration) {
@@ -176,7 +189,8 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
     @Override
     public void onDeposed(long epoch, long higherEpoch) {
         submitted = 0;
-        puttingOut = 0;
+        wanted = List.of();
+        learners = 0;
     }
 
     @Override
@@ -200,7 +214,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
 
     @Override
     public void onCaughtUp(NodeRef learner) {
-        spareIsThere = true;
+        learners &= ~(1 << (int) learner.uid().value() - 1);
     }
 
     @Override

@@ -4,17 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.gavel.protocol.wire.Message;
 
 /**
  * One replicated group (protocol.md sections 7 and 9): an active, three followers that are the acceptors, perhaps a spare. It begins when the active serves in epoch 1. A client
  * gives its bids in order to whoever serves; so many nodes are nominated, whatever the old leader does; so many crash; one serving leader may put the
- * spare in the place of a follower.
+ * spare in the place of a follower. A {@link Resize} has other acceptors and another change.
  */
 final class GroupWorld extends Ensemble {
     static final String NOMINATE = "is nominated for epoch";
     static final String BID = "takes bid";
     static final String REPLACE = "replaces by the spare n";
+    static final String DOWN = "notices the crash of node";
+    static final String RESIZE = "changes the number of acceptors to";
 
     /**
      * @param bids      of one client
@@ -37,11 +41,15 @@ final class GroupWorld extends Ensemble {
     /** Leader by epoch, four bits each; one more than the node. */
     static final int LEADERS = 5;
     static final int FALLEN = 6;
-    private static final int EXTRAS = 7;
+    private static final int RESIZE_PROGRESS = 7;
+    private static final int RESIZE_APPENDED = 1;
+    private static final int RESIZE_COMMITTED = 2;
+    private static final int EXTRAS = 8;
     private static final List<String> DUE = List.of("COMMIT", "STORE");
 
     final GroupRules rules = new GroupRules(this);
     private final Bounds bounds;
+    private final List<Integer> resized;
     private final int[] initial;
     /** Empty where nothing is reduced. */
     private final List<Plan> plans;
@@ -59,16 +67,20 @@ final class GroupWorld extends Ensemble {
     GroupWorld(Bounds bounds, GroupCast cast, String prelude, boolean reduced, IntFunction<Subject> subjects) {
         super(cast.refs().size(), true, reduced, Set.of());
         this.bounds = bounds;
+        this.resized = cast.resized();
         this.order = new Order(nodes);
         for (int node = 0; node < nodes; node++) {
             int which = node;
             behaviours.add(new Behaviour(() -> subjects.apply(which), tables, Set.of()));
         }
         int members = 0;
+        for (int node = 0; node < nodes; node++) {
+            members |= cast.mayVote(node) ? 1 << node : 0;
+        }
         for (int member : cast.members()) {
             members |= 1 << member;
         }
-        audience = (1 << nodes) - 2 | members;
+        audience = members;
         plans = new ArrayList<>();
         initial = new Prelude(this).run(empty(EXTRAS), "nominate active 1; among active f1 f2 f3" + (nodes == 5 ? " spare;" : ";") + prelude);
         initial[extra(DONE)] &= CHANGED;
@@ -77,7 +89,7 @@ final class GroupWorld extends Ensemble {
         }
         if (reduced) {
             boolean changeLeft = bounds.changes() > 0 && initial[extra(DONE)] == 0;
-            plans.addAll(Plan.all(bounds, nodes, changeLeft, prelude.isEmpty()));
+            plans.addAll(Plan.all(bounds, cast, changeLeft, prelude.isEmpty() && resized.isEmpty()));
         }
     }
 
@@ -106,6 +118,23 @@ final class GroupWorld extends Ensemble {
         dropArrivals(state, node);
     }
 
+    /** Returns false if a resize, which the candidate's own log may lack, has removed it or leaves too few living acceptors. */
+    boolean resizeLetsWin(int[] state, int candidate, Predicate<List<Integer>> isEnough) {
+        int progress = state[extra(RESIZE_PROGRESS)];
+        return progress == 0 || isEnough.test(resized) && (progress < RESIZE_COMMITTED || resized.contains(candidate));
+    }
+
+    boolean awaitsCrashedLearner(int[] state, GroupFacts leader) {
+        return !isAlive(state, 0) && resized.contains(0) && !leader.deciding().get(0).contains(0);
+    }
+
+    private void recordResize(int[] state, GroupFacts facts) {
+        int position = facts.deciding().indexOf(resized);
+        if (position >= 0) {
+            state[extra(RESIZE_PROGRESS)] |= position == 0 ? RESIZE_APPENDED | RESIZE_COMMITTED : RESIZE_APPENDED;
+        }
+    }
+
     @Override
     boolean isAlive(int[] state, int node) {
         return (state[extra(CRASHED)] & 1 << node) == 0;
@@ -132,6 +161,7 @@ final class GroupWorld extends Ensemble {
     /** All moves, those that must happen first. */
     private void all(int[] state, IntList out) {
         obliged(state, out);
+        detections(state, out);
         duties = out.size();
         if (duties == 0) {
             rules.judge(state);
@@ -142,6 +172,18 @@ final class GroupWorld extends Ensemble {
             }
         }
         crashes(state, out);
+    }
+
+    /** A candidate may be fetching the log of a crashed acceptor. Once all else is quiet, its failure detector tells it. */
+    private void detections(int[] state, IntList out) {
+        boolean due = out.size() == 0 && !resized.isEmpty() && !isAlive(state, 0);
+        for (int node = 1; due && node < nodes; node++) {
+            int down = stimulus(new Stimulus.Call(DOWN, 0, 0));
+            Behaviour.Step step = of(state, node).candidate() ? behaviours.get(node).step(state[node], down) : null;
+            if (step != null && (step.broken() != null || step.next() != state[node])) {
+                out.add(move(CALL, node, 1, down));
+            }
+        }
     }
 
     /** Of the first active only: before anything else, or behind one of its own moves (a crash commutes with what others do). */
@@ -210,6 +252,9 @@ final class GroupWorld extends Ensemble {
                 }
             }
         }
+        if (facts.serving() && !facts.changing() && !resized.isEmpty() && !facts.deciding().get(0).equals(resized)) {
+            out.add(move(CALL, node, 1, stimulus(new Stimulus.Call(RESIZE, resized.size(), 0))));
+        }
         if (node == 0 && state[extra(EARLY_USED)] < bounds.early()) {
             timers(state, EARLY, List.of("STALL", "TAKE_OVER", "NEWCOMER"), out);
         }
@@ -267,6 +312,7 @@ final class GroupWorld extends Ensemble {
             default -> { }
         }
         rules.leads(before, state, mover(move));
+        recordResize(state, of(state, mover(move)));
         if (isLast(move)) {
             crash(state, mover(move));
         }
@@ -324,7 +370,9 @@ final class GroupWorld extends Ensemble {
     @Override
     public End end(int[] state) {
         long bids = rules.committed(state).stream().filter(e -> e.bid() != 0).count();
-        return bids == bounds.bids() ? End.REACHED : End.CUT;
+        boolean isResized = resized.isEmpty() || IntStream.range(0, nodes).mapToObj(node -> of(state, node))
+                .anyMatch(facts -> facts.serving() && facts.deciding().get(0).equals(resized));
+        return bids == bounds.bids() && isResized ? End.REACHED : End.CUT;
     }
 
     /** Nominations, changes and early timers do not; a bid is another each time, and a write completes once. */

@@ -18,7 +18,35 @@ class GroupWorldTest {
     @ParameterizedTest
     @EnumSource(value = Worlds.class, names = {"BIDS", "ONE_TAKE_OVER", "KNOWN_CHANGE"})
     void shouldHoldInEveryState(Worlds world) {
-        Search.Outcome outcome = Search.run(world.open(), WHOLE, line -> { });
+        assertHolds(world.open());
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"THREE_TO_NEWCOMER", "THREE_TO_LEADER"})
+    void shouldHoldWhileAComputerJoinsOrLeaves(Resize resize) {
+        assertHolds(resize.open(1, 1, true));
+    }
+
+    @Tag("release")
+    @ParameterizedTest
+    @CsvSource({"THREE_TO_NEWCOMER,1", "THREE_TO_LEADER,0"})
+    void shouldHoldWhileAnOlderEventRetiresItsNodes(Resize resize, int bids) {
+        assertHolds(resize.open(bids, 1, true));
+    }
+
+    @Tag("release")
+    @ParameterizedTest
+    @EnumSource(names = {"TWO_TO_THREE", "THREE_TO_TWO_WITHOUT_LEADER"})
+    void shouldReachTheSameFinalStatesOfAResizeWithoutReductions(Resize resize) {
+        GroupWorld reduced = resize.open(0, 1, true);
+        GroupWorld whole = resize.open(0, 1, false);
+        assertHolds(reduced);
+        assertHolds(whole);
+        assertThat(reduced.rules.rests).isEqualTo(whole.rules.rests);
+    }
+
+    private static void assertHolds(GroupWorld world) {
+        Search.Outcome outcome = Search.run(world, WHOLE, line -> { });
         assertThat(outcome.broken()).as(outcome::story).isNull();
         assertThat(outcome.isExhausted()).as(outcome::sentence).isTrue();
         assertThat(outcome.acyclic()).as("every path ends: %s", outcome.sentence()).isTrue();

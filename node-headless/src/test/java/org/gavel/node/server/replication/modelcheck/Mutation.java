@@ -36,7 +36,7 @@ record Mutation(Patch patch) {
                 .orElseThrow(() -> new IllegalArgumentException("there is no mutation '" + name + "' in " + FOLDER));
     }
 
-    /** Returns the name of one of {@link Worlds}, or {@link Worlds#ELECTIONS}. */
+    /** Returns one of {@link Worlds#names}, or {@link Worlds#ELECTIONS}. */
     String world() {
         return patch.about().get("world");
     }

@@ -24,9 +24,10 @@ record Plan(List<Nomination> nominations, int changeEpoch, int leaver) {
      *
      * @param alike the followers f1 to f3 are alike, so that one of all plans that differ by their names only is enough
      */
-    static List<Plan> all(GroupWorld.Bounds bounds, int nodes, boolean changeLeft, boolean alike) {
+    static List<Plan> all(GroupWorld.Bounds bounds, GroupCast cast, boolean changeLeft, boolean alike) {
         List<List<Nomination>> chosen = new ArrayList<>();
-        choose(bounds, nodes, new ArrayList<>(), chosen);
+        choose(bounds, cast.refs().size(), new ArrayList<>(), chosen);
+        chosen.removeIf(nominations -> !nominations.stream().allMatch(n -> cast.mayVote(n.node())));
         Set<Plan> known = new HashSet<>();
         List<Plan> plans = new ArrayList<>();
         for (List<Nomination> nominations : chosen) {
@@ -50,7 +51,7 @@ record Plan(List<Nomination> nominations, int changeEpoch, int leaver) {
             out.add(List.copyOf(some));
             return;
         }
-        Nomination last = some.isEmpty() ? new Nomination(1, 1) : some.get(some.size() - 1);
+        Nomination last = some.isEmpty() ? new Nomination(0, 1) : some.get(some.size() - 1);
         for (int node = last.node(); node < nodes; node++) {
             for (int epoch = node == last.node() ? last.epoch() + 1 : 2; epoch <= bounds.epochsMax(); epoch++) {
                 some.add(new Nomination(node, epoch));

@@ -26,7 +26,7 @@ final class SmallWorldsCampaign {
         for (String name : System.getProperty("worlds", "lcr,groups,bugs").split(",")) {
             switch (name) {
                 case "lcr" -> elections();
-                case "groups" -> Arrays.stream(Worlds.values()).forEach(this::group);
+                case "groups" -> Worlds.names().forEach(this::group);
                 case "bugs" -> Mutation.all().forEach(this::bug);
                 default -> byName(name);
             }
@@ -35,8 +35,8 @@ final class SmallWorldsCampaign {
     }
 
     private void byName(String name) {
-        if (Arrays.stream(Worlds.values()).anyMatch(w -> w.name().equals(name))) {
-            group(Worlds.valueOf(name));
+        if (Worlds.names().contains(name)) {
+            group(name);
         } else {
             bug(Mutation.named(name));
         }
@@ -73,9 +73,9 @@ final class SmallWorldsCampaign {
             world.rests.hashCode()));
     }
 
-    private void group(Worlds world) {
-        Search.Outcome outcome = Search.run(world.open(!Boolean.getBoolean("worlds.unreduced")), limits, line -> System.out.println("  " + world + " " + line));
-        tell(world.toString(), outcome.story());
+    private void group(String world) {
+        Search.Outcome outcome = Search.run(Worlds.open(world, !Boolean.getBoolean("worlds.unreduced")), limits, line -> System.out.println("  " + world + " " + line));
+        tell(world, outcome.story());
         note(outcome);
     }
 

@@ -1,5 +1,8 @@
 package org.gavel.node.server.replication.modelcheck;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The worlds of the replicated group, from small to whole. */
 enum Worlds {
     /** Three bids, nothing else. */
@@ -44,11 +47,21 @@ enum Worlds {
         return new GroupWorld(bounds, cast, prelude, reduced, node -> new GroupSubject(cast, node));
     }
 
+    /** Returns the names of these models and of every {@link Resize}. */
+    static List<String> names() {
+        return Stream.<Enum<?>>concat(Stream.of(values()), Stream.of(Resize.values())).map(Enum::name).toList();
+    }
+
+    static GroupWorld open(String name, boolean reduced) {
+        boolean isResize = Stream.of(Resize.values()).anyMatch(resize -> resize.name().equals(name));
+        return isResize ? Resize.valueOf(name).open(reduced) : valueOf(name).open(reduced);
+    }
+
     /** Searches it; to be called by name in a room of patched classes. Returns the sentence and, where an invariant broke, the story. */
     static String search(String name, long states, int depth, double seconds) {
         Search.Limits limits = new Search.Limits(states, depth, seconds);
         try {
-            return name.equals(ELECTIONS) ? elections(limits) : Search.run(valueOf(name).open(), limits, line -> { }).story();
+            return name.equals(ELECTIONS) ? elections(limits) : Search.run(open(name, true), limits, line -> { }).story();
         } catch (Broken broken) {
             return "1 state, depth 0, BROKEN " + broken.getMessage() + " before the search began";
         }
