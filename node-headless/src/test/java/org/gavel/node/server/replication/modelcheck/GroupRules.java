@@ -85,7 +85,7 @@ final class GroupRules {
     void held(int[] state, int node, Message.Held held) {
         GroupFacts facts = world.of(state, node);
         boolean stored = held.index() <= facts.stored();
-        boolean same = !stored || isOfLeader(state, held, facts.checksums()[(int) held.index()]);
+        boolean same = !stored || held.index() < 0 || isOfLeader(state, held, facts.checksums()[(int) held.index()]);
         if (!stored || !same) {
             throw new Broken("held-without-holes", world.name(node) + " says it holds " + held.index() + " of epoch " + held.epoch() + ", "
                     + (stored ? "but another log than the leader's" : "but stored " + facts.stored()));

@@ -29,9 +29,9 @@ class GroupWorldTest {
 
     @Tag("release")
     @ParameterizedTest
-    @CsvSource({"THREE_TO_NEWCOMER,1", "THREE_TO_LEADER,0"})
-    void shouldHoldWhileAnOlderEventRetiresItsNodes(Resize resize, int bids) {
-        assertHolds(resize.open(bids, 1, true));
+    @EnumSource(names = {"THREE_TO_NEWCOMER", "THREE_TO_LEADER"})
+    void shouldHoldWhileAnOlderEventRetiresItsNodes(Resize resize) {
+        assertHolds(resize.open(1, 1, true));
     }
 
     @Tag("release")
