@@ -93,9 +93,10 @@ public final class FileStore implements Store, AutoCloseable {
     private volatile DiskMeter meter = DiskMeter.NONE;
     /** See {@link JournalHeader#store}. */
     private long number = new SecureRandom().nextLong() | 1;
-    /** Null if restored logs are not to be detected. The writer thread owns this field and the next three. */
+    /** Null if restored logs are not to be detected. The writer thread owns this field and the next four. */
     private final Checkpoint checkpoint;
 
+    private final LogLengths lengths = new LogLengths();
     private long checkpointCount;
     private boolean writtenSinceCheckpoint;
     private long verifiedAtNanos = System.nanoTime();
@@ -257,10 +258,10 @@ public final class FileStore implements Store, AutoCloseable {
         // Windows cannot replace or rename an open file, so the reader is closed before either happens.
         try (reader) {
             for (JournalChange change = reader.next(); change != null; change = reader.next()) {
-                if (change.kind() == JournalChange.Kind.FACT) {
-                    cacheFact(change.text(0), change.parts().size() > 1 ? change.text(1) : null);
-                } else {
+                if (change.kind() != JournalChange.Kind.FACT) {
                     change.applyTo(memory, group);
+                } else if (!lengths.load(change.text(0), change.factValue())) {
+                    cacheFact(change.text(0), change.factValue());
                 }
             }
         }
@@ -268,11 +269,14 @@ public final class FileStore implements Store, AutoCloseable {
             setAsideDamaged(file, group, file + " is corrupted (at byte " + reader.offset() + ")", onDamage);
         } else if (group != FACTS && reader.store() != number) {
             setAsideDamaged(file, group, file + " does not belong to the node.log beside it, which is newer", onDamage);
+        } else if (checkpoint != null && checkpoint.isSet() && lengths.isCutShort(group, reader.offset())) {
+            setAsideDamaged(file, group, file + " has lost its end (from byte " + reader.offset() + ")", onDamage);
         } else {
             number = reader.store();
             Journal journal = Journal.open(file, reader, disk);
             journals.put(group, journal);
             if (reader.isOfEarlierFormat()) {
+                forgetLength(group);
                 journal.rewrite(whole(group));
             }
         }
@@ -281,6 +285,7 @@ public final class FileStore implements Store, AutoCloseable {
     private void setAsideDamaged(Path file, long group, String problem, Consumer<String> onDamage) throws IOException {
         if (group == FACTS) {
             facts.clear();
+            lengths.clear();
         } else {
             memory.drop(group, () -> {});
         }
@@ -497,7 +502,9 @@ public final class FileStore implements Store, AutoCloseable {
         writtenSinceCheckpoint = false;
         if (checkpoint != null) {
             checkpointCount++;
-            journal(FACTS).append(List.of(checkpointFact()));
+            List<JournalChange> changes = lengths.update(journals);
+            changes.add(checkpointFact());
+            journal(FACTS).append(changes);
             checkpoint.advance(number, checkpointCount);
         }
     }
@@ -537,7 +544,18 @@ public final class FileStore implements Store, AutoCloseable {
         }
     }
 
+    /** Must precede the rewrite or deletion of a file, so that a crash afterwards does not look like damage. */
+    private void forgetLength(long group) throws IOException {
+        List<JournalChange> changes = lengths.forget(group);
+        if (group == FACTS) {
+            lengths.clear();
+        } else if (!changes.isEmpty()) {
+            journal(FACTS).append(changes);
+        }
+    }
+
     private void replace(Write write) throws IOException {
+        forgetLength(write.group);
         if (write.changes != null) {
             List<JournalChange> changes = new ArrayList<>(write.changes);
             if (write.group == FACTS && checkpointCount > 0) {

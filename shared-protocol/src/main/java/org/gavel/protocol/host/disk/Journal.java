@@ -116,6 +116,11 @@ final class Journal implements AutoCloseable {
         buffer.get(length - TAIL_BYTES, tail.array());
     }
 
+    /** Returns the number of bytes that are fsynced, without the preallocated ones. */
+    long length() {
+        return end;
+    }
+
     private void put(JournalChange change) {
         int start = buffer.position();
         buffer.putInt(change.length()).putInt(0);

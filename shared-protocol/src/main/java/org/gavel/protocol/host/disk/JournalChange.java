@@ -95,6 +95,11 @@ public record JournalChange(Kind kind, long first, long second, List<byte[]> par
         return new String(parts.get(part), StandardCharsets.UTF_8);
     }
 
+    /** Returns the value of a fact, or null if the fact is removed. */
+    String factValue() {
+        return parts.size() > 1 ? text(1) : null;
+    }
+
     int length() {
         int length = 1 + 8 + 8 + 4;
         for (byte[] part : parts) {

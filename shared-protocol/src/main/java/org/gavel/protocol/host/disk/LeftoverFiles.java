@@ -23,6 +23,10 @@ public final class LeftoverFiles {
         return find(directory, REPLACED, DAMAGED);
     }
 
+    static List<Path> damaged(Path directory) throws IOException {
+        return find(directory, DAMAGED);
+    }
+
     /** Renames a damaged log, and returns its new path. */
     static Path setAsideDamaged(Path file, Fsync disk) throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged-"

@@ -18,7 +18,8 @@
  * the older replicas are therefore rejected and cannot vote as if they had forgotten nothing.
  *
  * <p>The writer thread verifies at least once a second that its files are still in place, and fails like a broken disk
- * if they are not. A {@code Checkpoint} outside the directory detects logs that were restored from a backup.
+ * if they are not. A {@code Checkpoint} outside the directory detects logs that were restored from a backup. Each
+ * checkpoint also records the {@code LogLengths}, by which a file that has lost its end is detected.
  *
  * <p>A snapshot rewrites a file once {@code FileStore.REWRITE_BYTES} have been appended to it. {@code FileStoreTest}
  * tests this package, and {@code StoreCampaignTest} tests it under power cuts.

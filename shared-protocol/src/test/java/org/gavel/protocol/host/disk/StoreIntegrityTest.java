@@ -8,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -90,6 +91,54 @@ class StoreIntegrityTest {
             Files.createFile(restored.resolve(checkpointFile().getFileName()));
         }
         assertThatThrownBy(() -> open(restored, UNFORCED)).isInstanceOf(StoreReplacedException.class);
+    }
+
+    @Test
+    void shouldSetAsideALogThatHasLostItsEnd() throws IOException {
+        Path logs = folder.resolve("log");
+        byte[] beginning;
+        try (FileStore store = open(folder, UNFORCED)) {
+            bid(store, 1);
+            beginning = Files.readAllBytes(logs.resolve("group-7.log"));
+            bid(store, 2);
+        }
+        assertThat(StoreContents.read(logs).isWhole(GROUP)).isTrue();
+        Files.write(logs.resolve("group-7.log"), beginning);
+        assertThat(StoreContents.read(logs).isWhole(GROUP)).isFalse();
+
+        try (FileStore store = open(folder, UNFORCED)) {
+            assertThat(store.recover(GROUP)).isEmpty();
+        }
+
+        StoreContents afterwards = StoreContents.read(logs);
+        assertThat(afterwards.isWhole(GROUP)).isFalse();
+        assertThat(afterwards.store().recover(GROUP).orElseThrow().entries()).hasSize(1);
+    }
+
+    @Test
+    void shouldNotTakeARewrittenLogForOneThatHasLostItsEnd() throws IOException {
+        boolean cut = true;
+        for (int steps = 0; cut; steps++) {
+            Path data = Files.createDirectory(folder.resolve("cut-" + steps));
+            try (FileStore store = open(data, UNFORCED)) {
+                for (int index = 1; index <= 5; index++) {
+                    bid(store, index);
+                }
+            }
+            PowerCut disk = new PowerCut(steps);
+            try (FileStore store = open(data, disk)) {
+                store.purge(Set.of(GROUP), () -> {});
+            } catch (IOException e) {
+                assertThat(e).hasMessage("power cut");
+            }
+            cut = disk.happened;
+            if (cut && disk.forcedFacts != null) {
+                Files.write(data.resolve("log/node.log"), disk.forcedFacts);
+            }
+            try (FileStore store = open(data, UNFORCED)) {
+                assertThat(store.recover(GROUP).orElseThrow().entries()).hasSize(5);
+            }
+        }
     }
 
     @Test
