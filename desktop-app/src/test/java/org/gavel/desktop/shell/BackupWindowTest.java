@@ -86,6 +86,26 @@ class BackupWindowTest {
     }
 
     @Test
+    void shouldOfferABackupOrWhatCanBeReadOfADamagedEvent() {
+        event.remember(false, "lan");
+        event.startWith(
+                CompletableFuture.failedFuture(new EventException(EventException.Kind.DAMAGED, "Bids may be lost.")));
+        TestWindow.run(window.window()::startWithChoice);
+        TestWindow.run(((ButtonBase) await(".start-choice", "Resume"))::fire);
+        press("damaged-event-backup");
+        press(Ids.no(BackupDialogs.OPEN));
+        TestWindow.run(((ButtonBase) await(".start-choice", "Resume"))::fire);
+        await(".label", "Bids may be lost.");
+
+        event.startWith(CompletableFuture.completedFuture(null));
+        press(Ids.yes(HostingDialogs.DAMAGED));
+        await("#event-title", FakeEvent.TITLE);
+
+        assertThat(event.calls)
+                .containsExactly("resume " + FakeEvent.NAME, "resume " + FakeEvent.NAME, "salvage " + FakeEvent.NAME);
+    }
+
+    @Test
     void shouldTellARestoredEventApartAndResumeACopiedFolderOnceThatIsConfirmed() {
         event.remembered.add(FakeEvent.known(FakeEvent.NAME + ".restored-x7k9", FakeEvent.TITLE, true, "lan"));
         event.remember(false, "lan");

@@ -290,6 +290,11 @@ public final class FakeEvent implements EventAccess, FeedSource {
     }
 
     @Override
+    public KnownEvent salvage(String name) throws InterruptedException {
+        return started("salvage " + name);
+    }
+
+    @Override
     public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
         started("back up " + name + " in " + file.getFileName());
         return new SavedBackup(file, 2, 0);

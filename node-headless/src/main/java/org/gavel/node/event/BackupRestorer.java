@@ -32,7 +32,7 @@ public final class BackupRestorer {
             BackupReader.Contents contents = backup.readEvent(passphrase);
             requireNoneRunning(events.saved(), events.search(network), contents);
             LocalChecks.requireRoomAndPort(events.saved().folder(contents.name()), network);
-            folder = store(events.saved(), backup, contents, passphrase, network);
+            folder = store(events.saved(), backup::readPicture, contents, passphrase, network);
         }
         events.resume(folder, network, false);
         return folder;
@@ -49,13 +49,13 @@ public final class BackupRestorer {
         if (runsHere) {
             throw new EventException(
                     EventException.Kind.REFUSED,
-                    title + " is running on this computer. To go back to the backup, stop the event on all its"
+                    title + " is running on this computer. To go back to an earlier state, stop the event on all its"
                             + " computers first.");
         }
         if (answering.stream().anyMatch(one -> RestoredName.original(one.name()).equals(original))) {
             throw new EventException(
                     EventException.Kind.REFUSED,
-                    title + " is running on this network, and may have later bids than the backup. Join it instead,"
+                    title + " is running on this network, and may have later bids. Join it instead,"
                             + " or stop it on all its computers first.");
         }
     }
@@ -63,7 +63,7 @@ public final class BackupRestorer {
     /** Makes the backup an event of this computer that is not running yet. */
     static EventFolder store(
             SavedEvents saved,
-            BackupReader backup,
+            RestoredNode.Pictures pictures,
             BackupReader.Contents contents,
             Phrase passphrase,
             EventNetwork network)
@@ -81,7 +81,7 @@ public final class BackupRestorer {
                 System.currentTimeMillis(),
                 webPort(profile, name, saved, network));
         try (UnfinishedFolder unfinished = UnfinishedFolder.create(folder)) {
-            RestoredNode.write(unfinished.folder().nodeData(), backup, contents.event(), network);
+            RestoredNode.write(unfinished.folder().nodeData(), pictures, contents.event(), network);
             folder.create(event, passphrase);
         } catch (IOException e) {
             throw folder.unwritable(e);

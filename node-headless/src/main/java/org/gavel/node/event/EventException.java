@@ -10,6 +10,10 @@ public final class EventException extends RuntimeException {
         LOCAL,
         /** The event's folder is a copy, which the user has not confirmed. */
         COPIED,
+        /** The event's only copy is damaged, and a part of it can be salvaged. */
+        DAMAGED,
+        /** Nothing of the event's only copy can be read. */
+        LOST,
         /** The event cannot be reached. */
         UNREACHABLE,
         /** The passphrase is not the event's. */

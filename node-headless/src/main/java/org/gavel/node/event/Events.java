@@ -247,13 +247,30 @@ public final class Events {
         }
         if (!folder.isRunning()) {
             if (folder.read().runsNodes()) {
-                requireNoRival(folder.read(), search(network));
+                List<ClusterListing> answering = search(network);
+                requireNoRival(folder.read(), answering);
+                DamagedEvent.requireResumable(folder, answering);
             }
             folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
         }
         if (folder.read().runsNodes()) {
             service.start(folder, moved);
         }
+    }
+
+    /** Continues what can be read of a damaged event as a new event, and returns once that runs in the background. */
+    public EventFolder salvage(EventFolder folder, EventNetwork network) throws InterruptedException {
+        if (folder.isRunning()) {
+            throw new EventException(
+                    EventException.Kind.REFUSED, "The event is running on this computer. Stop it first.");
+        }
+        DamagedEvent damaged = DamagedEvent.find(folder)
+                .orElseThrow(() -> new EventException(
+                        EventException.Kind.REFUSED, "The event is not damaged on this computer. Resume it instead."));
+        LocalChecks.requireRoomAndPort(folder, network);
+        EventFolder salvaged = damaged.salvage(search(network), network);
+        resume(salvaged, network, false);
+        return salvaged;
     }
 
     /** An event and its restored backup accept the same printed codes, so they would split the bids between them. */

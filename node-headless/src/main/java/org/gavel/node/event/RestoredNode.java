@@ -24,9 +24,15 @@ import org.gavel.protocol.identity.ProcessIdentity;
 
 /** Writes a backup into the data folder of an event's first node, which also serves the pictures. */
 final class RestoredNode {
+    /** Supplies an event's pictures one at a time, because together they may not fit in memory. */
+    interface Pictures {
+        /** Returns the next picture, or nothing after the last. */
+        Optional<StoredPicture> readPicture() throws IOException;
+    }
+
     private RestoredNode() {}
 
-    static void write(Path dataFolder, BackupReader backup, RestorableEvent event, EventNetwork network)
+    static void write(Path dataFolder, Pictures backup, RestorableEvent event, EventNetwork network)
             throws IOException, InterruptedException {
         PictureStore pictures = PictureStore.inDataFolder(dataFolder);
         for (Optional<StoredPicture> next = backup.readPicture(); next.isPresent(); next = backup.readPicture()) {

@@ -55,7 +55,8 @@ class BackupFileTest {
 
     private EventFolder store(Path file, Phrase passphrase) throws InterruptedException {
         try (BackupReader backup = BackupReader.open(file)) {
-            return BackupRestorer.store(events(), backup, backup.readEvent(passphrase), passphrase, NETWORK);
+            return BackupRestorer.store(
+                    events(), backup::readPicture, backup.readEvent(passphrase), passphrase, NETWORK);
         }
     }
 

@@ -56,6 +56,9 @@ public interface EventAccess {
      */
     KnownEvent resumeCopy(String name) throws InterruptedException;
 
+    /** Continues what can be read of a damaged event, as a new event of this computer. */
+    KnownEvent salvage(String name) throws InterruptedException;
+
     SavedBackup saveBackup(String name, Path file) throws InterruptedException;
 
     /** Continues an event from a backup, as a new event of this computer. */

@@ -99,6 +99,12 @@ public final class LocalEvents implements EventAccess {
     }
 
     @Override
+    public KnownEvent salvage(String name) throws InterruptedException {
+        EventFolder folder = events.saved().find(name);
+        return read(events.salvage(folder, folder.read().network()));
+    }
+
+    @Override
     public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
         return BackupSaver.save(events.saved().find(name), file);
     }

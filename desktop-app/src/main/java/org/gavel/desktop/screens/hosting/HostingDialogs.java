@@ -12,8 +12,10 @@ import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.TaskDialog;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.Protection;
@@ -30,9 +32,11 @@ public final class HostingDialogs {
     public static final String HOST = "host-event";
     public static final String JOIN = "join-event";
     public static final String RESUME = "resume-event";
+    public static final String DAMAGED = "damaged-event";
     public static final String STOP = "stop-event";
 
     private static final String STARTING = "Starting the event on this computer. This can take half a minute.";
+    private static final double DAMAGED_WIDTH_EM = 40;
     static final double GAP_PX = 12;
 
     private final Desk desk;
@@ -94,25 +98,76 @@ public final class HostingDialogs {
         onlyCopy.setWrapText(true);
         Visibility.show(false, onlyCopy);
         VBox form = new VBox(GAP_PX, Labels.wrapping("Resume it on its other computers too, if it has any."), onlyCopy);
-        opening(
+        new TaskDialog<>(
+                        desk,
                         RESUME,
                         "Resume " + event.saved().title(),
                         form,
-                        "Try again",
-                        () -> onlyCopy.isSelected()
-                                ? () -> access.resumeCopy(event.name())
-                                : () -> resumeOrOffer(event, onlyCopy))
+                        new TaskDialog.Task<Resumed>(
+                                "Try again",
+                                STARTING,
+                                () -> onlyCopy.isSelected()
+                                        ? () -> running(access.resumeCopy(event.name()))
+                                        : () -> resumeOrOffer(event, onlyCopy),
+                                resumed -> resumed.next().run(),
+                                Resumed::notice))
                 .start();
     }
 
+    /** What follows an attempt to resume, and the notice that stands in for it if the dialog was closed. */
+    private record Resumed(Runnable next, Notice notice) {}
+
+    private Resumed running(KnownEvent event) {
+        return new Resumed(() -> desk.openEvent(event), ready(event));
+    }
+
+    private Notice ready(KnownEvent event) {
+        return Notice.of(event.saved().title(), "The event is ready.").withAction("Open", () -> desk.openEvent(event));
+    }
+
     /** Shows the confirmation only once the event's folder has turned out to be a copy. */
-    private KnownEvent resumeOrOffer(KnownEvent event, Node confirmation) throws InterruptedException {
+    private Resumed resumeOrOffer(KnownEvent event, Node confirmation) throws InterruptedException {
         try {
-            return access.resume(event.name());
+            return running(access.resume(event.name()));
         } catch (EventException e) {
+            if (e.kind() == EventException.Kind.DAMAGED || e.kind() == EventException.Kind.LOST) {
+                Runnable offer = () -> reportDamage(event, e);
+                return new Resumed(
+                        offer,
+                        Notice.warning(event.saved().title(), "The event is damaged, and has not started.")
+                                .withAction("Show", offer));
+            }
             desk.ui().execute(() -> Visibility.show(e.kind() == EventException.Kind.COPIED, confirmation));
             throw e;
         }
+    }
+
+    private void reportDamage(KnownEvent event, EventException damage) {
+        VBox text = new VBox(GAP_PX, Labels.wrapping(PlainText.line(damage.getMessage())));
+        Overlay overlay = new Overlay(DAMAGED, "The event is damaged", text, DAMAGED_WIDTH_EM);
+        overlay.addButton("Cancel", () -> {}).setId(Ids.no(DAMAGED));
+        overlay.addButton("Open a backup…", () -> new BackupDialogs(desk, access)
+                        .open(event.saved().network()))
+                .setId(DAMAGED + "-backup");
+        if (damage.kind() == EventException.Kind.DAMAGED) {
+            text.getChildren()
+                    .add(Labels.wrapping(
+                            "Either choice makes a restored event beside this one, so you can still try the other.",
+                            "strong"));
+            overlay.addButton("Continue with what can be read", () -> salvage(event))
+                    .setId(Ids.yes(DAMAGED));
+        }
+        desk.overlays().show(overlay);
+    }
+
+    private void salvage(KnownEvent event) {
+        opening(
+                        RESUME,
+                        "Continue " + event.saved().title(),
+                        Labels.wrapping("Check the bids and the bills, and then save a backup."),
+                        "Try again",
+                        () -> () -> access.salvage(event.name()))
+                .start();
     }
 
     /** Lets a computer that is only a desk keep a copy of the event. */
@@ -149,13 +204,7 @@ public final class HostingDialogs {
     TaskDialog<KnownEvent> opening(
             String id, String heading, Node form, String verb, Supplier<Callable<KnownEvent>> read) {
         return new TaskDialog<>(
-                desk,
-                id,
-                heading,
-                form,
-                new TaskDialog.Task<>(verb, STARTING, read, desk::openEvent, event -> Notice.of(
-                                event.saved().title(), "The event is ready.")
-                        .withAction("Open", () -> desk.openEvent(event))));
+                desk, id, heading, form, new TaskDialog.Task<>(verb, STARTING, read, desk::openEvent, this::ready));
     }
 
     void useName(String typed) {

@@ -38,6 +38,7 @@ public final class EventCommands {
                 .addSubcommand(new SavedEventCommand.Stop())
                 .addSubcommand(new BackupCommand())
                 .addSubcommand(new RestoreCommand())
+                .addSubcommand(new SavedEventCommand.Salvage())
                 .addSubcommand(new ListEventsCommand())
                 .addSubcommand(new EventStatusCommand())
                 .addSubcommand(new EventSettingsCommand())
@@ -62,7 +63,7 @@ public final class EventCommands {
     /** Returns the exit code for a failure. */
     public static int exitCode(EventException failure) {
         return switch (failure.kind()) {
-            case LOCAL, COPIED -> ExitCode.USAGE;
+            case LOCAL, COPIED, DAMAGED, LOST -> ExitCode.USAGE;
             case UNREACHABLE -> new NoClusterException("").exitCode();
             case WRONG_PASSPHRASE, REFUSED -> ExitCode.REFUSED;
         };

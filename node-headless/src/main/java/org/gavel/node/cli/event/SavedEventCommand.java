@@ -8,6 +8,7 @@ import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
+import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,11 +43,35 @@ abstract class SavedEventCommand extends EventCommand {
             try {
                 events.resume(folder, where.changing(folder.read().network()), moved);
             } catch (EventException e) {
-                throw e.kind() == EventException.Kind.COPIED
-                        ? new CliException(ExitCode.USAGE, e.getMessage() + " Here, --moved confirms it.", e)
-                        : e;
+                String remedy =
+                        switch (e.kind()) {
+                            case COPIED -> "Here, --moved confirms it.";
+                            case DAMAGED ->
+                                "Continue with what can be read ('gavel-node event salvage " + folder.name()
+                                        + "'), or from a backup ('gavel-node event restore FILE').";
+                            case LOST -> "Continue from a backup with 'gavel-node event restore FILE'.";
+                            default -> throw e;
+                        };
+                throw new CliException(ExitCode.USAGE, PlainText.line(e.getMessage()) + " " + remedy, e);
             }
             printStarted(folder, toJson(folder));
+        }
+    }
+
+    /** Continues a damaged event. */
+    @Command(
+            name = "salvage",
+            description = "Continues what can be read of a damaged event, under a new name. Run 'event resume' first,"
+                    + " which says what may be lost.")
+    static final class Salvage extends SavedEventCommand {
+        @Mixin
+        NetworkOptions where;
+
+        @Override
+        void run(Events events, EventFolder folder) throws InterruptedException {
+            EventFolder salvaged =
+                    events.salvage(folder, where.changing(folder.read().network()));
+            printStarted(salvaged, toJson(salvaged), "Check the bids and the bills, and then save a backup.");
         }
     }
 

@@ -259,6 +259,18 @@ public final class NodeDataDirectory implements AutoCloseable {
                 + "whole and no node uses the original, or if this backup is all that is left, add --moved once";
     }
 
+    /** Returns false if {@code node.json} is missing or damaged, so that no node could use the logs in this directory. */
+    public static boolean hasIdentity(Path directory) {
+        try {
+            read(directory.resolve(NODE_FILE));
+            return true;
+        } catch (RefusedException e) {
+            return true; // A later version can read it.
+        } catch (IOException | DataFolderException e) {
+            return false;
+        }
+    }
+
     private static Stored read(Path file) throws IOException {
         try {
             JsonFields in = JsonFields.ofFile(SavedJson.parse(SavedText.read(file)), "its text");

@@ -1,0 +1,164 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
+import org.gavel.node.server.StoredEvent;
+import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.SystemText;
+import org.gavel.node.web.pictures.PictureStore;
+import org.gavel.protocol.host.disk.NewerFormatException;
+import org.gavel.protocol.host.disk.StoreContents;
+import org.gavel.protocol.wire.ClusterListing;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * An event whose files on this computer are damaged or missing. A node would set them aside and ask the others, so
+ * without others it must not start. What can be read is continued like a backup, and the files stay as they are.
+ */
+final class DamagedEvent {
+    private final EventFolder folder;
+    private final StoredEvent stored;
+
+    private DamagedEvent(EventFolder folder, StoredEvent stored) {
+        this.folder = folder;
+        this.stored = stored;
+    }
+
+    /** Examines an event whose node is not running. A computer that is no member yet has nothing to lose. */
+    static Optional<DamagedEvent> find(EventFolder folder) {
+        if (folder.read().role() != ComputerRole.MEMBER) {
+            return Optional.empty();
+        }
+        StoredEvent stored = read(folder.nodeData());
+        return stored.isWhole() && NodeDataDirectory.hasIdentity(folder.nodeData())
+                ? Optional.empty()
+                : Optional.of(new DamagedEvent(folder, stored));
+    }
+
+    /**
+     * Throws if the event is damaged here, and no other node is known that could refill it.
+     *
+     * @param answering the events that run on the network
+     */
+    static void requireResumable(EventFolder folder, List<ClusterListing> answering) {
+        if (answering.stream().noneMatch(listing -> listing.name().equals(folder.name()))) {
+            find(folder).filter(damaged -> !damaged.hasOtherNodes()).ifPresent(damaged -> {
+                throw damaged.report();
+            });
+        }
+    }
+
+    private static StoredEvent read(Path nodeData) {
+        try {
+            return new StoredEvent(StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)));
+        } catch (NewerFormatException e) {
+            throw new EventException(
+                    EventException.Kind.LOCAL,
+                    "A newer version of Gavel has saved this event. Install that version.",
+                    e);
+        } catch (IOException | MalformedException e) {
+            throw unreadable(nodeData, e);
+        }
+    }
+
+    private static EventException unreadable(Path nodeData, Exception cause) {
+        String reason = cause instanceof IOException trouble ? FileTrouble.reason(trouble) : cause.getMessage();
+        return new EventException(
+                EventException.Kind.LOCAL,
+                "The event in " + SystemText.name(nodeData) + " cannot be read (" + reason
+                        + "). Check the disk and the folder's permissions, or open a backup.",
+                cause);
+    }
+
+    /** The further nodes of an older event have their folders inside that of the first. */
+    private boolean hasOtherNodes() {
+        if (stored.hasOtherNodes() || stored.isRingWhole() || !Files.isDirectory(folder.nodeData())) {
+            return stored.hasOtherNodes();
+        }
+        try (Stream<Path> inside = Files.list(folder.nodeData())) {
+            return inside.filter(NodeDataDirectory::hasIdentity)
+                    .anyMatch(other -> read(other).sharesRing());
+        } catch (IOException e) {
+            throw unreadable(folder.nodeData(), e);
+        }
+    }
+
+    private EventException report() {
+        String others = stored.isRingWhole()
+                ? ""
+                : " If the event has other computers, resume it there first, and they repair this one.";
+        return new EventException(
+                stored.isEmpty() ? EventException.Kind.LOST : EventException.Kind.DAMAGED,
+                "Files of '" + folder.read().title()
+                        + "' are damaged or missing on this computer, so it has not started." + others + " " + losses()
+                        + " The files stay in " + SystemText.name(folder.path()) + ".");
+    }
+
+    private String losses() {
+        if (stored.isEmpty()) {
+            return "Nothing can be read.";
+        }
+        List<String> sentences = new ArrayList<>();
+        if (!stored.isRingWhole()) {
+            sentences.add("Gavel can read " + count(stored.sales(), "sale", "sales") + " and "
+                    + count(stored.ledgerEntries(), "entry", "entries")
+                    + " of the ledger. Later guests, payments, photos and results of finished sales may be lost.");
+        }
+        for (StoredEvent.DamagedSale sale : stored.damagedSales()) {
+            sentences.add("The sale '" + sale.title() + "' "
+                    + sale.readable()
+                            .map(state ->
+                                    "can be read with " + count(state.standing().bids(), "bid", "bids")
+                                            + "; later bids and changes may be lost.")
+                            .orElse("is lost, with its lots and bids."));
+        }
+        if (stored.isRingWhole()) {
+            sentences.add(
+                    sentences.isEmpty()
+                            ? "No damage was found in the sales, guests and payments."
+                            : "The guests, the payments and any other sales can be read.");
+        }
+        return String.join(" ", sentences);
+    }
+
+    private static String count(long number, String one, String many) {
+        return number + " " + (number == 1 ? one : many);
+    }
+
+    /** Saves what can be read as a new event of this computer, which is not running yet. */
+    EventFolder salvage(List<ClusterListing> answering, EventNetwork network) throws InterruptedException {
+        if (stored.isEmpty()) {
+            throw report();
+        }
+        try {
+            BackupReader.Contents contents =
+                    new BackupReader.Contents(folder.name(), folder.read().title(), stored.salvage());
+            BackupRestorer.requireNoneRunning(folder.siblings(), answering, contents);
+            PictureStore pictures = PictureStore.inDataFolder(folder.nodeData());
+            Iterator<String> ids = pictures.completeIds().iterator();
+            EventFolder salvaged = BackupRestorer.store(
+                    folder.siblings(),
+                    () -> ids.hasNext() ? Optional.of(pictures.read(ids.next())) : Optional.empty(),
+                    contents,
+                    folder.passphrase(),
+                    network);
+            if (contents.event().title().isEmpty()) {
+                // The ring has lost the title and the currency, which a creating computer gives it.
+                salvaged.write(salvaged.read()
+                        .withRole(ComputerRole.CREATING)
+                        .describedAs(contents.title(), folder.read().currency()));
+            }
+            return salvaged;
+        } catch (IOException | MalformedException e) {
+            throw unreadable(folder.nodeData(), e);
+        }
+    }
+}

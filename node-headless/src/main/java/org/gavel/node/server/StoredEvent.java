@@ -1,0 +1,161 @@
+package org.gavel.node.server;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.gavel.node.server.context.PersistentState;
+import org.gavel.node.server.context.StoredAuctions;
+import org.gavel.node.server.replication.ReplayedLog;
+import org.gavel.node.server.state.AuctionMachine;
+import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.SalvagedRing;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.client.EventSnapshot;
+import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.StoreContents;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.MalformedException;
+
+/** An event as far as it can be read from the logs of a node that is not running. */
+public final class StoredEvent {
+    /**
+     * An unfinished sale whose log is damaged or missing.
+     *
+     * @param readable what is left of it
+     */
+    public record DamagedSale(String title, Optional<AuctionState> readable) {}
+
+    private record Replayed(AuctionMachine machine, ReplayedLog log) {}
+
+    private final StoreContents contents;
+    private final RingState ring = new RingState();
+    private final Optional<ReplayedLog> ringLog;
+
+    /** The opened auctions that the ring does not know to be over, by group. */
+    private final Map<Long, Replayed> auctions = new TreeMap<>();
+
+    /** The clock of each auction that the node remembers serving, by group. */
+    private final Map<Long, Long> servedTimesMs = new HashMap<>();
+
+    public StoredEvent(StoreContents contents) throws MalformedException {
+        this.contents = contents;
+        ringLog = ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
+        for (long group : contents.groups()) {
+            boolean unfinished = ring.auctionOfGroup(group)
+                    .map(entry -> !entry.stage().isOver())
+                    .orElse(!isRingWhole());
+            if (group != Links.RING_GROUP && unfinished) {
+                AuctionMachine machine = new AuctionMachine();
+                ReplayedLog.replay(contents.store(), group, machine)
+                        .filter(log -> machine.state().terms() != null)
+                        .ifPresent(log -> auctions.put(group, new Replayed(machine, log)));
+            }
+        }
+        StoredAuctions served = new StoredAuctions(contents.store());
+        served.load().forEach(auction -> servedTimesMs.put(auction.number(), served.timeMs(auction)));
+    }
+
+    public boolean isRingWhole() {
+        return ringLog.isPresent() && contents.isWhole(Links.RING_GROUP);
+    }
+
+    /** Returns true if a node would resume with the ring and all its running auctions. */
+    public boolean isWhole() {
+        return isRingWhole()
+                && damagedSales().isEmpty()
+                && contents.isWhole(FileStore.FACTS)
+                && new PersistentState(contents.store()).ring().isPresent()
+                && running()
+                        .allMatch(entry ->
+                                servedTimesMs.containsKey(entry.assignment().group()));
+    }
+
+    /** Returns true if this node is one of several that vote in the ring. */
+    public boolean sharesRing() {
+        return isRingWhole() && ringLog.orElseThrow().isShared();
+    }
+
+    /** Returns true if a whole log shows that the event has other nodes. A damaged one may lack their removal. */
+    public boolean hasOtherNodes() {
+        if (isRingWhole()) {
+            return sharesRing()
+                    || ring.web().event().computers().stream()
+                                    .mapToInt(computer -> computer.nodes().size())
+                                    .sum()
+                            > 1;
+        }
+        return auctions.keySet().stream()
+                .anyMatch(group ->
+                        contents.isWhole(group) && auctions.get(group).log().isShared());
+    }
+
+    /** An auction that is still beginning need not have a log yet, and has acknowledged nothing. */
+    private Stream<DirectoryEntry> running() {
+        return ring.auctions().stream().filter(entry -> entry.stage() == AuctionStage.RUNNING);
+    }
+
+    public List<DamagedSale> damagedSales() {
+        List<DamagedSale> damaged = new ArrayList<>();
+        auctions.forEach((group, auction) -> {
+            if (!contents.isWhole(group)) {
+                AuctionState state = auction.machine().state();
+                damaged.add(new DamagedSale(state.terms().item().title(), Optional.of(state)));
+            }
+        });
+        running()
+                .map(DirectoryEntry::assignment)
+                .filter(terms -> !auctions.containsKey(terms.group()))
+                .filter(terms -> !contents.isWhole(terms.group()))
+                .forEach(terms -> damaged.add(new DamagedSale(terms.item().title(), Optional.empty())));
+        return damaged;
+    }
+
+    /** Returns the number of sales that can be read, at least in part. */
+    public long sales() {
+        return auctions.size()
+                + ring.auctions().stream()
+                        .filter(entry -> entry.stage() == AuctionStage.FINISHED)
+                        .count();
+    }
+
+    public int ledgerEntries() {
+        return ring.ledger().size();
+    }
+
+    public boolean isEmpty() {
+        return !ring.sold() && auctions.isEmpty();
+    }
+
+    /** Returns all that can be read. An auction of which nothing is left is cancelled. */
+    public RestorableEvent salvage() throws MalformedException {
+        RingState salvaged = new RingState();
+        if (ringLog.isPresent()) {
+            salvaged.restore(ring.snapshot());
+        }
+        SalvagedRing.reconcile(
+                salvaged,
+                auctions.values().stream()
+                        .map(auction -> auction.machine().state())
+                        .toList());
+        List<EventSnapshot.Auction> states = new ArrayList<>();
+        auctions.forEach((group, auction) -> {
+            DirectoryEntry entry = salvaged.auction(
+                            auction.machine().state().terms().auctionId())
+                    .orElseThrow();
+            // A log that has lost its end goes back to that time, or its lots might close at once on outdated bids.
+            long clockMs = contents.isWhole(group) ? servedTimesMs.getOrDefault(group, 0L) : 0;
+            states.add(new EventSnapshot.Auction(
+                    entry.assignment().group(),
+                    auction.log().index(),
+                    Math.max(clockMs, auction.log().timeMs()),
+                    auction.machine().snapshot()));
+        });
+        return new RestorableEvent(new EventSnapshot(salvaged.snapshot(), states));
+    }
+}

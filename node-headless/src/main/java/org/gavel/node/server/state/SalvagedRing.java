@@ -1,0 +1,78 @@
+package org.gavel.node.server.state;
+
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/** Makes a ring's state agree with its auctions, after either has lost the end of its log. */
+public final class SalvagedRing {
+    private SalvagedRing() {}
+
+    /** Changes the ring so that its unfinished auctions are exactly these, which must have been opened. */
+    public static void reconcile(RingState ring, List<AuctionState> auctions) throws MalformedException {
+        List<String> readable =
+                auctions.stream().map(auction -> auction.terms().auctionId()).toList();
+        for (DirectoryEntry entry : ring.auctionsRunning()) {
+            if (!readable.contains(entry.auctionId())) {
+                ring.apply(new RingCommand.Release(
+                                entry.itemId(), "lost-" + entry.assignment().group())
+                        .toBytes());
+            }
+        }
+        ring.apply(new RingCommand.Founded().toBytes());
+        keepPaddles(ring.paddles(), auctions);
+        for (AuctionState auction : auctions) {
+            if (ring.auction(auction.terms().auctionId()).isEmpty()) {
+                relist(ring, auction.terms());
+            }
+        }
+    }
+
+    /** No new guest may get a paddle that has bid. Paddles are allotted in order, so the gaps are reserved. */
+    private static void keepPaddles(EventPaddles paddles, List<AuctionState> auctions) {
+        NavigableMap<Integer, Uid> holders = new TreeMap<>();
+        auctions.stream()
+                .flatMap(auction -> auction.participants().stream())
+                .filter(bidder -> bidder.paddle() <= EventPaddles.LAST)
+                .forEach(bidder -> holders.put(bidder.paddle(), bidder.uid()));
+        for (int paddle = EventPaddles.FIRST; holders.ceilingKey(paddle) != null; paddle++) {
+            Uid inTheRoom = Bidder.inTheRoom("", paddle, "").id();
+            Uid holder = holders.getOrDefault(paddle, inTheRoom);
+            if (holder.equals(inTheRoom) || paddles.of(holder).isPresent()) {
+                paddles.reserve(List.of(inTheRoom));
+            } else if (paddles.holder(paddle).isEmpty()) {
+                paddles.allot(holder);
+            }
+        }
+    }
+
+    /** Lists an auction whose start the ring has lost. It keeps its ID, and later auctions count on from there. */
+    private static void relist(RingState ring, AuctionTerms terms) throws MalformedException {
+        CatalogueItem item = CatalogueItem.available(terms.item()).claimedBy(terms.auctionId());
+        long number = item.auctionNumber();
+        Assignment assignment = new Assignment(
+                terms.auctionId(),
+                ring.view().id().foundation() + 1 + number,
+                terms.item(),
+                terms.seller(),
+                terms.sellerName(),
+                terms.durationMs(),
+                "salvaged-" + number);
+        DirectoryEntry.Group nobody =
+                new DirectoryEntry.Group(List.of(), List.of(), List.of(), List.of(), Uid.NOBODY, 0);
+        JsonObject json = ring.toJson();
+        json.getAsJsonArray("items").add(item.toJson());
+        json.getAsJsonArray("auctions")
+                .add(new DirectoryEntry(assignment, nobody, AuctionStage.RUNNING, false, "", "").toJson());
+        json.addProperty(
+                "auctionsStarted", Math.max(number, json.get("auctionsStarted").getAsLong()));
+        ring.restore(JsonFields.bytes(json));
+    }
+}

@@ -1,0 +1,257 @@
+package org.gavel.node.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
+import org.gavel.node.server.StoredEvent;
+import org.gavel.node.server.replication.Configuration;
+import org.gavel.node.server.replication.ReplayedLog;
+import org.gavel.node.server.replication.SnapshotImage;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
+import org.gavel.node.web.pictures.PictureStore;
+import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.StoreContents;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.ProcessIdentity;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.ClusterListing;
+import org.gavel.protocol.wire.LogEntry;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Damages the files of a lone computer, whose event has a finished, a running and a prepared sale, and one photo. */
+class DamagedEventTest {
+    private static final EventNetwork NETWORK = new EventNetwork("loopback", 4711, List.of());
+
+    @TempDir
+    Path home;
+
+    private EventFolder folder;
+
+    private enum Harm {
+        DELETED,
+        CUT_SHORT,
+        CHANGED,
+        EMPTIED
+    }
+
+    @BeforeEach
+    void store() throws Exception {
+        SavedEvents events = SavedEvents.ofUser(Map.of(), Computer.Platform.LINUX, home.toString());
+        try (BackupReader backup = BackupReader.open(BackupFileTest.fixture())) {
+            folder = BackupRestorer.store(
+                    events, backup::readPicture, backup.readEvent(BackupFileTest.WORDS), BackupFileTest.WORDS, NETWORK);
+        }
+        folder.write(folder.read().withRole(ComputerRole.MEMBER));
+    }
+
+    private Path logs() {
+        return folder.nodeData().resolve(NodeDataDirectory.LOGS);
+    }
+
+    private Path ringLog() {
+        return logs().resolve("group-" + Long.toHexString(Links.RING_GROUP) + ".log");
+    }
+
+    /** Returns the log of the running sale, which was started before the prepared one. */
+    private Path saleLog() throws IOException {
+        return FileStore.files(logs()).stream()
+                .filter(file -> !file.equals(ringLog()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void harm(Path file, Harm harm) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        int offset = 60;
+        switch (harm) {
+            case DELETED -> Files.delete(file);
+            case CUT_SHORT -> Files.write(file, Arrays.copyOf(bytes, offset));
+            case EMPTIED -> Files.write(file, new byte[0]);
+            case CHANGED -> {
+                bytes[offset] ^= 1;
+                Files.write(file, bytes);
+            }
+        }
+    }
+
+    private Map<Path, Integer> fingerprints() throws IOException {
+        Map<Path, Integer> all = new HashMap<>();
+        try (Stream<Path> files = Files.walk(folder.nodeData())) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                all.put(file, Arrays.hashCode(Files.readAllBytes(file)));
+            }
+        }
+        return all;
+    }
+
+    private void assertRefused(EventException.Kind kind, String words) {
+        assertThatThrownBy(() -> DamagedEvent.requireResumable(folder, List.of()))
+                .hasMessageContaining(words)
+                .isInstanceOfSatisfying(EventException.class, refusal -> assertThat(refusal.kind())
+                        .isEqualTo(kind));
+    }
+
+    private void assertResumable(ClusterListing... answering) {
+        assertThatCode(() -> DamagedEvent.requireResumable(folder, List.of(answering)))
+                .doesNotThrowAnyException();
+    }
+
+    /** Checks the report and that no file changes, and returns the ring of the salvaged event. */
+    private RingState salvage(String reported) throws Exception {
+        Map<Path, Integer> before = fingerprints();
+        assertRefused(EventException.Kind.DAMAGED, reported);
+        EventFolder salvaged = DamagedEvent.find(folder).orElseThrow().salvage(List.of(), NETWORK);
+        assertThat(fingerprints()).isEqualTo(before);
+        assertRefused(EventException.Kind.DAMAGED, reported);
+        assertThat(salvaged.read().currency()).isEqualTo("€");
+        assertThat(PictureStore.inDataFolder(salvaged.nodeData()).completeIds()).hasSize(1);
+
+        StoreContents contents = StoreContents.read(salvaged.nodeData().resolve(NodeDataDirectory.LOGS));
+        assertThat(new StoredEvent(contents).isWhole()).isTrue();
+        RingState ring = new RingState();
+        ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
+        return ring;
+    }
+
+    /** Opens the logs as a node does, which sets damaged ones aside. */
+    private static FileStore open(Path logs) throws IOException {
+        return FileStore.open(logs, Runnable::run, damage -> {}, failure -> {});
+    }
+
+    /** Appends an entry to a log that has only its snapshot so far. */
+    private static void append(Path file, LogEntry.Kind kind, Uid client, Function<SnapshotImage, byte[]> body)
+            throws Exception {
+        long group = FileStore.groupOf(file);
+        try (FileStore store = open(file.getParent())) {
+            SnapshotImage last =
+                    SnapshotImage.decode(store.recover(group).orElseThrow().snapshot());
+            LogEntry entry = LogEntry.create(
+                    last.checksum(),
+                    last.epoch(),
+                    last.index() + 1,
+                    last.timeMs(),
+                    kind,
+                    client,
+                    1,
+                    1,
+                    1,
+                    body.apply(last));
+            store.storeEntries(group, entry.index(), List.of(entry.bytes()), () -> {});
+        }
+    }
+
+    private static void addAcceptor(Path file) throws Exception {
+        append(file, LogEntry.Kind.CONFIG, Uid.NOBODY, last -> {
+            Acceptor own = last.configuration().acceptors().get(0);
+            NodeRef other = new NodeRef(new Uid(2), 1, own.node().address(), "other", ProcessIdentity.UNKNOWN);
+            return new Configuration(
+                            0,
+                            0,
+                            List.of(own, new Acceptor(other, 2)),
+                            last.configuration().payload())
+                    .body();
+        });
+    }
+
+    @Test
+    void shouldFindNoDamageInAWholeEvent() {
+        assertThat(DamagedEvent.find(folder)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldLoseNothingWithTheNodesOwnLog(Harm harm) throws Exception {
+        harm(logs().resolve(FileStore.FACTS_FILE), harm);
+        assertThat(salvage("No damage was found in the sales").auctionsRunning())
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELETED", "EMPTIED"})
+    void shouldLoseNothingWithTheNodesIdentity(Harm harm) throws Exception {
+        harm(folder.nodeData().resolve("node.json"), harm);
+        assertThat(salvage("No damage was found in the sales").auctionsRunning())
+                .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldCancelASaleOfWhichNothingIsLeft(Harm harm) throws Exception {
+        harm(saleLog(), harm);
+        assertThat(salvage("is lost, with its lots and bids").auctions())
+                .extracting(entry -> entry.auctionId() + " " + entry.stage())
+                .contains("silent-2 CANCELLED", "evening-3 RUNNING");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldKeepTheUnfinishedSalesAndTheirPaddlesWithoutTheRing(Harm harm) throws Exception {
+        Uid guest = new Uid(99);
+        append(saleLog(), LogEntry.Kind.COMMAND, guest, last -> AuctionCommand.join("Noa", 510));
+        harm(ringLog(), harm);
+
+        RingState ring = salvage("2 sales and 0 entries");
+
+        assertThat(ring.auctionsRunning())
+                .extracting(DirectoryEntry::auctionId)
+                .containsExactly("silent-2", "evening-3");
+        assertThat(ring.paddles().of(guest)).hasValue(510);
+    }
+
+    @Test
+    void shouldReadTheLogsThatANodeHasAlreadySetAside() throws Exception {
+        harm(logs().resolve(FileStore.FACTS_FILE), Harm.CHANGED);
+        open(logs()).close();
+        assertThat(salvage("can be read with 1 bid;").auctionsRunning()).hasSize(2);
+    }
+
+    @Test
+    void shouldSayThatNothingIsLeftUnlessTheEventAnswers() {
+        folder.deleteCopies();
+        assertRefused(EventException.Kind.LOST, "resume it there first");
+        assertResumable(new ClusterListing(folder.name(), 2, 1, true, true, "Fair"));
+    }
+
+    @Test
+    void shouldStartIfTheRingHasOtherNodes() throws Exception {
+        addAcceptor(ringLog());
+        harm(saleLog(), Harm.DELETED);
+        assertResumable();
+    }
+
+    @Test
+    void shouldStartWithoutTheRingIfASaleHasOtherNodes() throws Exception {
+        addAcceptor(saleLog());
+        harm(ringLog(), Harm.DELETED);
+        assertResumable();
+    }
+
+    @Test
+    void shouldStartIfAnotherNodeOfAnOlderEventHasTheRing() throws Exception {
+        addAcceptor(ringLog());
+        Path second = Files.move(folder.nodeData(), home.resolve("second"));
+        Files.move(second, Files.createDirectory(folder.nodeData()).resolve("node-2"));
+        assertResumable();
+    }
+}
