@@ -288,7 +288,7 @@ public final class Events {
         }
     }
 
-    /** Stops this computer's nodes, and deletes all that it has of the event. */
+    /** Stops this computer's node, and deletes all that it has of the event. */
     public void delete(EventFolder folder) throws InterruptedException {
         service.stop(folder);
         folder.delete();
@@ -300,7 +300,7 @@ public final class Events {
         }
     }
 
-    /** Stops this computer's nodes. Their data stays. */
+    /** Stops this computer's node. Its data stays. */
     public void stop(EventFolder folder) throws InterruptedException {
         service.stop(folder);
     }

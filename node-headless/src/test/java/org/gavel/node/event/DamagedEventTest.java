@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.server.StoredEvent;
@@ -33,6 +37,7 @@ import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.LogEntry;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +47,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Damages the files of a lone computer, whose event has a finished, a running and a prepared sale, and one photo. */
 class DamagedEventTest {
     private static final EventNetwork NETWORK = new EventNetwork("loopback", 4711, List.of());
+
+    private static BackupReader.Contents saved;
+    private static StoredPicture photo;
 
     @TempDir
     Path home;
@@ -55,13 +63,20 @@ class DamagedEventTest {
         EMPTIED
     }
 
+    @BeforeAll
+    static void readBackup() throws Exception {
+        try (BackupReader backup = BackupReader.open(BackupFileTest.fixture())) {
+            saved = backup.readEvent(BackupFileTest.WORDS);
+            photo = backup.readPicture().orElseThrow();
+        }
+    }
+
     @BeforeEach
     void store() throws Exception {
         SavedEvents events = SavedEvents.ofUser(Map.of(), Computer.Platform.LINUX, home.toString());
-        try (BackupReader backup = BackupReader.open(BackupFileTest.fixture())) {
-            folder = BackupRestorer.store(
-                    events, backup::readPicture, backup.readEvent(BackupFileTest.WORDS), BackupFileTest.WORDS, NETWORK);
-        }
+        Iterator<Optional<StoredPicture>> pictures =
+                List.of(Optional.of(photo), Optional.<StoredPicture>empty()).iterator();
+        folder = BackupRestorer.store(events, pictures::next, saved, BackupFileTest.WORDS, NETWORK);
         folder.write(folder.read().withRole(ComputerRole.MEMBER));
     }
 
@@ -217,6 +232,19 @@ class DamagedEventTest {
                 .extracting(DirectoryEntry::auctionId)
                 .containsExactly("silent-2", "evening-3");
         assertThat(ring.paddles().of(guest)).hasValue(510);
+    }
+
+    @Test
+    void shouldKeepASaleUpToItsDamage() throws Exception {
+        append(saleLog(), LogEntry.Kind.COMMAND, new Uid(99), last -> AuctionCommand.join("Latecomer", 510));
+        try (FileStore store = open(logs())) {
+            store.storeCommitted(FileStore.groupOf(saleLog()), 1);
+        }
+        String bytes = Files.readString(saleLog(), StandardCharsets.ISO_8859_1);
+        Files.writeString(saleLog(), bytes.replace("Latecomer", "Lxtecomer"), StandardCharsets.ISO_8859_1);
+
+        assertThat(salvage("can be read with 1 bid; later bids").auctionsRunning())
+                .hasSize(2);
     }
 
     @Test

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "create",
         description =
-                "Creates an event, starts this computer's nodes in the background, and prints the event's name and passphrase.")
+                "Creates an event, starts this computer's node in the background, and prints the event's name and passphrase.")
 final class CreateEventCommand extends EventCommand {
     @Parameters(paramLabel = "TITLE", arity = "1..*", description = "the title that guests see")
     List<String> title;

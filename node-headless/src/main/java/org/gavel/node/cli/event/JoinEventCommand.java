@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Adds this computer to an event that runs on the network. */
 @Command(
         name = "join",
-        description = "Joins an event on the network, and starts this computer's nodes in the background.")
+        description = "Joins an event on the network, and starts this computer's node in the background.")
 final class JoinEventCommand extends EventCommand {
     @Parameters(paramLabel = "NAME", description = "the event's name or title, as 'clusters --bind lan' shows it")
     String name;

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Continues an event from a backup. */
 @Command(
         name = "restore",
-        description = "Continues an event from a backup, under a new name, and starts this computer's nodes in the"
+        description = "Continues an event from a backup, under a new name, and starts this computer's node in the"
                 + " background. The event must not be running anywhere on the network.")
 final class RestoreCommand extends EventCommand {
     @Parameters(paramLabel = "FILE", description = "a file that 'event backup' has saved")

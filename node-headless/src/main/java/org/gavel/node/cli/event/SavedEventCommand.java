@@ -27,7 +27,7 @@ abstract class SavedEventCommand extends EventCommand {
     abstract void run(Events events, EventFolder folder) throws InterruptedException;
 
     /** Starts an event again. */
-    @Command(name = "resume", description = "Starts this computer's nodes of an event again, in the background.")
+    @Command(name = "resume", description = "Starts this computer's node of an event again, in the background.")
     static final class Resume extends SavedEventCommand {
         @Option(
                 names = "--moved",
@@ -76,7 +76,7 @@ abstract class SavedEventCommand extends EventCommand {
     }
 
     /** Stops an event on this computer. */
-    @Command(name = "stop", description = "Stops this computer's nodes of an event. Their data stays.")
+    @Command(name = "stop", description = "Stops this computer's node of an event. Its data stays.")
     static final class Stop extends SavedEventCommand {
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
@@ -86,7 +86,7 @@ abstract class SavedEventCommand extends EventCommand {
     }
 
     /** Runs as the background process that the other commands start. */
-    @Command(name = "run", hidden = true, description = "Runs this computer's nodes of an event in the foreground.")
+    @Command(name = "run", hidden = true, description = "Runs this computer's node of an event in the foreground.")
     static final class Serve extends SavedEventCommand {
         /** {@code Settings} reads this option. */
         @Option(names = "--config", hidden = true)
