@@ -15,6 +15,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -33,6 +34,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.auction.SaleAction;
@@ -112,6 +114,19 @@ class EventWindowTest {
 
     private List<String> rail() {
         return TestWindow.call(() -> texts(".rail-button"));
+    }
+
+    @Test
+    void shouldShowTheCopyingOfPhotosAndOfferToRemoveAComputerThatStaysAway() {
+        openEvent();
+        event.report(new Protection(Protection.Kind.COPYING, List.of(), List.of(), false, new PhotoCopies(46, 100)));
+        awaitText("#overview-protection", "Not protected yet: 46 of 100 photos copied");
+        assertThat(TestWindow.call(
+                        () -> window.find("overview-copying", ProgressBar.class).getProgress()))
+                .isEqualTo(0.46);
+
+        event.disconnected.add(event.desk2().id());
+        awaitText("#overview-remove-" + event.desk2().id(), "Not coming back? Remove it…");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -82,6 +83,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
     private EventProfile profile = EventProfile.NONE;
     private WebDirectory directory = WebDirectory.empty("7KQ2MXP4R9");
+    public final Set<Uid> disconnected = ConcurrentHashMap.newKeySet();
     private Protection protection = PROTECTED;
     private List<EventProblem> findings = List.of();
     private long version;
@@ -340,7 +342,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     @Override
     public synchronized CompletableFuture<EventHealth> health(AuctionHouse asked, Uid own) {
         List<EventHealth.Row> rows = profile.computers().stream()
-                .map(one -> new EventHealth.Row(one, one.id().equals(own), true))
+                .map(one -> new EventHealth.Row(one, one.id().equals(own), !disconnected.contains(one.id())))
                 .toList();
         return CompletableFuture.completedFuture(new EventHealth(protection, rows, findings));
     }

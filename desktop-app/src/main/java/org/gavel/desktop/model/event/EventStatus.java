@@ -2,6 +2,7 @@ package org.gavel.desktop.model.event;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.Protection;
@@ -9,6 +10,7 @@ import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
@@ -19,9 +21,15 @@ import org.gavel.protocol.web.EventProfile;
  * @param profile the profile as it was last read
  * @param health nothing until the event has answered for the first time, or has failed to
  * @param problems a message with its remedy for each problem that the protection does not describe
+ * @param away the computers that have stayed away for so long that their removal is offered
  */
 public record EventStatus(
-        KnownEvent local, String title, EventProfile profile, Optional<EventHealth> health, List<String> problems) {
+        KnownEvent local,
+        String title,
+        EventProfile profile,
+        Optional<EventHealth> health,
+        List<String> problems,
+        Set<Uid> away) {
     private static final Protection CONNECTING = Protection.of(Protection.Kind.CONNECTING);
     private static final Protection STOPPED = Protection.of(Protection.Kind.STOPPED);
     private static final String PARTLY_RUNNING =

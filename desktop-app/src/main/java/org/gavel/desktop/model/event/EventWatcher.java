@@ -1,10 +1,13 @@
 package org.gavel.desktop.model.event;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
@@ -12,7 +15,9 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Pseudonyms;
 import org.gavel.protocol.web.Departure;
@@ -24,6 +29,9 @@ public final class EventWatcher {
     static final long CHECK_MS = 2_000;
     /** A computer that has just started looks like one behind a firewall, so a finding must last this many checks. */
     static final int LASTING_CHECKS = 4;
+
+    /** A computer that merely restarts is back sooner than this. */
+    static final long AWAY_MS = 120_000;
 
     private static final String REMOVED =
             "This computer was removed from the event while it was off. Leave it on: it leaves again within a minute, and then asks about its old copy.";
@@ -39,6 +47,7 @@ public final class EventWatcher {
     /** For how many checks in a row each finding has been made. */
     private Map<EventProblem, Integer> findings = Map.of();
 
+    private final Map<Uid, Long> awaySinceMs = new HashMap<>();
     private long checkedMs = -CHECK_MS;
     private boolean reading;
     private boolean forgotten;
@@ -71,7 +80,9 @@ public final class EventWatcher {
                 problems.add(EventSentences.of(finding));
             }
         });
-        return new EventStatus(local, title, profile, health, List.copyOf(problems));
+        Set<Uid> away = new HashSet<>(awaySinceMs.keySet());
+        away.removeIf(computer -> checkedMs - awaySinceMs.get(computer) < AWAY_MS);
+        return new EventStatus(local, title, profile, health, List.copyOf(problems), away);
     }
 
     /** Starts the checks that are due. */
@@ -151,5 +162,13 @@ public final class EventWatcher {
         Map<EventProblem, Integer> counted = new LinkedHashMap<>();
         read.problems().forEach(finding -> counted.put(finding, findings.getOrDefault(finding, 0) + 1));
         findings = counted;
+        // If this computer is the one that is cut off, removing the others would split the event.
+        List<Uid> away = read.computers().stream()
+                .filter(row ->
+                        !row.connected() && !row.own() && read.protection().kind() != Protection.Kind.CUT_OFF)
+                .map(row -> row.computer().id())
+                .toList();
+        awaySinceMs.keySet().retainAll(away);
+        away.forEach(computer -> awaySinceMs.putIfAbsent(computer, checkedMs));
     }
 }

@@ -1,12 +1,14 @@
 package org.gavel.desktop.screens.overview;
 
 import java.util.List;
+import java.util.Set;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -20,8 +22,10 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -32,6 +36,7 @@ final class ComputersCard extends VBox {
 
     private final Desk desk;
     private List<EventHealth.Row> shown = List.of();
+    private Set<Uid> away = Set.of();
     private Protection shownProtection;
     private String passphrase = "";
     private boolean revealed;
@@ -47,6 +52,9 @@ final class ComputersCard extends VBox {
 
     @FXML
     private Label advice;
+
+    @FXML
+    private ProgressBar copying;
 
     @FXML
     private VBox rows;
@@ -100,7 +108,8 @@ final class ComputersCard extends VBox {
         Visibility.show(!advice.getText().isEmpty() && !needless, advice);
         List<EventHealth.Row> computers =
                 event.health().map(EventHealth::computers).orElse(List.of());
-        if (!computers.equals(shown)) {
+        if (!computers.equals(shown) || !event.away().equals(away)) {
+            away = event.away();
             shown = computers;
             rows.getChildren().setAll(computers.stream().map(this::row).toList());
             rows.getChildren().stream().skip(1).forEach(row -> row.getStyleClass()
@@ -127,6 +136,9 @@ final class ComputersCard extends VBox {
         sentence.setText(ReadingOrder.leftToRight(EventSentences.of(protection)));
         sentence.getStyleClass().setAll("label", "strong", tone + "-text");
         advice.setText(EventSentences.advice(protection));
+        PhotoCopies photos = protection.photos();
+        Visibility.show(protection.kind() == Protection.Kind.COPYING && !photos.isComplete(), copying);
+        copying.setProgress((double) photos.copied() / Math.max(1, photos.total()));
     }
 
     private Node row(EventHealth.Row row) {
@@ -151,6 +163,16 @@ final class ComputersCard extends VBox {
         Visibility.show(!desk.readOnly(), menu);
         HBox box = new HBox(name, own, state, menu);
         box.getStyleClass().add("computer");
-        return box;
+        if (desk.readOnly() || !away.contains(computer.id())) {
+            return box;
+        }
+        Button offer = new Button("Not coming back? Remove it…");
+        offer.setId("overview-remove-" + computer.id());
+        offer.setAccessibleText("Remove " + computer.name() + " permanently");
+        offer.getStyleClass().add("link");
+        offer.setOnAction(pressed -> dialogs.remove());
+        VBox both = new VBox(box, offer);
+        both.getStyleClass().add("computer-away");
+        return both;
     }
 }

@@ -32,6 +32,19 @@ class EventWatcherTest {
     }
 
     @Test
+    void shouldOfferToRemoveAComputerOnlyWhileItStaysAwayAndThisOneIsConnected() {
+        event.disconnected.add(event.desk2().id());
+        event.report(event.withoutDesk2(Protection.Kind.VULNERABLE));
+        for (long ms = 0; ms < EventWatcher.AWAY_MS; ms += EventWatcher.CHECK_MS) {
+            assertThat(check().away()).isEmpty();
+        }
+        assertThat(check().away()).containsExactly(event.desk2().id());
+
+        event.report(Protection.of(Protection.Kind.CUT_OFF));
+        assertThat(check().away()).isEmpty();
+    }
+
+    @Test
     void shouldReportAFindingOnlyWhileItLasts() {
         event.report(FakeEvent.PROTECTED, new EventProblem.PageBlocked(event.desk2()));
         for (int i = 1; i < EventWatcher.LASTING_CHECKS; i++) {

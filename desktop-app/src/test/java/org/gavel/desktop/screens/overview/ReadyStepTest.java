@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
@@ -30,7 +31,8 @@ class ReadyStepTest {
                 FakeEvent.TITLE,
                 event.directory().event(),
                 Optional.of(event.health(event.house(), new Uid(1)).join()),
-                List.of());
+                List.of(),
+                Set.of());
         return ReadyStep.of(status, sales, event.directory());
     }
 
