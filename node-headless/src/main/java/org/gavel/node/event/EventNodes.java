@@ -7,7 +7,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
-import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.supervisor.NodeSupervisor;
@@ -19,7 +18,7 @@ import org.gavel.protocol.wire.Worded;
 
 /** Runs this computer's nodes of an event, and knows their IDs and problems. */
 final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
-    static final int COUNT = Enrolment.NODES_PER_COMPUTER;
+    static final int COUNT = 1;
 
     private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
     private static final String PROBLEM = "problem code=";

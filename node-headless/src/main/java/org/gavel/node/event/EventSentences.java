@@ -12,9 +12,8 @@ import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
 public final class EventSentences {
-    static final String STRANDED_ADVICE =
-            "Resume the event on that computer if you still can. Otherwise, run 'gavel-node recover' to continue"
-                    + " the sale from a copy that is left, or 'gavel-node release' to abandon it.";
+    static final String STRANDED_ADVICE = "Run 'gavel-node recover' to continue"
+            + " the sale from a copy that is left, or 'gavel-node release' to abandon it.";
 
     private EventSentences() {}
 
@@ -27,6 +26,7 @@ public final class EventSentences {
             case STILL_PROTECTED -> areOff(computers) + ": " + activity + " continues, and one more computer may fail";
             case PAGES_BLOCKED -> "Not protected: phones cannot reach " + names(computers);
             case COPYING -> "Not protected yet: " + progress(protection.photos());
+            case JOINING -> "Not protected yet: waiting for " + names(computers) + " to catch up";
             case TWO_COMPUTERS -> "Two computers: if either fails, " + activity + " pauses";
             case ONLY_HERE -> "Runs on this computer only";
             case ONLY_THERE -> "Runs on " + names(computers) + " only";
@@ -35,9 +35,9 @@ public final class EventSentences {
             case VULNERABLE ->
                 areOff(computers) + ": " + activity + " continues, but "
                         + (computers.size() == 1 ? "a second" : "another") + " failure would pause it";
-            case ONLY_BIDDING -> areOff(computers) + ": bidding continues, but check-in and payments are paused";
+
             case BIDDING_PAUSED -> areOff(computers) + ": " + activity + " is paused";
-            case SALE_STRANDED -> "A sale is paused: it was stored on a computer that has been removed";
+            case SALE_STRANDED -> "A sale is paused: too few computers have an intact copy of it";
             case RECONNECTING -> "The computers are reconnecting";
             case CUT_OFF -> "This computer is cut off from the others";
             case SILENT -> "The event does not answer";
@@ -49,16 +49,17 @@ public final class EventSentences {
     public static String advice(Protection protection) {
         return switch (protection.kind()) {
             case PROTECTED, CONNECTING -> "";
-            case STILL_PROTECTED, VULNERABLE, ONLY_BIDDING, BIDDING_PAUSED ->
-                "Switch on " + names(protection.awaited()) + ", and resume the event there. If it is running there,"
+            case STILL_PROTECTED, VULNERABLE, BIDDING_PAUSED ->
+                "Switch on " + names(protection.computers()) + ", and resume the event there. If it is running there,"
                         + " check the network, and that the firewalls there and here allow Gavel.";
             case PAGES_BLOCKED -> "Check that the firewall there allows Gavel.";
             case SALE_STRANDED -> STRANDED_ADVICE;
             case COPYING ->
                 protection.photos().isComplete() ? "This takes less than a minute." : "Leave all computers on.";
+            case JOINING -> "This takes a few seconds while the event is running there.";
             case TWO_COMPUTERS -> "Add a third computer.";
             case ONLY_HERE, ONLY_THERE -> "That is enough to prepare. For the evening, add two more computers.";
-            case HANDING_OVER -> "Leave it on until it is no longer listed.";
+            case HANDING_OVER -> "Leave it on until it is no longer listed. If it is off already, remove it again.";
             case RECONNECTING -> "This takes a few seconds.";
             case CUT_OFF ->
                 "Check its network connection, that its firewall allows Gavel, and that the event is running on the"

@@ -48,9 +48,10 @@ public final class Removals {
         return switch (removal.kind()) {
             case HAND_OVER ->
                 names + " hands its copies to the other computers, and then deletes them. Leave it on until it is no"
-                        + " longer listed, which takes about a minute.";
+                        + " longer listed, which takes a few seconds.";
             case UNLIST ->
-                "The event stops waiting for " + names + ". Nothing is lost. It keeps its copy, with the"
+                names
+                        + " stops counting among the event's computers. No bid or payment is lost. It keeps its copy, with the"
                         + " guests' names, until you delete the event there.";
             case GIVE_UP ->
                 "The event continues without " + names
@@ -111,9 +112,10 @@ public final class Removals {
             case ONLY_COMPUTER -> names + " is the only computer that runs the event. Add or switch on another first.";
             case OTHER_LEAVING ->
                 names + " is still handing over. Wait until it is no longer listed, or remove it if it is off.";
-            case PAUSED -> "The event is paused. Switch on or remove " + names + " first.";
+            case PAUSED -> "Too few computers would be left. Switch on or remove " + names + " first.";
             case SALE_STRANDED ->
-                "A sale is waiting for a computer that has been removed. " + EventSentences.STRANDED_ADVICE;
+                "A sale is paused, because too few computers have an intact copy of it. "
+                        + EventSentences.STRANDED_ADVICE;
             case RECONNECTING -> "The computers are reconnecting. Try again in a few seconds.";
             case UNFINISHED ->
                 "The event has not confirmed the removal of " + names

@@ -101,6 +101,7 @@ public record NodeConfig(
                 protocol.allowFaults,
                 protocol.crashHints,
                 protocol.bootstraps,
-                protocol.eventTitle);
+                protocol.eventTitle,
+                protocol.eventTitle != null);
     }
 }

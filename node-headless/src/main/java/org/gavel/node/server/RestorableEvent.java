@@ -23,7 +23,6 @@ import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * The checked state of an event, from which one node can continue it in a new ring (protocol.md section 8). That node
@@ -103,16 +102,7 @@ public final class RestorableEvent {
                 view.id().foundation(),
                 terms.group(),
                 acceptor.logId(),
-                new Message.Assign(
-                        view.id(),
-                        InitialLog.EPOCH,
-                        terms.auctionId(),
-                        members,
-                        List.of(acceptor),
-                        terms.item().toJson().toString(),
-                        terms.durationMs(),
-                        terms.seller(),
-                        terms.sellerName()));
+                entry.toAssign(view.id(), InitialLog.EPOCH, members, List.of(acceptor)));
         served.storeTime(terms.group(), acceptor.logId(), InitialLog.EPOCH, auction.timeMs(), () -> {});
     }
 }

@@ -199,9 +199,17 @@ final class RingParticipant implements CurrentRing {
         }
     }
 
-    /** Multicasts a failure notice if the failed node is a member. */
+    /**
+     * Sends a failure notice if the failed node is a member. A multicast would keep it for as long as a voter of an
+     * event is off.
+     */
     void announceFailure(Message.Verdict notice) {
-        if (isMember(notice.dead().peer())) {
+        if (isMember(notice.dead().peer()) && context.hasFixedVoters()) {
+            view().nodes().stream()
+                    .filter(node ->
+                            !context.isSelf(node) && !context.watchlist().isDead(node))
+                    .forEach(node -> context.links().sendUnreliable(node, Links.NODE_GROUP, notice));
+        } else if (isMember(notice.dead().peer())) {
             session.failureNotices().tell(notice);
         }
     }

@@ -123,7 +123,10 @@ final class RingSession implements RingGroup.Listener {
                 Links.RING_GROUP,
                 view.inm(),
                 "installed view " + view.id() + " with " + view.size() + (view.size() == 1 ? " member" : " members"));
-        if (!resuming) { // An earlier process used this view's sequence numbers; they restart with the next view.
+        if (!resuming
+                && !context
+                        .hasFixedVoters()) { // An earlier process used this view's sequence numbers; they restart with
+            // the next view.
             failureNotices.install(view);
         }
         closeLinksToFormerMembers(view);

@@ -35,9 +35,9 @@ final class RingWatch {
     }
 
     void beat() {
-        if (seat.leader() != null && !seat.isManager() && (!auctions.follows() || isSilent(seat.leader()))) {
+        if (!context.hasFixedVoters() && seat.leader() != null && !seat.isManager() && (!auctions.follows() || isSilent(seat.leader()))) {
             beatTo(seat.leader());
-        } else if (isLeaderless()) {
+        } else if (isLeaderless() || context.hasFixedVoters() && seat.view() != null && seat.ring().hasThisNode() && !seat.isManager()) {
             seat.view().nodes().stream().filter(n -> !context.isSelf(n) && !seat.ring().isDead(n.uid())).forEach(this::beatTo);
         }
         askTheDead();
@@ -119,7 +119,9 @@ final class RingWatch {
         RingGroup ring = seat.ring();
         RingView view = seat.view();
         if (view != null && ring.hasThisNode()) {
-            if (seat.isManager()) {
+            if (context.hasFixedVoters()) {
+                view.nodes().forEach(n -> wanted.put(n, "voter of the event"));
+            } else if (seat.isManager()) {
                 view.nodes().stream().filter(n -> !seat.desk().isAnsweredFor(n)).forEach(n -> wanted.put(n, "member of the ring"));
             } else if (ring.leader() != null) {
                 wanted.put(ring.leader(), "INM");

@@ -153,7 +153,7 @@ class EventBackupTest {
         assertThat(desk.contacts().join().byPaddle().get(7).email()).isEqualTo("ada@example.org");
         WebDirectory directory = desk.currentWebDirectory().join();
         assertThat(directory.event().get(EventField.WIFI)).isEqualTo("Hall");
-        assertThat(directory.event().computers()).extracting(Computer::nodes).containsExactly(spare.ids);
+        assertThat(directory.event().computers()).extracting(Computer::nodes).containsExactly(List.of(spare.node));
         assertThat(directory.guestOfToken(card.token())).map(WebGuest::name).contains("Ada");
         assertThat(desk.signIn(7, ShortCode.parse(card.shortCode()).orElseThrow(), "a".repeat(22))
                         .join())
@@ -211,7 +211,7 @@ class EventBackupTest {
 
         SimulatedNode leader = seed % 3 == 1 ? event.world.active(sale) : event.world.manager();
         Laptop failing = laptops.stream()
-                .filter(laptop -> laptop.ids.contains(leader.uid()))
+                .filter(laptop -> laptop.node.equals(leader.uid()))
                 .findFirst()
                 .orElseThrow();
         if (seed % 3 != 0) {

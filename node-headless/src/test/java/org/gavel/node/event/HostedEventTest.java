@@ -3,7 +3,6 @@ package org.gavel.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +23,6 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
@@ -44,8 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("full")
 class HostedEventTest {
     private static final String PROTECTED = "Protected: any one computer may fail";
-    private static final String WITHOUT_DESK_2 =
-            "Desk 2 is off or unreachable: bidding continues, but check-in and payments are paused";
+    private static final String WITHOUT_DESK_2 = "Desk 2 is off or unreachable: bidding is paused";
     private static final long BID_WAIT_MS = 10_000;
     private static final String ALONE = "Runs on this computer only";
 
@@ -129,8 +126,9 @@ class HostedEventTest {
                 .containsExactly("Gala", "CHF");
     }
 
-    @Test
-    void shouldNameTheComputerThatEndsAPauseAfterASecondFailure() {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void shouldContinueWhicheverComputerReturnsAfterASecondFailure(int returning) {
         Laptop first = host(4);
         Laptop second = event.add();
         Laptop third = event.add();
@@ -143,32 +141,12 @@ class HostedEventTest {
         assertThat(takesABid(first)).isFalse();
         Protection atADesk = first.health(List.of(), Uid.NOBODY).protection();
         assertThat(EventSentences.of(atADesk)).isEqualTo("Desk 2 and Desk 3 are off or unreachable: bidding is paused");
-        assertThat(EventSentences.advice(atADesk)).startsWith("Switch on Desk 3,");
+        assertThat(EventSentences.advice(atADesk)).startsWith("Switch on Desk 2 and Desk 3,");
 
-        third.switchOn();
-        first.await("Desk 2 is off or unreachable: bidding continues, but a second failure would pause it");
+        (returning == 2 ? second : third).switchOn();
+        first.await("Desk " + (5 - returning)
+                + " is off or unreachable: bidding continues, but a second failure would pause it");
         assertThat(takesABid(first)).isTrue();
-    }
-
-    /** After the first failure, one of the two computers that are left has the sale's quorum. */
-    @Test
-    void shouldSayThatBiddingContinuesOnTheLastComputerIfItDoes() {
-        List<Boolean> tookBids = new ArrayList<>();
-        for (int last = 0; last < 2; last++) {
-            List<Laptop> laptops = List.of(host(4), event.add(), event.add());
-            laptops.get(0).await(PROTECTED);
-            laptops.get(2).switchOff();
-            event.world.run(30_000);
-            laptops.get(1 - last).switchOff();
-            event.world.run(30_000);
-
-            Laptop survivor = laptops.get(last);
-            Protection said =
-                    survivor.health(List.of(), survivor.computer().id()).protection();
-            tookBids.add(takesABid(survivor));
-            assertThat(said.isBiddingPaused()).isEqualTo(!tookBids.get(last));
-        }
-        assertThat(tookBids).containsExactlyInAnyOrder(true, false);
     }
 
     @Test
@@ -204,22 +182,36 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldStayListedUntilItsLastNodeHasBeenReplaced() {
+    void shouldRunUntilNoGroupCountsOnIt() {
         Laptop first = host(21);
         event.add();
         Laptop third = event.add();
         first.await(PROTECTED);
         first.run(first.plan(third.computer()));
 
-        while (third.nodes().anyMatch(SimulatedNode::isAlive)) {
-            assertThat(first.protection().level()).isNotEqualTo(Protection.Level.PROTECTED);
-            assertThat(third.update()).isEqualTo(ComputerRole.MEMBER);
-            assertThat(event.world.nowMs()).isLessThan(3 * SimulatedEvent.PATIENCE_MS);
-            event.world.run(2_000);
+        while (third.update() != ComputerRole.DESK) {
+            assertThat(first.protection().kind()).isEqualTo(Protection.Kind.HANDING_OVER);
+            assertThat(event.world.nowMs()).isLessThan(SimulatedEvent.PATIENCE_MS);
+            event.world.run(100);
         }
 
+        assertThat(first.process().inside().view().uids()).doesNotContain(third.node);
+        assertThat(event.world.active("lamp-1").inside().auctionGroup().configurations())
+                .noneMatch(configuration -> configuration.contains(third.node));
         assertThat(first.protection().kind()).isEqualTo(Protection.Kind.TWO_COMPUTERS);
-        assertThat(third.handOver()).isEqualTo(ComputerRole.DESK);
+    }
+
+    @Test
+    void shouldRefuseAHandoverThatWouldLeaveNoMajority() {
+        Laptop first = host(22);
+        Laptop second = event.add();
+        Laptop third = event.add();
+        first.await(PROTECTED);
+        third.switchOff();
+        event.world.run(15_000);
+
+        assertThatThrownBy(() -> Removals.plan(first.house, second.computer()).join())
+                .hasMessageContaining("Switch on or remove Desk 3 first");
     }
 
     @Test
@@ -264,10 +256,7 @@ class HostedEventTest {
         assertThat(takesABid(first)).isTrue();
         second.switchOn();
         event.world.run(30_000);
-        second.update();
-        event.world.run(5_000);
-        assertThat(second.computer().name()).isEqualTo(gone.name());
-        first.run(first.plan(second.computer()).forgetting(true));
+        assertThat(first.process().inside().view().uids()).as("it gets no vote").containsExactly(first.node);
         assertThat(second.handOver()).as("it learns of its removal").isEqualTo(ComputerRole.DESK);
         assertThat(second.enrolment.departure()).isEqualTo(Departure.KEEP_COPIES);
         first.await(ALONE);
@@ -330,8 +319,11 @@ class HostedEventTest {
         first.await(PROTECTED);
         Laptop fourth = event.add();
         event.world.run(5_000);
+        long sale = fourth.process().inside().auctionNumber();
         Computer gone = first.computer();
-        List.of(first, second, third).forEach(Laptop::switchOff);
+        List.of(first, second, third, fourth).forEach(Laptop::switchOff);
+        fourth.process().host().loseLog(sale);
+        fourth.switchOn();
         fourth.await("This computer is cut off from the others");
 
         ComputerRemoval removal = fourth.plan(gone);
@@ -349,13 +341,12 @@ class HostedEventTest {
         first.switchOff();
         second.await("Desk 1 is off or unreachable: bidding is paused");
         AuctionHouse operator = second.concurrentClient("");
-        first.ids.forEach(node -> operator.forget(node.toString()));
+        operator.forget(first.node.toString());
         event.world.run(10_000);
 
         second.house.changeEvent(new EventChange.RemoveComputer(first.id)).join();
 
-        assertThat(EventSentences.advice(
-                        second.await("A sale is paused: it was stored on a computer that has been removed")))
+        assertThat(EventSentences.advice(second.await("A sale is paused: too few computers have an intact copy of it")))
                 .contains("gavel-node recover");
     }
 
@@ -366,7 +357,7 @@ class HostedEventTest {
         for (int i = 0; i < urls.size(); i++) {
             laptops.get(i)
                     .house
-                    .announceWebAddress(laptops.get(i).ids.get(0), urls.get(i))
+                    .announceWebAddress(laptops.get(i).node, urls.get(i))
                     .join();
         }
         Laptop first = laptops.get(0);
@@ -443,31 +434,11 @@ class HostedEventTest {
     }
 
     @Test
-    void shouldStartItsNodesAgainIfTheEventFallsSilentDuringAHandover() {
-        event = new SimulatedEvent(20);
-        event.world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        Laptop first = event.add();
-        Laptop second = event.add();
-        second.run(second.plan(first.computer()));
-        while (first.nodes().anyMatch(SimulatedNode::isAlive)) {
-            assertThat(event.world.nowMs()).isLessThan(3 * SimulatedEvent.PATIENCE_MS);
-            event.world.run(2_000);
-            first.update();
-        }
-
-        second.switchOff();
-
-        assertThat(first.update()).isEqualTo(ComputerRole.MEMBER);
-        assertThat(first.nodes()).allMatch(SimulatedNode::isAlive);
-    }
-
-    @Test
     void shouldKeepItsCopiesIfItWasGivenUpInTheMiddleOfItsHandover() {
         Laptop first = host(18);
         Laptop second = event.add();
         Computer leaving = second.computer();
         first.run(first.plan(leaving).forgetting(true));
-        event.world.run(1_000);
         second.update();
         second.switchOff();
         first.await(WITHOUT_DESK_2);
@@ -521,10 +492,8 @@ class HostedEventTest {
     void shouldNameABlockedComputerAndAnOutdatedPrintedAddress() {
         Laptop first = host(12);
         Laptop second = event.add();
-        first.house.announceWebAddress(first.ids.get(0), "http://10.0.0.1:8080").join();
-        second.house
-                .announceWebAddress(second.ids.get(0), "http://10.0.0.2:8080")
-                .join();
+        first.house.announceWebAddress(first.node, "http://10.0.0.1:8080").join();
+        second.house.announceWebAddress(second.node, "http://10.0.0.2:8080").join();
         PrintedAddress.record(first.house, new WebLinks("http://10.0.0.1:8080", ""))
                 .join();
         List<String> both = List.of("http://10.0.0.1:8080", "http://10.0.0.2:8080");
@@ -536,7 +505,7 @@ class HostedEventTest {
                 .startsWith("Phones cannot reach Desk 2.")
                 .contains("Windows Security");
 
-        first.house.announceWebAddress(first.ids.get(0), "http://10.9.9.1:8080").join();
+        first.house.announceWebAddress(first.node, "http://10.9.9.1:8080").join();
         assertThat(problems(first, List.of("http://10.9.9.1:8080", "http://10.0.0.2:8080")))
                 .singleElement()
                 .asString()

@@ -3,14 +3,12 @@ package org.gavel.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRemoval;
@@ -47,7 +45,7 @@ final class SimulatedEvent {
 
     SimulatedEvent(long seed) {
         world = new World(
-                seed, WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(EventNodes.COUNT));
+                seed, WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(1));
         random = new Random(seed);
     }
 
@@ -77,7 +75,7 @@ final class SimulatedEvent {
     /** One computer, with its own key. */
     final class Laptop {
         final Uid id;
-        final List<Uid> ids = new ArrayList<>();
+        final Uid node = new Uid(random.nextLong() | 1);
         final AuctionHouse house;
         final Enrolment enrolment;
         private final IdentityKey key = IdentityKey.make();
@@ -86,13 +84,11 @@ final class SimulatedEvent {
             id = new Uid(number);
             ComputerRole role = number == 1 ? ComputerRole.CREATING : ComputerRole.JOINING;
             useKey();
-            for (int i = 0; i < EventNodes.COUNT; i++) {
-                ids.add(world.startNode(new Uid(random.nextLong() | 1), "laptop-" + number)
-                        .uid());
-            }
+            world.letNodesBootstrap(number == 1);
+            world.startNode(node, "laptop-" + number);
             house = client("");
-            enrolment =
-                    new Enrolment(id, Computer.Platform.WINDOWS, ids, role, "Fair", "€", new PhotoHandover(null, null));
+            enrolment = new Enrolment(
+                    id, Computer.Platform.WINDOWS, List.of(node), role, "Fair", "€", new PhotoHandover(null, null));
         }
 
         private void useKey() {
@@ -117,24 +113,26 @@ final class SimulatedEvent {
                     });
         }
 
-        Stream<SimulatedNode> nodes() {
-            return List.copyOf(world.nodes()).stream().filter(node -> ids.contains(node.uid()));
+        SimulatedNode process() {
+            return world.nodes().stream()
+                    .filter(one -> one.uid().equals(node))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         /** Does what the background service does every few seconds. */
         ComputerRole update() {
             enrolment.check(house).exceptionally(unanswered -> null).join();
-            ids.forEach(node -> set(node, !enrolment.stoppedNodes().contains(node)));
+            if (enrolment.stoppedNodes().contains(node) && process().isAlive()) {
+                process().terminate();
+            }
             return enrolment.role();
         }
 
-        /** Runs the background service until the computer has left the event, or has given that up. */
+        /** Runs the background service until the computer has left the event. */
         ComputerRole handOver() {
             for (int checks = 0; checks < CHECKS_MAX && update() != ComputerRole.DESK; checks++) {
                 world.run(enrolment.pauseMs());
-                if (checks > 0 && !computer().leaving()) {
-                    break;
-                }
             }
             return enrolment.role();
         }
@@ -151,25 +149,13 @@ final class SimulatedEvent {
                     .join();
         }
 
-        private void set(Uid id, boolean on) {
-            useKey();
-            nodes().filter(node -> node.uid().equals(id) && node.isAlive() != on)
-                    .forEach(node -> {
-                        if (on) {
-                            world.restart(node, true, true);
-                        } else {
-                            node.terminate();
-                        }
-                    });
-        }
-
         void switchOff() {
-            nodes().forEach(SimulatedNode::powerOff);
+            process().powerOff();
         }
 
         void switchOn() {
             useKey();
-            nodes().forEach(node -> world.restart(node, true, true));
+            world.restart(process(), true, true);
         }
 
         EventProfile profile() {

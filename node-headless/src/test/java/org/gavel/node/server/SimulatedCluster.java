@@ -240,7 +240,7 @@ final class SimulatedCluster {
 
     private NodeSettings settings(SimulatedHost host, long uid, String name) {
         return new NodeSettings(NAME, new Uid(uid), PersistentState.incarnation(host.store(), host.wallClockMs()), name, lasting ? host.process() : host.process().at(0), heartbeatMs, minFollowers,
-            NodeSettings.FOUNDERS, 0, true, crashHints, bootstraps, eventTitle);
+            NodeSettings.FOUNDERS, 0, true, crashHints, bootstraps, eventTitle, eventTitle != null);
     }
 
     Bidder bidder(String name) {

@@ -13,13 +13,22 @@ import java.util.TreeMap;
  * @param split whether another ring of this cluster has also run auctions
  * @param acceptors the node IDs of each auction's reachable acceptors, by auction ID. An auction is listed only while
  *     the ring is writable, its auctioneer has reported that it takes bids, and that node and a quorum are reachable.
+ * @param settled whether the ring and all sales of an event have the same voters, and none is joining or leaving
+ * @param blocked whether an event's ring cannot elect a manager until a node returns, even if most members are
+ *     reachable
  */
-public record Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors) {
+public record Quorums(
+        boolean writable, boolean split, Map<String, List<String>> acceptors, boolean settled, boolean blocked) {
     /** Stands in where a status says nothing about its groups. */
     public static final Quorums UNKNOWN = new Quorums(false, false, Map.of());
 
     public Quorums {
         acceptors = acceptors == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(acceptors));
+    }
+
+    /** Describes a cluster that is no event, or whose voters are changing. */
+    public Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors) {
+        this(writable, split, acceptors, false, false);
     }
 
     /** Returns the reachable acceptors of an auction, or none if it is not listed. */

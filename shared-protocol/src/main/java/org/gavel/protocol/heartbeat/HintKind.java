@@ -10,6 +10,8 @@ public enum HintKind {
     TOKEN_UNACKNOWLEDGED("it did not acknowledge an election token"),
     /** Another node of the peer's machine was declared dead for its silence. */
     NEIGHBOUR_SILENT("another node of its machine stopped responding"),
+    /** Another voter of an event has asked for an election. */
+    ELECTION_REQUESTED("another member has lost contact with it"),
     /** A client is looking for the peer, which it also does when an answer is overdue. */
     CLIENT_WAITING("a client is waiting for its answer");
 

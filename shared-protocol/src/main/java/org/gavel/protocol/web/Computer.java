@@ -11,10 +11,11 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Worded;
 
 /**
- * A computer that runs nodes for an event. The ring evicts the nodes of one that is off, but the event remembers it.
+ * A computer that stores an event, and has one vote in it whether it is on or off.
  *
  * @param id identifies the computer for as long as it belongs to the event
  * @param name the name that staff see, such as "Desk 2"
+ * @param nodes its node, followed by any of an earlier version that are not retired yet; empty once it has handed over
  * @param departure whether it is handing its replicas over, after which it removes itself
  */
 public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, Departure departure) {
@@ -49,6 +50,20 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
 
     public boolean leaving() {
         return departure != Departure.NONE;
+    }
+
+    /** Returns true if this node is meant to cast the computer's vote. */
+    public boolean votesWith(Uid node) {
+        return !leaving() && nodes.indexOf(node) == 0;
+    }
+
+    Computer withoutNodes(List<Uid> retired) {
+        return new Computer(
+                id,
+                name,
+                platform,
+                nodes.stream().filter(node -> !retired.contains(node)).toList(),
+                departure);
     }
 
     Computer withName(String other) {

@@ -64,7 +64,7 @@ public sealed interface EventChange {
         }
     }
 
-    /** Removes a computer that is off. If it returns, it lists itself as leaving. */
+    /** Removes a computer, which then loses its vote. It stays removed if it returns. */
     record RemoveComputer(Uid id) implements EventChange {
         @Override
         public JsonObject toJson() {

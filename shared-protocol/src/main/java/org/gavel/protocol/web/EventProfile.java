@@ -26,7 +26,7 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
     /** The profile of a cluster that is not a hosted event. */
     public static final EventProfile NONE = new EventProfile(Map.of(), List.of());
 
-    /** Their nodes, four on each, stay well within the size of a ring. */
+    /** Every computer stores every bid, so more would only slow the event down. */
     public static final int COMPUTERS_MAX = 12;
 
     public EventProfile {
@@ -67,6 +67,26 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
         return computers.stream().filter(one -> one.id().equals(id)).findFirst();
     }
 
+    /** Returns true if the node is meant to vote. Until the first computer is listed, every node is. */
+    public boolean isVoter(Uid node) {
+        return !isEvent() || computers.stream().anyMatch(one -> one.votesWith(node));
+    }
+
+    /** Returns the nodes that are listed, but are not meant to vote. */
+    public List<Uid> retiringNodes() {
+        return computers.stream()
+                .flatMap(one -> one.nodes().stream())
+                .filter(node -> !isVoter(node))
+                .toList();
+    }
+
+    /** Returns the profile without those of the nodes that are still retiring. */
+    public EventProfile withRetired(List<Uid> nodes) {
+        List<Uid> retired = retiringNodes().stream().filter(nodes::contains).toList();
+        return new EventProfile(
+                fields, computers.stream().map(one -> one.withoutNodes(retired)).toList());
+    }
+
     /**
      * Returns the changed profile.
      *
@@ -103,7 +123,7 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
         return replacing(known, new Computer(put.id(), name, put.platform(), put.nodes(), put.departure()));
     }
 
-    /** A computer that lists itself as leaving was removed while it was off, and must not be taken for another. */
+    /** In logs before format 14, a computer that was removed while it was off lists itself as leaving. */
     private String nameForReturningComputer() {
         String fresh = nameForNewComputer();
         List<String> removed = get(EventField.REMOVED_WHILE_OFF).lines().toList();

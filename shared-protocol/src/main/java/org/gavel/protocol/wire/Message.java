@@ -108,6 +108,14 @@ public sealed interface Message {
     /** Passes an operator's {@code forget} on to the other members, because any of them may be elected. */
     record Forgotten(NodeRef node) implements Message { }
 
+    /** Asks another voter of an event whether it lacks a leader too. The view and the log ID are the sender's. */
+    record PreVote(long nonce, ViewId view, long logId) implements Message {
+    }
+
+    /** Answers {@link PreVote}. {@code ledEpoch} is the epoch that the sender leads, or 0. */
+    record PreVoteReply(long nonce, boolean granted, long ledEpoch, long logId) implements Message {
+    }
+
     /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
     record Verdict(NodeRef dead, String reason, boolean crashed) implements Message { }
 
@@ -211,13 +219,13 @@ public sealed interface Message {
     /** {@code accepted} false: busy, with {@code reason}. {@code logId} is the acceptor's fresh log. */
     record AssignReply(String auctionId, boolean accepted, String reason, long logId) implements Message { }
 
-    /** An active, once it serves and whenever its group changed: INM, this is my group now. */
+    /** An active, once it serves and whenever its group changed: INM, this is my group now. In an event, {@code voters} lists all acceptors unless they are changing. */
     record ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
-                        long bids, long endsInMs, String state, List<Uid> acceptors, String title) implements Message {
+                        long bids, long endsInMs, String state, List<Uid> acceptors, String title, List<Uid> voters) implements Message {
         /** Creates a report without the present title, which only the auctioneer of a sale gives. */
         public ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
                             long bids, long endsInMs, String state, List<Uid> acceptors) {
-            this(auctionId, epoch, active, members, priceCents, leader, leaderName, bids, endsInMs, state, acceptors, "");
+            this(auctionId, epoch, active, members, priceCents, leader, leaderName, bids, endsInMs, state, acceptors, "", List.of());
         }
     }
 

@@ -68,7 +68,9 @@ public enum MessageType {
     RELAYED(66, Message.Relayed.class),
     FORGOTTEN(67, Message.Forgotten.class),
     FAULT_SURVEY(68, Message.FaultSurvey.class),
-    FAULT_SURVEY_REPLY(69, Message.FaultSurveyReply.class);
+    FAULT_SURVEY_REPLY(69, Message.FaultSurveyReply.class),
+    PRE_VOTE(70, Message.PreVote.class),
+    PRE_VOTE_REPLY(71, Message.PreVoteReply.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];
     private static final ClassValue<MessageType> BY_RECORD = new ClassValue<>() {

@@ -94,10 +94,15 @@ public record ComputerRemoval(
         if (!leaving.isEmpty()) {
             throw new RemovalException(Obstacle.OTHER_LEAVING, leaving);
         }
+        List<Computer> voters = others.stream().filter(presence::isMember).toList();
+        List<Computer> off = voters.stream().filter(one -> !presence.isUp(one)).toList();
+        if (2 * off.size() >= voters.size()) {
+            throw new RemovalException(Obstacle.PAUSED, off);
+        }
         return new ComputerRemoval(Kind.HAND_OVER, chosen);
     }
 
-    /** A computer that the ring has evicted can stay. It may even be on, and waiting for the ring to admit it. */
+    /** A computer without a vote can stay. It may even be on, and waiting for the ring to admit it. */
     private static ComputerRemoval giveUp(Presence presence, List<Computer> off, Computer chosen, StrandedSales sales) {
         List<Computer> awaited = off.stream()
                 .filter(one ->

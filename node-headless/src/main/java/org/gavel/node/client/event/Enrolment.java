@@ -6,26 +6,24 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.ClusterListing;
 
 /**
- * Keeps this computer's entry in the event's profile true, and hands its replicas over when staff remove it. On the
- * computer that created the event, it first gives the ring the title and the currency.
+ * Lists this computer in the event's profile, which gives it its vote, and takes it off the list once it has handed
+ * over. On the computer that created the event, it first gives the ring the title and the currency.
  *
  * <p>Its owner repeats three steps until the role is that of a desk. It calls {@link #check} and awaits the result,
  * which may be a failure. It then saves the role, the title and the currency, and runs all nodes but the
  * {@link #stoppedNodes}. Last, it waits for {@link #pauseMs}.
  */
 public final class Enrolment {
-    /** A manager and three nodes, which serve all sales, let one computer work alone. */
-    public static final int NODES_PER_COMPUTER = 4;
 
     private static final long JOINING_PAUSE_MS = 200;
     private static final long MEMBER_PAUSE_MS = 2_000;
@@ -42,13 +40,17 @@ public final class Enrolment {
     private String title;
     private String currency;
     private long checks;
-    /** The handover in progress, or null. */
-    private Handover handover;
+    private boolean listed;
+    private List<Uid> retired = List.of();
 
-    /** What staff have asked for, once the event has replaced all nodes of this computer. */
+    /** What staff have asked for, once the other computers have everything that this one has. */
     private Departure departure = Departure.KEEP_COPIES;
 
-    /** Continues from what the computer has saved. */
+    /**
+     * Continues from what the computer has saved.
+     *
+     * @param nodes its node, followed by any that an earlier version has left
+     */
     public Enrolment(
             Uid id,
             Computer.Platform platform,
@@ -88,8 +90,9 @@ public final class Enrolment {
         return photosStuck;
     }
 
+    /** Returns the nodes that no group will ever need again. */
     public List<Uid> stoppedNodes() {
-        return role == ComputerRole.DESK ? nodes : handover == null ? List.of() : handover.stoppedNodes();
+        return role == ComputerRole.DESK ? nodes : retired;
     }
 
     public long pauseMs() {
@@ -99,18 +102,17 @@ public final class Enrolment {
     /** Does what is due. It may be repeated after any failure, also with another client. */
     public CompletableFuture<Void> check(AuctionHouse house) {
         return switch (role) {
-            case CREATING, JOINING -> house.status().thenCompose(status -> enrol(house, new Presence(status)));
-            case MEMBER -> handover == null ? checkEntry(house) : handOver(house);
+            case CREATING -> house.status().thenCompose(status -> create(house, new Presence(status)));
+            case JOINING -> correctEntry(house);
+            case MEMBER -> checkEntry(house);
             case DESK -> completedFuture(null);
         };
     }
 
-    private CompletableFuture<Void> enrol(AuctionHouse house, Presence presence) {
-        if (!nodes.stream().allMatch(presence::isUp)) {
-            return completedFuture(null);
-        }
-        CompletableFuture<Void> described = role == ComputerRole.CREATING ? describe(house) : completedFuture(null);
-        return described.thenCompose(nothing -> list(house, Departure.NONE)).thenRun(() -> role = ComputerRole.MEMBER);
+    private CompletableFuture<Void> create(AuctionHouse house, Presence presence) {
+        return presence.isUp(nodes.get(0))
+                ? describe(house).thenCompose(nothing -> list(house)).thenRun(() -> role = ComputerRole.MEMBER)
+                : completedFuture(null);
     }
 
     private CompletableFuture<Void> describe(AuctionHouse house) {
@@ -121,28 +123,21 @@ public final class Enrolment {
                 .thenCompose(ledger -> house.changeEvent(new EventChange.SetField(EventField.CURRENCY, currency)));
     }
 
-    private CompletableFuture<Void> list(AuctionHouse house, Departure way) {
-        return house.changeEvent(new EventChange.PutComputer(id, platform, nodes, way));
+    private CompletableFuture<Void> list(AuctionHouse house) {
+        return house.changeEvent(new EventChange.PutComputer(id, platform, nodes));
     }
 
-    /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */
     private CompletableFuture<Void> checkEntry(AuctionHouse house) {
         return house.webDirectory().thenCompose(directory -> {
-            if (ownEntry(directory.event()).filter(own -> !own.leaving()).isPresent()) {
-                return checks++ % CHECKS_PER_COPY == 0
-                        ? copyDescription(house, directory.event())
-                        : completedFuture(null);
+            Optional<Computer> own = directory.event().computer(id).filter(entry -> entry.votesWith(nodes.get(0)));
+            if (own.isEmpty()) {
+                return correctEntry(house);
             }
-            return house.status()
-                    .thenCompose(status -> status.quorums().writable()
-                            ? house.currentWebDirectory().thenCompose(current -> correctEntry(house, current.event()))
-                            : completedFuture(null));
+            retired = nodes.stream()
+                    .filter(node -> retired.contains(node) || !own.get().nodes().contains(node))
+                    .toList();
+            return checks++ % CHECKS_PER_COPY == 0 ? copyDescription(house, directory.event()) : completedFuture(null);
         });
-    }
-
-    /** Returns this computer's entry if it has the right nodes. */
-    private Optional<Computer> ownEntry(EventProfile profile) {
-        return profile.computer(id).filter(listed -> listed.nodes().equals(nodes));
     }
 
     /** Updates the title and the currency that this computer shows while the event is stopped. */
@@ -153,55 +148,49 @@ public final class Enrolment {
                         ledger -> title = ClusterListing.asTitle(ledger.title()).orElse(title));
     }
 
-    private CompletableFuture<Void> correctEntry(AuctionHouse house, EventProfile profile) {
-        if (profile.isEvent() && ownEntry(profile).isEmpty()) {
-            // A computer that was removed while it was off has members in the ring again, so it has to hand over too.
-            return list(house, profile.computer(id).map(Computer::departure).orElse(Departure.KEEP_COPIES));
+    /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */
+    private CompletableFuture<Void> correctEntry(AuctionHouse house) {
+        return house.status()
+                .thenApply(Presence::new)
+                .thenCompose(presence -> presence.isWritable()
+                        ? house.currentWebDirectory().thenCompose(directory -> correctEntry(house, presence, directory))
+                        : completedFuture(null));
+    }
+
+    private CompletableFuture<Void> correctEntry(AuctionHouse house, Presence presence, WebDirectory directory) {
+        EventProfile profile = directory.event();
+        Computer own = profile.computer(id).orElse(null);
+        if (!profile.isEvent()) {
+            return completedFuture(null);
         }
-        if (ownEntry(profile).filter(Computer::leaving).isPresent()) {
-            handover = new Handover(nodes);
+        if (own == null && role == ComputerRole.JOINING && !listed) {
+            return list(house).thenRun(() -> listed = true);
+        }
+        listed = true;
+        if (own == null) {
+            return nodes.stream().anyMatch(presence::isMember)
+                    ? completedFuture(null)
+                    : leave(house, directory, departure);
+        } else if (own.leaving() && profile.computers().size() > 1) {
+            return own.nodes().isEmpty() ? leave(house, directory, own.departure()) : completedFuture(null);
+        } else if (!own.votesWith(nodes.get(0))) {
+            return list(house); // The node has a new ID, or no computer is left to hand over to.
+        } else if (presence.isUp(nodes.get(0))) {
+            role = ComputerRole.MEMBER;
         }
         return completedFuture(null);
     }
 
-    /** Staff may have given this computer up while it could not hear them, and then the event no longer lists it. */
-    private CompletableFuture<Void> leave(AuctionHouse house) {
-        return house.currentWebDirectory()
-                .thenCompose(directory -> {
-                    departure = directory
-                            .event()
-                            .computer(id)
-                            .map(Computer::departure)
-                            .orElse(Departure.KEEP_COPIES);
-                    return photos.run(directory, id);
-                })
-                .thenCompose(handedOver -> {
-                    photosStuck = !handedOver && departure != Departure.KEEP_COPIES;
-                    return photosStuck
-                            ? completedFuture(null)
-                            : house.changeEvent(new EventChange.RemoveComputer(id))
-                                    .thenRun(() -> role = ComputerRole.DESK);
-                });
-    }
-
-    private CompletableFuture<Void> handOver(AuctionHouse house) {
-        // The stopped nodes may be the only ones that are left to answer.
-        CompletableFuture<ClusterStatus> answer = house.status().whenComplete((status, failure) -> {
-            if (failure != null) {
-                handover = null;
+    /** A computer that keeps its copies offers its photos too, but does not wait until they are taken. */
+    private CompletableFuture<Void> leave(AuctionHouse house, WebDirectory directory, Departure way) {
+        retired = nodes;
+        return photos.run(directory, id).thenCompose(handedOver -> {
+            photosStuck = !handedOver && way != Departure.KEEP_COPIES;
+            if (photosStuck) {
+                return completedFuture(null);
             }
-        });
-        return answer.thenCompose(status -> switch (handover.check(new Presence(status))) {
-            case UNDER_WAY -> completedFuture(null);
-            case COMPLETE -> leave(house);
-            case INTERRUPTED -> {
-                handover = null;
-                yield completedFuture(null);
-            }
-            case IMPOSSIBLE -> {
-                handover = null;
-                yield list(house, Departure.NONE);
-            }
+            departure = way;
+            return house.changeEvent(new EventChange.RemoveComputer(id)).thenRun(() -> role = ComputerRole.DESK);
         });
     }
 }

@@ -16,8 +16,6 @@ import org.gavel.protocol.web.EventProfile;
 
 /** Reads from a cluster's status which nodes, computers and sales of an event are working. */
 record Presence(ClusterStatus status) {
-    /** A sale has this many acceptors, and needs two of them. */
-    static final int ACCEPTORS = 3;
 
     boolean isWritable() {
         return status.quorums().writable();
@@ -25,7 +23,9 @@ record Presence(ClusterStatus status) {
 
     /** Returns true if the ring is writable, or has enough reachable members to elect a manager. */
     boolean hasMajority() {
-        return isWritable() || 2 * missing().size() < status.nodes().size();
+        return isWritable()
+                || !status.quorums().blocked()
+                        && 2 * missing().size() < status.nodes().size();
     }
 
     boolean isUp(Uid node) {
@@ -38,6 +38,11 @@ record Presence(ClusterStatus status) {
 
     boolean isMember(Uid node) {
         return status.nodes().stream().anyMatch(member -> id(member).equals(node));
+    }
+
+    /** Returns true if the ring counts the computer, whether or not it is on. */
+    boolean isMember(Computer computer) {
+        return computer.nodes().stream().anyMatch(this::isMember);
     }
 
     /** Returns the members of the ring that are not reachable. */
@@ -62,13 +67,13 @@ record Presence(ClusterStatus status) {
     }
 
     /**
-     * Returns the listed computers, followed by any others that a ring without a majority is waiting for. A computer's
-     * nodes join the ring before it can list itself, so it may fail in between.
+     * Returns the listed computers, followed by any others that a paused event is waiting for. A removed computer loses
+     * its vote only a moment after it is unlisted.
      */
     List<Computer> computers(EventProfile profile) {
         List<Computer> all = new ArrayList<>(profile.computers());
         Map<MachineId, List<Uid>> unlisted = new LinkedHashMap<>();
-        for (NodeInfo node : hasMajority() ? List.<NodeInfo>of() : missing()) {
+        for (NodeInfo node : hasMajority() && !isAnySalePaused() ? List.<NodeInfo>of() : missing()) {
             if (all.stream().noneMatch(computer -> computer.nodes().contains(id(node)))) {
                 unlisted.computeIfAbsent(machine(node), machine -> new ArrayList<>())
                         .add(id(node));
@@ -98,43 +103,35 @@ record Presence(ClusterStatus status) {
         return sales().stream().anyMatch(Presence::isPaused);
     }
 
-    /** Only a replica can report a pause, and a new manager has no reports yet, so the members are counted too. */
     static boolean isPaused(AuctionInfo sale) {
-        return sale.standsStill()
-                || sale.status() == AuctionStatus.PAUSED
-                || sale.active() == null && sale.followersOrNone().size() < ACCEPTORS;
+        return sale.standsStill() || sale.status() == AuctionStatus.PAUSED;
     }
 
-    /** Returns true if the sale is known to have a quorum. One that was recovered may have a single acceptor. */
+    /** Returns true if none of the sale's acceptors is reachable. */
+    static boolean hasNoAcceptor(AuctionInfo sale) {
+        return sale.standsStill() && sale.copies().here() == 0;
+    }
+
+    /** Returns true if the sale is known to have a quorum. */
     boolean hasQuorum(AuctionInfo sale) {
         return !status.quorums().acceptorsOf(sale).isEmpty();
     }
 
-    /** Returns true if the sale has reachable members, but is not known to have a quorum. */
-    boolean isInDoubt(AuctionInfo sale) {
-        boolean isRunning = isWritable()
-                ? hasQuorum(sale)
-                : sale.status() == AuctionStatus.RUNNING
-                        && sale.followersOrNone().size() >= ACCEPTORS - 1;
-        return !isRunning && (sale.active() != null || !sale.followersOrNone().isEmpty());
-    }
-
-    /** Returns true if a sale is paused, and none of the nodes that it is waiting for is in the ring. */
+    /** Returns true if a sale is paused, and has no acceptor left or waits only for nodes outside the ring. */
     boolean isAnySaleStranded() {
         return sales().stream()
-                .anyMatch(sale -> sale.standsStill()
-                        ? status.nodes().stream()
+                .filter(AuctionInfo::standsStill)
+                .anyMatch(sale -> hasNoAcceptor(sale)
+                        || status.nodes().stream()
                                 .map(NodeInfo::name)
-                                .noneMatch(sale.copies().missing()::contains)
-                        : sale.active() == null
-                                && sale.followersOrNone().size() < ACCEPTORS - 1
-                                && missing().isEmpty());
+                                .noneMatch(sale.copies().missing()::contains));
     }
 
-    /** Returns true if every sale is known to have at least this many reachable acceptors. */
-    boolean hasAcceptors(int count) {
-        return sales().stream()
-                .allMatch(sale -> status.quorums().acceptorsOf(sale).size() >= count);
+    /** Returns true if every group has all members as its voters, and keeps its quorum without any one machine. */
+    boolean canSpareAnyMachine() {
+        return status.quorums().settled()
+                && sales().stream().allMatch(this::hasQuorum)
+                && status.machineRisks().isEmpty();
     }
 
     private static Uid id(NodeInfo node) {

@@ -1,7 +1,6 @@
 package org.gavel.node.client.event;
 
 import java.util.List;
-import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
@@ -11,12 +10,10 @@ import org.gavel.protocol.wire.Worded;
  * Says whether an event takes bids, and which failures it survives.
  *
  * @param computers the computers that the kind is about
- * @param awaited those of them that should be switched on
  * @param afterBidding whether all sales have ended, so that a failure affects only the checkout
  * @param photos how far the photos have been copied
  */
-public record Protection(
-        Kind kind, List<Computer> computers, List<Computer> awaited, boolean afterBidding, PhotoCopies photos) {
+public record Protection(Kind kind, List<Computer> computers, boolean afterBidding, PhotoCopies photos) {
     /** An event survives the loss of any one computer if it runs on this many. */
     public static final int COMPUTERS_MIN = 3;
 
@@ -45,6 +42,8 @@ public record Protection(
         PAGES_BLOCKED(Level.UNPROTECTED),
         /** There are enough computers, but the replicas or the photos are not spread over them yet. */
         COPYING(Level.UNPROTECTED),
+        /** The computers are listed, but have no vote until they have caught up. */
+        JOINING(Level.UNPROTECTED),
         TWO_COMPUTERS(Level.UNPROTECTED),
         ONLY_HERE(Level.UNPROTECTED),
         /** The event runs on the named computer alone, and this one is a desk. */
@@ -55,11 +54,10 @@ public record Protection(
         HANDING_OVER(Level.DEGRADED),
         /** The computers are off. Bidding continues, but the next failure may pause it. */
         VULNERABLE(Level.DEGRADED),
-        /** The computers are off. The sales take bids, but the ring records nothing. */
-        ONLY_BIDDING(Level.PAUSED),
+
         /** The computers are off, and nobody can bid. */
         BIDDING_PAUSED(Level.PAUSED),
-        /** All computers are on, but a sale is waiting for one that has been removed. */
+        /** All computers are on, but too few of them have a sale's log. */
         SALE_STRANDED(Level.PAUSED),
         /** Enough computers are on, and they are electing their leaders. */
         RECONNECTING(Level.PAUSED),
@@ -77,13 +75,9 @@ public record Protection(
         }
     }
 
-    private Protection(Kind kind, List<Computer> computers, List<Computer> awaited) {
-        this(kind, computers, awaited, false, PhotoCopies.NONE);
-    }
-
-    /** Returns a state in which all the named computers are awaited. */
+    /** Returns a state that names computers. */
     public static Protection of(Kind kind, List<Computer> computers) {
-        return new Protection(kind, computers, computers);
+        return new Protection(kind, computers, false, PhotoCopies.NONE);
     }
 
     /** Returns a state that names no computer. */
@@ -95,9 +89,9 @@ public record Protection(
         return kind.level;
     }
 
-    /** Returns true if nobody can bid here. The level is also {@code PAUSED} while only the checkout has stopped. */
+    /** Returns true if nobody can bid here. */
     public boolean isBiddingPaused() {
-        return level() == Level.PAUSED && kind != Kind.ONLY_BIDDING;
+        return level() == Level.PAUSED;
     }
 
     /**
@@ -109,27 +103,25 @@ public record Protection(
     static Protection judge(
             Presence presence, List<Computer> computers, List<Computer> withoutPage, PhotoCopies photos, Uid own) {
         Protection found = classify(presence, computers, withoutPage, photos, own);
-        return new Protection(found.kind, found.computers, found.awaited, presence.haveAllSalesEnded(), photos);
+        return new Protection(found.kind, found.computers, presence.haveAllSalesEnded(), photos);
     }
 
     private static Protection classify(
             Presence presence, List<Computer> computers, List<Computer> withoutPage, PhotoCopies photos, Uid own) {
         List<Computer> on = computers.stream().filter(presence::isUp).toList();
-        List<Computer> off = computers.stream().filter(one -> !on.contains(one)).toList();
+        List<Computer> off = computers.stream()
+                .filter(one -> !on.contains(one) && !one.nodes().isEmpty())
+                .toList();
         if (!presence.isWritable() || presence.isAnySalePaused()) {
             return paused(presence, on, off, own);
         }
-        List<Computer> leaving = on.stream().filter(Computer::leaving).toList();
-        if (!leaving.isEmpty()) {
-            return new Protection(Kind.HANDING_OVER, leaving, List.of());
+        List<Computer> failed = off.stream().filter(presence::isMember).toList();
+        List<Computer> leaving = computers.stream().filter(Computer::leaving).toList();
+        if (!leaving.isEmpty() && failed.isEmpty()) {
+            return of(Kind.HANDING_OVER, leaving);
         }
-        // A leaving computer stays listed for a few seconds after it has stopped its last node.
-        List<Computer> failed = off.stream()
-                .filter(one -> !one.leaving() || presence.missing(one).size() > 1)
-                .toList();
-        // The nodes of an unlisted computer do not count, because it is about to leave if it is not about to join.
         int machines = Math.min(presence.machines().size(), on.size());
-        if (machines >= COMPUTERS_MIN && hasNoRisk(presence)) {
+        if (machines >= COMPUTERS_MIN && presence.canSpareAnyMachine()) {
             List<Computer> blocked = on.stream().filter(withoutPage::contains).toList();
             if (!blocked.isEmpty() && on.size() - blocked.size() < PAGES_MIN) {
                 return of(Kind.PAGES_BLOCKED, blocked);
@@ -139,13 +131,10 @@ public record Protection(
             }
             return of(failed.isEmpty() ? Kind.PROTECTED : Kind.STILL_PROTECTED, failed);
         }
-        return failed.isEmpty() ? unprotected(machines, on, own) : of(Kind.VULNERABLE, failed);
-    }
-
-    /** The status lists no risk for a sale whose acceptors are unknown or already too few, so they are counted here. */
-    private static boolean hasNoRisk(Presence presence) {
-        return presence.hasAcceptors(Presence.ACCEPTORS)
-                && presence.status().machineRisks().isEmpty();
+        if (!failed.isEmpty()) {
+            return of(Kind.VULNERABLE, failed);
+        }
+        return off.isEmpty() ? unprotected(machines, on, own) : of(Kind.JOINING, off);
     }
 
     private static Protection unprotected(int machines, List<Computer> on, Uid own) {
@@ -154,7 +143,7 @@ public record Protection(
         }
         return on.isEmpty() || on.stream().anyMatch(one -> one.id().equals(own))
                 ? of(Kind.ONLY_HERE)
-                : new Protection(Kind.ONLY_THERE, on, List.of());
+                : of(Kind.ONLY_THERE, on);
     }
 
     private static Protection paused(Presence presence, List<Computer> on, List<Computer> off, Uid own) {
@@ -166,23 +155,9 @@ public record Protection(
         }
         // One silent computer may simply be off, unless this one has no network at all.
         boolean isAlone = on.size() == 1 && on.get(0).id().equals(own);
-        if (isAlone
-                && !takesBids(presence)
-                && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
+        if (isAlone && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
             return of(Kind.CUT_OFF);
         }
-        // A computer that the ring has evicted has no current replica, so it cannot restore the ring's quorum.
-        List<Computer> counted =
-                off.stream().filter(one -> !presence.missing(one).isEmpty()).toList();
-        return new Protection(
-                takesBids(presence) ? Kind.ONLY_BIDDING : Kind.BIDDING_PAUSED,
-                off,
-                presence.isWritable() || counted.isEmpty() ? off : counted);
-    }
-
-    /** A sale needs only two of its own acceptors, so it may outlast the ring's quorum. */
-    private static boolean takesBids(Presence presence) {
-        return !presence.sales().isEmpty()
-                && presence.sales().stream().allMatch(sale -> sale.status() == AuctionStatus.RUNNING);
+        return of(Kind.BIDDING_PAUSED, off);
     }
 }

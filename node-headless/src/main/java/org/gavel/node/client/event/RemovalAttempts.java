@@ -61,13 +61,19 @@ final class RemovalAttempts {
     private CompletableFuture<Void> attempt() {
         return switch (removal.kind()) {
             case HAND_OVER -> house.currentWebDirectory().thenCompose(directory -> markAsLeaving(directory.event()));
-            case UNLIST -> unlist();
+            case UNLIST -> unlist().thenCompose(nothing -> writable()).thenAccept(this::requireVoteGone);
             case GIVE_UP ->
                 house.status()
                         .thenCompose(status -> forget(new Presence(status)))
                         .thenCompose(nothing -> continueSales())
                         .thenCompose(nothing -> unlist());
         };
+    }
+
+    private void requireVoteGone(Presence presence) {
+        if (removal.computers().stream().anyMatch(presence::isMember)) {
+            throw new NoAnswerException("the computer still has its vote");
+        }
     }
 
     /** The computer may have left while the user was reading the question, and must not be listed again. */
@@ -93,7 +99,7 @@ final class RemovalAttempts {
                 .thenCompose(before -> StrandedSales.find(house, timer))
                 .thenCompose(found -> house.currentWebDirectory()
                         .thenCompose(directory -> writable().thenCompose(presence -> {
-                            // The ring cancels a sale as soon as all its nodes are forgotten.
+                            // An earlier attempt may have cancelled a sale.
                             lost = Stream.concat(
                                             removal.sales().lost().stream().filter(presence::hasEnded),
                                             found.lost().stream())
@@ -132,6 +138,9 @@ final class RemovalAttempts {
             if (!isAnotherOff || confirmed.isPresent()) {
                 done = done.thenCompose(nothing -> recover(replica));
             }
+        }
+        for (AuctionInfo sale : isAnotherOff ? List.<AuctionInfo>of() : found.lost()) {
+            done = done.thenCompose(nothing -> house.release(sale.itemId()));
         }
         return done;
     }

@@ -13,11 +13,11 @@ public final class RemovalException extends RuntimeException {
         ONLY_COMPUTER,
         /** The named computer is leaving, and only one may at a time. */
         OTHER_LEAVING,
-        /** The event is waiting for the named computers, so a running one cannot hand over. */
+        /** The named computers are off, and the others would be no majority. */
         PAUSED,
         /** The event is electing a leader, so it is not known yet what the removal would cost. */
         RECONNECTING,
-        /** A sale is waiting for a computer that has been removed, so a running one cannot hand over. */
+        /** A sale has lost its quorum for good, so a running one cannot hand over. */
         SALE_STRANDED,
         /** The removal was confirmed, but the event did not complete it in time. */
         UNFINISHED

@@ -37,7 +37,8 @@ public record StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> 
             List<AuctionInfo> others = presence.sales().stream()
                     .filter(sale -> replicas.stream().noneMatch(replica -> isOf(replica, sale)))
                     .toList();
-            if (look < LOOKS_MAX && others.stream().anyMatch(presence::isInDoubt)) {
+            if (look < LOOKS_MAX
+                    && others.stream().anyMatch(sale -> !presence.hasQuorum(sale) && !Presence.hasNoAcceptor(sale))) {
                 return timer.apply(PAUSE_MS).thenCompose(nothing -> find(house, timer, look + 1));
             }
             // The surviving part of the ring may be older than a sale, and cannot continue one that it does not know.
@@ -45,7 +46,7 @@ public record StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> 
                     replicas.stream()
                             .filter(replica -> presence.sales().stream().anyMatch(sale -> isOf(replica, sale)))
                             .toList(),
-                    others.stream().filter(Presence::isPaused).toList()));
+                    others.stream().filter(Presence::hasNoAcceptor).toList()));
         }));
     }
 

@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.NodeContext;
@@ -108,7 +109,12 @@ final class ClusterReporter {
 
     private Quorums quorums() {
         if (!health.isManagerWithQuorum()) {
-            return new Quorums(false, false, Map.of());
+            return new Quorums(
+                    false,
+                    false,
+                    Map.of(),
+                    false,
+                    context.hasFixedVoters() && !current.ring().group().isQuorumReachable());
         }
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
@@ -126,7 +132,12 @@ final class ClusterReporter {
                                 .toList());
             }
         }
-        return new Quorums(true, current.manager().otherRings().splitNotice() != null, acceptors);
+        return new Quorums(
+                true,
+                current.manager().otherRings().splitNotice() != null,
+                acceptors,
+                context.hasFixedVoters() && current.manager().voters().areSettled(),
+                false);
     }
 
     private List<NodeRef> reachableAcceptors(Message.ActiveReport report) {
@@ -151,7 +162,8 @@ final class ClusterReporter {
                         reachable.stream()
                                 .filter(node -> auction.group().contains(node.uid()))
                                 .toList(),
-                        reachableAcceptors(report)));
+                        reachableAcceptors(report),
+                        context.hasFixedVoters() ? current.view().size() : AuctionGroup.ACCEPTORS));
             }
         }
         List<NodeRef> idle =
@@ -255,7 +267,7 @@ final class ClusterReporter {
         String state = auctioneer == null
                 ? AuctionStatus.ELECTING.word()
                 : report == null ? AuctionStatus.RUNNING.word() : report.state();
-        String notice = auctioneer != null && followers.size() < 2
+        String notice = auctioneer != null && !context.hasFixedVoters() && followers.size() < 2
                 ? "no fault tolerance: " + (followers.isEmpty() ? "no followers" : "only 1 follower")
                 : null;
         return new AuctionInfo(

@@ -25,8 +25,9 @@ final class MachineRisks {
      *
      * @param members its reachable members
      * @param acceptors its reachable acceptors
+     * @param size the number of its acceptors, reachable or not
      */
-    record Auction(String id, List<NodeRef> members, List<NodeRef> acceptors) {}
+    record Auction(String id, List<NodeRef> members, List<NodeRef> acceptors, int size) {}
 
     private final Function<NodeRef, MachineId> machineOf;
     private final int ringSize;
@@ -63,7 +64,7 @@ final class MachineRisks {
         for (MachineId machine : byMachine.keySet()) {
             boolean stopsRing = losesQuorum(reachable, ringSize, machine);
             List<Auction> stopped = auctions.stream()
-                    .filter(auction -> losesQuorum(auction.acceptors(), AuctionGroup.ACCEPTORS, machine))
+                    .filter(auction -> losesQuorum(auction.acceptors(), auction.size(), machine))
                     .toList();
             if (byMachine.size() > 1 && (stopsRing || !stopped.isEmpty())) {
                 risks.add(describe(machine, stopsRing, stopped));

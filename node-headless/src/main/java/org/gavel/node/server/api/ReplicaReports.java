@@ -147,7 +147,9 @@ public final class ReplicaReports {
                 .orElseGet(() -> isUnreachable(auction)
                         ? new Message.CopyReport(
                                 auction.auctionId(),
-                                auction.group().acceptors().size(),
+                                context.hasFixedVoters()
+                                        ? auction.group().members().size()
+                                        : auction.group().acceptors().size(),
                                 auction.group().members(),
                                 0,
                                 "",
@@ -158,8 +160,14 @@ public final class ReplicaReports {
     }
 
     private boolean isUnreachable(DirectoryEntry auction) {
-        boolean served = auctions.byAuctionId(auction.auctionId()) != null;
-        return !served
+        AuctionGroup own = auctions.byAuctionId(auction.auctionId());
+        if (context.hasFixedVoters() && health.isManagerWithQuorum()) {
+            // Every member is listed, whether or not it has a replica.
+            return (own == null || own.group().configurations().isEmpty())
+                    && auction.stage() == AuctionStage.RUNNING
+                    && !current.desk().hasRecentReport(auction.auctionId());
+        }
+        return own == null
                 && !auction.group().members().isEmpty()
                 && auction.group().members().stream()
                         .allMatch(m -> context.isSelf(m)

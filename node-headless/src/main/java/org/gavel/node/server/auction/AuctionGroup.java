@@ -86,7 +86,9 @@ public final class AuctionGroup {
         results = new ResultReporter(context, replica, directory, node::inm, election::isLedByAnother);
         retirement = new Retirement(context, replica, directory, election::auctioneer);
         lookups = new PendingLookups(context, number, terms.auctionId(), election::auctioneer, node::inm);
-        FollowerReplacement replacement = new FollowerReplacement(context, node, replica, roster, directory);
+        Staffing replacement = context.hasFixedVoters()
+                ? new SaleVoters(context, node, replica, roster, directory, election)
+                : new FollowerReplacement(context, node, replica, roster, directory);
         auctioneer = new Auctioneer(
                 context, node, replica, roster, directory, replacement, heartbeats, results, reachable, lookups);
     }
@@ -328,10 +330,21 @@ public final class AuctionGroup {
         }
         switch (message.type()) {
             case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE -> election.onMessage(from, message);
+            case PRE_VOTE -> onPreVote(sender, (Message.PreVote) message);
+            case PRE_VOTE_REPLY -> election.onPreVoteReply(sender, (Message.PreVoteReply) message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
             case ATTACH, SUBMIT, DELIVERED_UP_TO, REPLACEMENT -> auctioneer.onMessage(sender, message);
             default -> log.onMessage(from, sender, message);
         }
+    }
+
+    private void onPreVote(NodeRef sender, Message.PreVote question) {
+        if (isLedBy(sender)) {
+            failOver(sender + " is no longer the auctioneer");
+            node.onChanged();
+        }
+        election.catchUpWith(question.view());
+        election.onPreVote(sender, question, auctioneer());
     }
 
     /** Handles a client that is looking for the auctioneer while this node is not it. */
@@ -490,6 +503,11 @@ public final class AuctionGroup {
         @Override
         public long graceMs() {
             return context.watchlist().graceMs();
+        }
+
+        @Override
+        public boolean survivesLostLog() {
+            return context.hasFixedVoters();
         }
 
         @Override

@@ -54,7 +54,7 @@ public final class Auctioneer {
     private final AuctionClock clock;
     private final Roster roster;
     private final DirectoryView directory;
-    private final FollowerReplacement replacement;
+    private final Staffing replacement;
     private final HeartbeatSender heartbeats;
     private final ResultReporter results;
     private final ReachableReplicas reachable;
@@ -80,6 +80,7 @@ public final class Auctioneer {
     private NodeRef reportedTo;
 
     private List<Uid> reportedAcceptors = List.of();
+    private List<Uid> reportedVoters = List.of();
 
     private boolean serving;
     private boolean proposedClose;
@@ -94,7 +95,7 @@ public final class Auctioneer {
             AuctionReplica replica,
             Roster roster,
             DirectoryView directory,
-            FollowerReplacement replacement,
+            Staffing replacement,
             HeartbeatSender heartbeats,
             ResultReporter results,
             ReachableReplicas reachable,
@@ -423,6 +424,7 @@ public final class Auctioneer {
         trace.onDelivered(entry);
         if (entry.kind() != LogEntry.Kind.COMMAND) {
             replacement.reconfigureIfNeeded();
+            reportVotersIfChanged();
         }
         if (isRunning()) {
             boolean own =
@@ -478,6 +480,7 @@ public final class Auctioneer {
 
     void onFollowerLost(NodeRef follower) {
         replacement.onLost(follower);
+        reportVotersIfChanged();
     }
 
     void onCaughtUp(NodeRef learner) {
@@ -507,9 +510,7 @@ public final class Auctioneer {
         if (replica.isOver() && !directory.isSettled()) {
             results.sendIfDue();
         } else {
-            replacement.removeReplacedMembers();
-            replacement.requestNodesIfNeeded();
-            replacement.reconfigureIfNeeded();
+            replacement.review();
         }
         onRingChanged();
     }
@@ -519,6 +520,9 @@ public final class Auctioneer {
         if (serving) {
             blockedMaximums.check();
             ledgerCopy.check();
+            if (reportVotersIfChanged()) {
+                replacement.review();
+            }
         }
     }
 
@@ -548,9 +552,25 @@ public final class Auctioneer {
 
     /** The manager judges from the acceptors which failures the auction survives, so it must not rely on old ones. */
     void onConfiguration() {
-        if (serving && !reportedAcceptors.containsAll(replacement.livingAcceptors())) {
+        if (serving && !reportedAcceptors.containsAll(livingAcceptors())) {
             reportToManager();
         }
+    }
+
+    /** Returns the acceptors of the committed configuration that are alive and have their replica. */
+    private List<Uid> livingAcceptors() {
+        return log.committedConfiguration().acceptors().stream()
+                .filter(a -> roster.isLiving(a.node().peer()) && !roster.isLost(a))
+                .map(a -> a.node().uid())
+                .toList();
+    }
+
+    private boolean reportVotersIfChanged() {
+        boolean isChanged = !reportedVoters.equals(replacement.settledVoters());
+        if (isChanged) {
+            reportToManager();
+        }
+        return isChanged;
     }
 
     private void reportToManager() {
@@ -567,7 +587,8 @@ public final class Auctioneer {
         NodeRef manager = node.inm();
         if (manager != null) {
             reportedTo = manager;
-            reportedAcceptors = replacement.livingAcceptors();
+            reportedAcceptors = livingAcceptors();
+            reportedVoters = replacement.settledVoters();
             Standing standing = state().standing();
             send(
                     manager,
@@ -583,7 +604,8 @@ public final class Auctioneer {
                             Math.max(0, standing.endsAtMs() - clock.nowMs()),
                             replica.isPaused() && !replica.isOver() ? "paused" : stateName,
                             reportedAcceptors,
-                            state().isSale() ? state().terms().item().title() : ""));
+                            state().isSale() ? state().terms().item().title() : "",
+                            reportedVoters));
         }
     }
 }

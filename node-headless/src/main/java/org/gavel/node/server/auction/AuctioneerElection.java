@@ -244,7 +244,9 @@ public final class AuctioneerElection extends LeaderElection {
         view = view(number, configuration);
         lcr().installRing(
                         view,
-                        configuration != null && configuration == reportedCommitted
+                        configuration != null
+                                        && (configuration == reportedCommitted
+                                                || context().hasFixedVoters())
                                 ? membersOf(configuration)
                                 : roster.members(),
                         candidates());

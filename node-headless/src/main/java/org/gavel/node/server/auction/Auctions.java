@@ -18,6 +18,7 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.JsonFields;
@@ -155,23 +156,47 @@ public final class Auctions {
             reply(inm, number, new Message.AssignReply(assign.auctionId(), false, refusal, 0));
             return;
         }
-        AuctionTerms terms;
+        AuctionGroup group;
         try {
-            terms = terms(assign);
+            group = create(number, assign);
         } catch (MalformedException e) {
             reply(inm, number, new Message.AssignReply(assign.auctionId(), false, e.getMessage(), 0));
             return;
         }
         highestInmEpoch = assign.inmEpoch();
-        long logId = assign.acceptors().stream().filter(a -> context.isSelf(a.node())).map(Acceptor::logId).findFirst().orElseGet(context::randomId);
-        Configuration base = assign.acceptors().isEmpty() ? null
-            : new Configuration(0, 0, assign.acceptors(), GroupMembers.payload(assign.ring()));
-        remembered.enter(foundation, number, logId, assign);
-        AuctionGroup group = new AuctionGroup(context, listener, number, terms, assign.ring(), logId, base, assign.acceptors().isEmpty());
-        open(group);
         context.trace("auction", TraceKind.ASSIGNED, number, inm.uid(), "is assigned to " + assign.auctionId());
         acceptOnceStored(inm, group);
         listener.onChanged();
+    }
+
+    private AuctionGroup create(long number, Message.Assign assign) throws MalformedException {
+        AuctionTerms terms = terms(assign);
+        long logId = assign.acceptors().stream().filter(a -> context.isSelf(a.node())).map(Acceptor::logId).findFirst().orElseGet(context::randomId);
+        Configuration base = assign.acceptors().isEmpty() ? null : new Configuration(0, 0, assign.acceptors(), GroupMembers.payload(assign.ring()));
+        remembered.enter(foundation, number, logId, assign);
+        AuctionGroup group = new AuctionGroup(context, listener, number, terms, assign.ring(), logId, base, assign.acceptors().isEmpty());
+        open(group);
+        return group;
+    }
+
+    /** Creates the empty replicas of the sales that began with a vote for this node while it was off. They have promised nothing, so they count at once. */
+    private void takeUpMissedSales() {
+        RingState state = listener.ringState();
+        if (state == null || !state.isUnited()) {
+            return;
+        }
+        for (DirectoryEntry sale : state.auctionsRunning()) {
+            long number = sale.assignment().group();
+            List<Acceptor> first = sale.group().acceptors();
+            if (!groups.containsKey(number) && !remembered.isFull() && first.stream().anyMatch(a -> context.isSelf(a.node()) && !remembered.hasLeft(a.logId()))) {
+                try {
+                    create(number, sale.toAssign(state.view().id(), 0, sale.firstVoters(), first));
+                } catch (MalformedException e) {
+                    throw new IllegalStateException("the ring has accepted terms of " + sale.auctionId() + " that cannot be read: " + e.getMessage(), e);
+                }
+                context.trace("auction", TraceKind.ASSIGNED, number, Uid.NOBODY, "is assigned to " + sale.auctionId());
+            }
+        }
     }
 
     /** All that makes this copy is stored before this is: an auction may count on it from then on, though all its nodes lose power. */
@@ -311,7 +336,7 @@ public final class Auctions {
             group.onRingChanged();
             if (group.isAssignedHere()) {
                 confirmed.put(group.number(), true);
-                if (auction != null && auction.stage() == AuctionStage.ELECTING) {
+                if (auction != null && (auction.stage() == AuctionStage.ELECTING || state.isUnited() && auction.stage() == AuctionStage.RUNNING && !group.joinedLate())) {
                     group.electFirst();
                 }
             } else if (confirmed.get(group.number()) && !group.isLeading() && !mayCount(group, auction)) {
@@ -347,6 +372,9 @@ public final class Auctions {
     // ---------------------------------------------------------------- passing on
 
     public void onMessage(PeerId from, NodeRef sender, long number, Message message) {
+        if (!groups.containsKey(number)) {
+            takeUpMissedSales();
+        }
         AuctionGroup group = groups.get(number);
         if (group != null && message instanceof Message.Append append && group.predates(append.epoch()) && listener.ringState() != null
             && listener.ringState().view().contains(from)) {
@@ -413,6 +441,7 @@ public final class Auctions {
     }
 
     public void beat() {
+        takeUpMissedSales();
         onRingChanged();
         groups.values().forEach(this::remindOfDeaths);
         List.copyOf(groups.values()).forEach(AuctionGroup::onHeartbeatTick);

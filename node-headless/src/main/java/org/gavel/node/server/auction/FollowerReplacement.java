@@ -21,7 +21,7 @@ import org.gavel.protocol.wire.Message;
  * Keeps the auctioneer's group at three followers (protocol.md section 9). It records lost members, asks the manager
  * for nodes, adds those as learners, and changes the acceptors once the learners have caught up.
  */
-final class FollowerReplacement {
+final class FollowerReplacement implements Staffing {
     /** The most lost members that are reported to the manager. A directory entry cannot hold more. */
     private static final int LOST_MAX = 16;
 
@@ -58,7 +58,8 @@ final class FollowerReplacement {
     }
 
     /** Resets the state for a new auctioneer, which has no learners and counts the members it believes dead as lost. */
-    void start() {
+    @Override
+    public void start() {
         noneIdle = false;
         learners.clear();
         caughtUp.clear();
@@ -67,7 +68,8 @@ final class FollowerReplacement {
     }
 
     /** Asks the manager at once to replace a member that is dead or has lost its replica. */
-    void onLost(NodeRef member) {
+    @Override
+    public void onLost(NodeRef member) {
         lost.remove(member.uid());
         lost.add(member.uid());
         learners.remove(member.uid());
@@ -78,7 +80,8 @@ final class FollowerReplacement {
     }
 
     /** Handles the manager's answer, which names a node with a new log or says that no node is idle. */
-    void onReplacement(Message.Replacement replacement) {
+    @Override
+    public void onReplacement(Message.Replacement replacement) {
         noneIdle = replacement.node() == null;
         if (!noneIdle) {
             Acceptor offered = new Acceptor(replacement.node(), replacement.logId());
@@ -138,13 +141,14 @@ final class FollowerReplacement {
         log.addLearner(member, learner.logId());
     }
 
-    void onCaughtUp(NodeRef learner) {
+    @Override
+    public void onCaughtUp(NodeRef learner) {
         caughtUp.add(learner.uid());
         reconfigureIfNeeded();
     }
 
-    /** Forgets a learner whose link has closed. The log has forgotten it too, so it must be added again. */
-    void onLinkClosed(PeerId peer) {
+    @Override
+    public void onLinkClosed(PeerId peer) {
         if (learners.values().removeIf(n -> n.node().peer().equals(peer))) {
             caughtUp.remove(peer.uid());
         }
@@ -155,23 +159,22 @@ final class FollowerReplacement {
         return committed != null && committed.contains(replica.node().uid(), replica.logId());
     }
 
-    /** Returns the acceptors of the committed configuration that are alive and have their replica. */
-    List<Uid> livingAcceptors() {
-        return log.committedConfiguration().acceptors().stream()
-                .filter(a -> roster.isLiving(a.node().peer()) && !roster.isLost(a))
-                .map(a -> a.node().uid())
-                .toList();
+    @Override
+    public void review() {
+        removeReplacedMembers();
+        requestNodesIfNeeded();
+        reconfigureIfNeeded();
     }
 
     /** Proposes a new configuration if three acceptors are available and they, or the members, have changed. */
-    void reconfigureIfNeeded() {
+    @Override
+    public void reconfigureIfNeeded() {
         Configuration committed = log.committedConfiguration();
         if (committed == null || log.latestConfiguration().index() != committed.index()) {
             return;
         }
         // This cannot wait for the next heartbeat. The log forgets a learner that has become an acceptor, so one that
-        // is
-        // evicted again right away has to be added again.
+        // is evicted again right away has to be added again.
         learners.values().removeIf(this::isAcceptor);
         caughtUp.retainAll(learners.keySet());
         List<Acceptor> wanted = wantedAcceptors(committed);
@@ -265,7 +268,7 @@ final class FollowerReplacement {
      * Removes the members, dead or alive, that are not assigned by the ring, not in a configuration and not joining.
      * Such a node is told so when it next sends a heartbeat.
      */
-    void removeReplacedMembers() {
+    private void removeReplacedMembers() {
         // A learner is done when it has become an acceptor. It is too late if the ring has given its place away.
         learners.values()
                 .removeIf(n -> caughtUp.contains(n.node().uid()) && (isAcceptor(n) || !directory.isAssigned(n.node())));
@@ -278,7 +281,7 @@ final class FollowerReplacement {
     /**
      * Asks the manager for nodes until four are working, these include all assigned nodes, and no learner is behind.
      */
-    void requestNodesIfNeeded() {
+    private void requestNodesIfNeeded() {
         NodeRef manager = node.inm();
         List<Uid> working = roster.living().stream()
                 .filter(this::isWorking)

@@ -67,6 +67,8 @@ final class LostReplicas {
         return switch (message.type()) {
             case PREPARE -> onReplicaSeen(sender, ((Message.Prepare) message).logId());
             case PROMISE -> onReplicaSeen(sender, ((Message.Promise) message).logId());
+            case PRE_VOTE -> onReplicaSeen(sender, ((Message.PreVote) message).logId());
+            case PRE_VOTE_REPLY -> onReplicaSeen(sender, ((Message.PreVoteReply) message).logId());
             case HELD -> onReplicaSeen(sender, ((Message.Held) message).logId());
             case TOKEN, ELECTED, APPEND -> onReplicaSeen(sender, NO_LOG_ID);
             case HEARTBEAT -> isFromMember((Message.Heartbeat) message) && onReplicaSeen(sender, NO_LOG_ID);

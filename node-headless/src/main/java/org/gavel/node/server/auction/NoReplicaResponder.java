@@ -34,7 +34,7 @@ final class NoReplicaResponder {
                     sendNoReplica(sender, number);
                 }
             }
-            case APPEND, SNAPSHOT_PIECE, PREPARE, FETCH, TOKEN -> sendNoReplica(sender, number);
+            case APPEND, SNAPSHOT_PIECE, PREPARE, FETCH, TOKEN, PRE_VOTE -> sendNoReplica(sender, number);
             default -> {} // This is a late reply to a former member.
         }
     }
@@ -44,6 +44,11 @@ final class NoReplicaResponder {
      * be given a replica a moment later, and a delayed or duplicated message would then be believed.
      */
     private void sendNoReplica(NodeRef member, long number) {
+        if (context.hasFixedVoters()
+                && listener.ringState() != null
+                && listener.ringState().auctionOfGroup(number).isEmpty()) {
+            return; // The sale may have begun while this node was off, with a vote for it.
+        }
         context.links().send(member, number, new Message.Over(ViewId.NONE, "this node has no replica of that auction"));
         DirectoryEntry auction = listener.ringState() == null
                 ? null

@@ -35,4 +35,9 @@ public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links 
     public boolean isSelf(NodeRef node) {
         return node != null && node.sameStart(self);
     }
+
+    /** Returns true if this node belongs to an event, in which only a person changes who votes (protocol.md section 8). */
+    public boolean hasFixedVoters() {
+        return settings.fixedVoters();
+    }
 }

@@ -20,10 +20,11 @@ import org.gavel.protocol.identity.Uid;
  * @param crashHints      use port-unreachable as a reason to verify at once
  * @param bootstraps      whether the node may create a ring; if not, it only joins one
  * @param eventTitle      the title under which a hosted event is listed on the network, or null
+ * @param fixedVoters     whether every node votes in every group until a person removes it, as in a hosted event
  */
 public record NodeSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs,
                            int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints,
-                           boolean bootstraps, String eventTitle) {
+                           boolean bootstraps, String eventTitle, boolean fixedVoters) {
     public static final long HEARTBEAT_MS = 2_000;
     public static final int MIN_FOLLOWERS = 2;
     public static final int FOUNDERS = 3;
@@ -31,7 +32,7 @@ public record NodeSettings(String cluster, Uid uid, long incarnation, String nam
     /** Creates the settings of a node that may bootstrap a ring and belongs to no hosted event. */
     public NodeSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs,
                         int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints) {
-        this(cluster, uid, incarnation, name, process, heartbeatMs, minFollowers, founders, extendWindowMs, allowFaults, crashHints, true, null);
+        this(cluster, uid, incarnation, name, process, heartbeatMs, minFollowers, founders, extendWindowMs, allowFaults, crashHints, true, null, false);
     }
 
     /** Returns the failure timeouts that follow from the heartbeat period. */

@@ -196,15 +196,17 @@ public final class AuctionDesk {
         heardAtMs.put(report.auctionId(), context.host().nowMs());
         noteWhoSells(report);
         lingeringSinceMs.remove(report.auctionId());
-        replacements.nameAgain(auction, report);
-        rebalancer.onReport(auction, report);
+        if (!context.hasFixedVoters()) {
+            replacements.nameAgain(auction, report);
+            rebalancer.onReport(auction, report);
+        }
         if (!report.title().isEmpty() && !report.title().equals(auction.assignment().item().title())) {
             ring.group().propose(new RingCommand.Retitle(auction.auctionId(), report.title()).toBytes(), 0);
         }
         if (report.state().equals("over")) {
             ring.group().propose(new RingCommand.Freed(auction.auctionId()).toBytes(), 0);
         } else if (!auction.stage().isOver() && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {
-            ring.group().propose(new RingCommand.Activated(auction.auctionId(), report.epoch(), report.active().uid(), report.members()).toBytes(), 0);
+            ring.group().propose(new RingCommand.Activated(auction.auctionId(), report.epoch(), report.active().uid(), context.hasFixedVoters() ? List.of() : report.members()).toBytes(), 0);
         }
     }
 

@@ -53,6 +53,7 @@ public final class ManagerRole {
     private final Map<Uid, Message.JoinRequest> claims = new LinkedHashMap<>();
     private final TwinCheck twins;
     private final OtherRings otherRings;
+    private final RingVoters voters;
     private final BiConsumer<NodeRef, Boolean> onOlderStartGone;
     private boolean serving;
     private boolean draining;
@@ -70,6 +71,7 @@ public final class ManagerRole {
         timers = new Timers<>(context.host(), this::onTimer);
         twins = new TwinCheck(context.self(), context.host(), context.links(), new Twins());
         otherRings = new OtherRings(context, ring);
+        voters = new RingVoters(context, ring, desk);
     }
 
     public boolean isServing() {
@@ -78,6 +80,10 @@ public final class ManagerRole {
 
     public boolean isDraining() {
         return draining;
+    }
+
+    public RingVoters voters() {
+        return voters;
     }
 
     public OtherRings otherRings() {
@@ -104,14 +110,33 @@ public final class ManagerRole {
             ring.group().reconfigure(List.of(self.acceptor()),
                 RingState.payload(RingView.founding(ring.foundation(), ring.group().epoch(), List.of(self), self.uid())));
         } else {
-            view.members().stream().filter(m -> ring.isDead(m.uid())).forEach(m -> gone.put(m.uid(), m));
+            view.members().stream().filter(m -> ring.isDead(m.uid()) && mayEvict(m.node())).forEach(m -> gone.put(m.uid(), m));
             if (!ring.hasThisNode()) { // left out, or counted with a copy that it lost before the others could take it in anew
                 view.member(context.self().uid()).ifPresent(m -> gone.put(m.uid(), m));
                 ready.put(context.self().uid(), new Acceptor(context.self(), ring.logId()));
             }
             changeView();
         }
+        if (context.hasFixedVoters() && !ring.state().isUnited()) {
+            ring.group().propose(new RingCommand.Unite().toBytes(), 0);
+        }
         desk.start();
+    }
+
+    /** A silent member of an event keeps its vote. */
+    private boolean mayEvict(NodeRef dead) {
+        return !context.hasFixedVoters() || ring.isKnownEnded(dead);
+    }
+
+    /** Returns the members that an event lets go. A manager that is one of them leaves this to its successor. */
+    private List<NodeRef> leaving() {
+        List<NodeRef> leaving = context.hasFixedVoters() ? voters.dispensable() : List.of();
+        return leaving.stream().anyMatch(context::isSelf) ? List.of() : leaving;
+    }
+
+    /** A computer that leaves an event helps to commit its own removal, and runs until that is done. */
+    private boolean canCommitWith(List<Acceptor> members) {
+        return context.hasFixedVoters() || ring.group().isEnough(members);
     }
 
     public void stop() {
@@ -128,7 +153,7 @@ public final class ManagerRole {
     public void onJoinRequest(NodeRef from, Message.JoinRequest join) {
         NodeRef node = join.node();
         RingView view = ring.view();
-        if (!serving || view == null || draining) {
+        if (!serving || view == null || draining || context.hasFixedVoters() && !voters.admits(node)) {
             return;
         }
         Member member = view.member(node.uid()).orElse(null);
@@ -212,7 +237,7 @@ public final class ManagerRole {
     public void onDead(NodeRef node) {
         learners.remove(node.uid());
         ready.remove(node.uid());
-        if (serving && ring.isMember(node.peer())) {
+        if (serving && ring.isMember(node.peer()) && mayEvict(node)) {
             gone.put(node.uid(), ring.view().member(node.uid()).orElseThrow());
             timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
         }
@@ -245,7 +270,7 @@ public final class ManagerRole {
 
     /** Returns true if members have to be added or removed, or if the view is still that of an earlier epoch. */
     private boolean isViewOutdated() {
-        return serving && ring.view() != null && (!ready.isEmpty() || !gone.isEmpty() || ring.view().id().epoch() != ring.group().epoch());
+        return serving && ring.view() != null && (!ready.isEmpty() || !gone.isEmpty() || !leaving().isEmpty() || ring.view().id().epoch() != ring.group().epoch());
     }
 
     /**
@@ -253,12 +278,13 @@ public final class ManagerRole {
      * detected yet, and a view that needs them could never be replaced.
      */
     private void changeView() {
+        ready.values().removeIf(r -> context.hasFixedVoters() && !context.isSelf(r.node()) && !voters.admits(r.node()));
         if (!isViewOutdated()) {
             return;
         }
         List<Acceptor> members = nextView().acceptors();
         // Those put out may only be silent. Were they needed to commit it, they would hear of it in the moment in which they are back, and leave the ring to too few.
-        if (ring.group().isEnough(members)) {
+        if (canCommitWith(members)) {
             timers.set(Timer.ROLL_CALL, ROLL_CALL_MS);
             ring.group().callRoll(members, () -> proposeView(members));
         } else {
@@ -269,8 +295,9 @@ public final class ManagerRole {
     private RingView nextView() {
         RingView view = ring.view();
         List<Member> members = new ArrayList<>();
+        List<NodeRef> leaving = leaving();
         for (Member member : view.members()) {
-            if (!member.equals(gone.get(member.uid()))) {
+            if (!member.equals(gone.get(member.uid())) && !leaving.contains(member.node())) {
                 members.add(member);
             }
         }
@@ -285,7 +312,7 @@ public final class ManagerRole {
         RingView proposed = nextView();
         if (!isViewOutdated() || !proposed.acceptors().equals(called)) {
             changeView();
-        } else if (!ring.group().isEnough(called) || !ring.group().reconfigure(proposed.acceptors(), RingState.payload(proposed))) {
+        } else if (!canCommitWith(called) || !ring.group().reconfigure(proposed.acceptors(), RingState.payload(proposed))) {
             timers.set(Timer.VIEW, VIEW_BATCH_MS);
         }
     }
@@ -317,7 +344,7 @@ public final class ManagerRole {
             RingCommand first = context.database() == null ? new RingCommand.Catalogue(items) : new RingCommand.Connect();
             ring.group().propose(first.toBytes(), 0);
         }
-        if (context.settings().eventTitle() != null && !ring.state().sharesNodes()) {
+        if (context.settings().eventTitle() != null && !context.hasFixedVoters() && !ring.state().sharesNodes()) {
             ring.group().propose(new RingCommand.Share().toBytes(), 0);
         }
         if (!ring.state().founded() && view.size() >= context.settings().founders()) {
@@ -342,7 +369,12 @@ public final class ManagerRole {
             }
         }
         otherRings.beat();
-        watchForBetterOne();
+        if (context.hasFixedVoters()) {
+            voters.beat();
+            timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
+        } else {
+            watchForBetterOne();
+        }
         desk.beat();
     }
 

@@ -47,6 +47,10 @@ final class ReplacementDesk {
      * directory of before, the second change would undo the first.
      */
     void onNeedMember(NodeRef active, DirectoryEntry auction, Message.NeedMember need) {
+        if (context.hasFixedVoters()) {
+            ring.state().voters().stream().filter(n -> isThere(n) && !need.members().contains(n.uid())).forEach(n -> invite(auction, n));
+            return;
+        }
         if (idle.isUnderWay(auction.auctionId())) {
             waiting.put(auction.auctionId(), new Waiting(active, need));
             return;
@@ -133,7 +137,7 @@ final class ReplacementDesk {
     }
 
     private void invite(DirectoryEntry auction, NodeRef node) {
-        context.links().send(node, auction.assignment().group(), StartAuctionService.terms(ring, auction, List.of()));
+        context.links().send(node, auction.assignment().group(), auction.toAssign(ring.view().id(), ring.group().epoch(), auction.group().members(), List.of()));
     }
 
     /** A newcomer's word. The active hears of its log; one that refuses is left out again, and the next one is asked in its place. */
@@ -150,7 +154,7 @@ final class ReplacementDesk {
         context.trace("ring", TraceKind.REFUSED, auction.assignment().group(), from.uid(), from + " refused to join " + auction.auctionId() + ": " + reply.reason());
         List<NodeRef> kept = auction.group().members().stream().filter(m -> !m.sameStart(from)).toList();
         boolean inTheMaking = auction.group().contains(from.uid()) && !report.members().contains(from.uid());
-        if (inTheMaking && !idle.isUnderWay(auction.auctionId())) {
+        if (inTheMaking && !context.hasFixedVoters() && !idle.isUnderWay(auction.auctionId())) {
             propose(auction, kept, placement.replacements(kept, report.active(), idle.candidatesFor(auction)).stream().limit(1).toList());
         }
     }

@@ -234,9 +234,11 @@ public final class StartAuctionService {
     }
 
     private boolean claim(RingCommand.Start start) {
-        List<NodeRef> members = ring.view().nodes().stream()
-                .filter(placement.firstMembers(idle.free())::contains)
-                .toList();
+        List<NodeRef> members = context.hasFixedVoters()
+                ? state().voters()
+                : ring.view().nodes().stream()
+                        .filter(placement.firstMembers(idle.free())::contains)
+                        .toList();
         return idle.propose(start.requestId(), members, new RingCommand.Claim(start, members, acceptors(members)));
     }
 
@@ -278,6 +280,9 @@ public final class StartAuctionService {
         if (!state().founded()) {
             return Founding.explain("auctions start", context, ring);
         }
+        if (context.hasFixedVoters()) {
+            return state().voters().isEmpty() ? "the event's computers are changing; try again in a moment" : null;
+        }
         int needed = 1 + context.settings().minFollowers();
         int free = idle.free().size();
         // If the item is unavailable, more nodes would not help, so that reason takes precedence.
@@ -285,20 +290,17 @@ public final class StartAuctionService {
                 ? null
                 : state().startRefusal(start)
                         .orElse("an auction needs at least " + needed
-                                + (state().sharesNodes() ? " nodes beside the manager" : " idle nodes")
-                                + " (1 auctioneer and "
+                                + " idle nodes (1 auctioneer and "
                                 + context.settings().minFollowers() + " followers), but " + free
                                 + (free == 1 ? " is" : " are") + " free; start more nodes"
-                                + (state().sharesNodes()
-                                                || state().auctions().stream().allMatch(DirectoryEntry::freed)
+                                + (state().auctions().stream().allMatch(DirectoryEntry::freed)
                                         ? ""
                                         : ", or try again when an auction is over"));
     }
 
     private List<Acceptor> acceptors(List<NodeRef> members) {
-        return placement.firstAcceptors(members).stream()
-                .map(n -> new Acceptor(n, context.randomId()))
-                .toList();
+        List<NodeRef> nodes = context.hasFixedVoters() ? members : placement.firstAcceptors(members);
+        return nodes.stream().map(n -> new Acceptor(n, context.randomId())).toList();
     }
 
     private void answer(NodeRef client, long requestId, DirectoryEntry auction) {
@@ -341,9 +343,13 @@ public final class StartAuctionService {
         timers.setIfIdle(new Timer(auction.auctionId(), Due.OVERDUE), LAPSE_MS);
         if (auction.stage() == AuctionStage.ASSIGNED) {
             claimInDatabase(auction);
-            Message.Assign assign = terms(ring, auction, auction.group().acceptors());
-            auction.group().members().forEach(m -> context.links()
-                    .send(m, auction.assignment().group(), assign));
+            Message.Assign assign = auction.toAssign(
+                    ring.view().id(),
+                    ring.group().epoch(),
+                    firstMembers(auction),
+                    auction.group().acceptors());
+            firstMembers(auction)
+                    .forEach(m -> context.links().send(m, auction.assignment().group(), assign));
             timers.set(new Timer(auction.auctionId(), Due.ASK_AGAIN), ASSIGN_TIMEOUT_MS);
         }
     }
@@ -356,23 +362,13 @@ public final class StartAuctionService {
 
     private boolean haveAllAccepted(DirectoryEntry auction) {
         return accepted.getOrDefault(auction.auctionId(), Set.of()).size()
-                == auction.group().members().size();
+                == firstMembers(auction).size();
     }
 
-    /**
-     * Builds the assignment that a node needs to serve an auction. Without acceptors, the node joins a running group.
-     */
-    static Message.Assign terms(RingGroup ring, DirectoryEntry auction, List<Acceptor> acceptors) {
-        return new Message.Assign(
-                ring.view().id(),
-                ring.group().epoch(),
-                auction.auctionId(),
-                auction.group().members(),
-                acceptors,
-                auction.assignment().item().toJson().toString(),
-                auction.assignment().durationMs(),
-                auction.assignment().seller(),
-                auction.assignment().sellerName());
+    private List<NodeRef> firstMembers(DirectoryEntry auction) {
+        return context.hasFixedVoters()
+                ? auction.firstVoters()
+                : auction.group().members();
     }
 
     /** Handles the reply of one of the auction's initial members. */
@@ -422,7 +418,9 @@ public final class StartAuctionService {
 
     private boolean haveEnoughAccepted(DirectoryEntry auction) {
         return accepted.getOrDefault(auction.auctionId(), Set.of()).size()
-                >= 1 + context.settings().minFollowers();
+                > (context.hasFixedVoters()
+                        ? firstMembers(auction).size() / 2
+                        : context.settings().minFollowers());
     }
 
     private void onLate(DirectoryEntry auction, Due due) {

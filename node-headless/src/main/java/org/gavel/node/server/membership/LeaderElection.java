@@ -34,6 +34,7 @@ public abstract class LeaderElection {
     private final HeartbeatSettings.Retry retry;
     private final QuorumProbe quorum;
     private final QuorumProbe restartQuorum;
+    private final ElectionConsent consent;
     private long lastLedMs;
     /** Null unless this node alone has presumed the current leader dead. */
     private PreVote preVote;
@@ -55,12 +56,17 @@ public abstract class LeaderElection {
         restartQuorum = new QuorumProbe(context, group);
         ElectionSettings settings = ElectionSettings.of(context.settings().timeouts());
         lcr = new LcrElection(number, context.self(), context.host(), links, new Nominations(), settings);
+        consent = new ElectionConsent(context, group, lcr, (to, message) -> links.sendUnreliable(to, number, message));
     }
 
     /** Called when no leader has emerged in time. */
     public abstract void retry();
 
     private void onRetryDue() {
+        if (context.hasFixedVoters()) {
+            retry();
+            return;
+        }
         scheduleRetry();
         quorum.ifQuorumAnswers(() -> {
             timers.cancel(Timer.RETRY);
@@ -85,10 +91,35 @@ public abstract class LeaderElection {
      * it was not an acceptor, and would otherwise depose every leader at its first append.
      */
     public final void begin(String reason) {
-        if (preVote == null || !preVote.holdsBack(reason)) {
+        if (context.hasFixedVoters()) {
+            beginWithConsent(reason);
+        } else if (preVote == null || !preVote.holdsBack(reason)) {
             lcr.start(group.highestEpoch() + 1, reason);
         }
         scheduleRetry();
+    }
+
+    /** An election that is running repeats itself if it fails. */
+    private void beginWithConsent(String reason) {
+        if (!lcr.isRunning() && !consent.isWaiting()) {
+            consent.request(() -> beginUnlessRunning(reason));
+        }
+    }
+
+    /** Starts an election without asking anyone, which a leader may do in order to step down. */
+    public final void beginUnlessRunning(String reason) {
+        if (!lcr.isRunning()) {
+            lcr.start(group.highestEpoch() + 1, reason);
+        }
+    }
+
+    /** Answers another voter's request for an election, given the leader that this node believes in, or null. */
+    public final void onPreVote(NodeRef sender, Message.PreVote question, NodeRef leader) {
+        consent.onQuestion(sender, question, leader);
+    }
+
+    public final void onPreVoteReply(NodeRef sender, Message.PreVoteReply reply) {
+        consent.onReply(sender, reply);
     }
 
     public final void scheduleRetry() {
@@ -135,16 +166,18 @@ public abstract class LeaderElection {
     }
 
     public final void dead(Uid uid) {
-        if (preVote == null && uid.equals(group.leader())) {
+        if (!context.hasFixedVoters() && preVote == null && uid.equals(group.leader())) {
             context.watchlist()
                     .presumedDeadAlone(uid, group::isQuorumWith)
                     .ifPresent(leader -> preVote = new PreVote(context, group, leader, new PreVoteOutcomes()));
         }
         lcr.dead(uid);
+        consent.askSoon();
     }
 
     public final void alive(Uid uid) {
         lcr.alive(uid);
+        consent.askSoon();
     }
 
     public final void stop() {
@@ -156,6 +189,7 @@ public abstract class LeaderElection {
     private void cancelProbes() {
         quorum.cancel();
         restartQuorum.cancel();
+        consent.cancel();
         if (preVote != null) {
             preVote.stop();
             preVote = null;
@@ -206,7 +240,11 @@ public abstract class LeaderElection {
 
         @Override
         public void beforeRetry(Runnable retryElection) {
-            restartQuorum.ifQuorumAnswers(retryElection);
+            if (context.hasFixedVoters()) {
+                consent.request(retryElection);
+            } else {
+                restartQuorum.ifQuorumAnswers(retryElection);
+            }
         }
 
         @Override

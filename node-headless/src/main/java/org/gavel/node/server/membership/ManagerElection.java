@@ -52,7 +52,11 @@ public final class ManagerElection extends LeaderElection {
      */
     void handOver(String reason) {
         installRing();
-        begin(reason);
+        if (context().hasFixedVoters()) {
+            beginUnlessRunning(reason);
+        } else {
+            begin(reason);
+        }
     }
 
     @Override
@@ -63,10 +67,10 @@ public final class ManagerElection extends LeaderElection {
         }
     }
 
-    /** Ends the election because this node has become the manager. */
-    void won(long epoch) {
+    @Override
+    public void concluded(long epoch) {
         timeouts = 0;
-        concluded(epoch);
+        super.concluded(epoch);
     }
 
     /**
@@ -80,12 +84,19 @@ public final class ManagerElection extends LeaderElection {
         for (NodeRef node : ring.view().nodes()) {
             if (!ring.isDead(node.uid())) {
                 all.add(node.uid());
-                if (ring.state().auctionOf(node.uid()).isEmpty()) {
+                if (isPreferred(node)) {
                     idle.add(node.uid());
                 }
             }
         }
         return idle.isEmpty() || timeouts >= MAX_TIMEOUTS ? all : idle;
+    }
+
+    /** An event has no idle nodes, and prefers those that are not about to lose their votes. */
+    private boolean isPreferred(NodeRef node) {
+        return context().hasFixedVoters()
+                ? ring.state().web().event().isVoter(node.uid())
+                : ring.state().auctionOf(node.uid()).isEmpty();
     }
 
     /** Makes election tokens travel around the installed view, skipping its dead members. */

@@ -279,9 +279,18 @@ public final class RingGroup {
                     election.onMessage(from, message);
                 }
             }
+            case PRE_VOTE -> onPreVote(sender, (Message.PreVote) message);
+            case PRE_VOTE_REPLY -> election.onPreVoteReply(sender, (Message.PreVoteReply) message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
             default -> group.onMessage(from, sender, message);
         }
+    }
+
+    private void onPreVote(NodeRef sender, Message.PreVote question) {
+        if (view() != null && leader.equals(sender.uid())) {
+            electAgain(sender + " is no longer the manager");
+        }
+        election.onPreVote(sender, question, leader());
     }
 
     private void noteWhoIsAhead(NodeRef sender, Message message) {
@@ -338,10 +347,15 @@ public final class RingGroup {
         }
 
         @Override
+        public boolean survivesLostLog() {
+            return context.hasFixedVoters();
+        }
+
+        @Override
         public void onServing(long epoch) {
             leader = context.self().uid();
             pausedSentence = "";
-            election.won(epoch);
+            election.concluded(epoch);
             listener.onManager(true);
         }
 

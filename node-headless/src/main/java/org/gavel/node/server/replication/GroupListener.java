@@ -57,4 +57,9 @@ public interface GroupListener {
 
     /** Leader only: a change of acceptors that waited for its newcomers was given up, nothing is changed. */
     default void onReconfigurationFailed(String reason) { }
+
+    /** Returns true if one of two acceptors may continue alone once the other has reported the loss of its log. */
+    default boolean survivesLostLog() {
+        return false;
+    }
 }

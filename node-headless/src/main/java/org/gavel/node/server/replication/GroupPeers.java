@@ -99,11 +99,13 @@ final class GroupPeers {
         }
     }
 
-    void dropped(long logId) {
+    /** Returns true if this node leads, or wants to, and needs a new epoch to do without that replica. */
+    boolean dropped(long logId) {
         links.setDropped(logId);
         if (roles.leadership() != null) {
             roles.leadership().judgePause();
         }
+        return quorum() != null && !quorum().knowsLossOf(roles.reach().lostLogIds());
     }
 
     void outsiderGone(PeerId gone) {

@@ -53,7 +53,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         this.timers = new Timers<>(host, this::onTimer);
         this.replica = new Replica(group, logId, host, machine, listener, settings, this::onStored, this::onApplied);
         this.parties = new Parties(replica);
-        this.reach = new Reachability(replica, links);
+        this.reach = new Reachability(replica, links, listener);
         this.intake = new CommandIntake(replica, settings);
         this.acceptance = new Acceptance(replica, links, host, listener, settings, this);
     }
@@ -168,7 +168,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         Set<Long> leftOut = reach.excludedLogIds();
         long epoch = leftOut.isEmpty() ? wanted : EpochGeneration.above(Math.max(wanted, highestEpoch), host.random());
         highestEpoch = Math.max(highestEpoch, epoch);
-        TakeOver attempt = new TakeOver(epoch, self, replica, links, new Quorum(links.ended(), leftOut), listener, settings, this);
+        TakeOver attempt = new TakeOver(epoch, self, replica, links, new Quorum(links.ended(), leftOut, reach.lostLogIds()), listener, settings, this);
         takeOver = attempt;
         trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, replica.committedIndex());
         awaitPromises();

@@ -30,6 +30,7 @@ import org.gavel.protocol.wire.Acceptor;
 final class Quorum {
     private final Set<PeerId> endedBefore;
     private final Set<Long> forgottenLogs;
+    private final Set<Long> lostBefore;
 
     /**
      * @param endedBefore   known ended when the epoch's promises were asked for; copied
@@ -37,6 +38,12 @@ final class Quorum {
      *                      org.gavel.protocol.identity.EpochGeneration}
      */
     Quorum(Set<PeerId> endedBefore, Set<Long> forgottenLogs) {
+        this(endedBefore, forgottenLogs, Set.of());
+    }
+
+    /** @param lostBefore the log IDs of replicas that count as confirmed dead although their nodes are alive */
+    Quorum(Set<PeerId> endedBefore, Set<Long> forgottenLogs, Set<Long> lostBefore) {
+        this.lostBefore = Set.copyOf(lostBefore);
         this.endedBefore = Set.copyOf(endedBefore);
         this.forgottenLogs = Set.copyOf(forgottenLogs);
     }
@@ -44,6 +51,11 @@ final class Quorum {
     /** True if none of these copies counts. */
     boolean leavesOut(Set<Long> logs) {
         return forgottenLogs.containsAll(logs);
+    }
+
+    /** Returns true if these replicas were known to be lost before the epoch began. */
+    boolean knowsLossOf(Set<Long> logs) {
+        return lostBefore.containsAll(logs);
     }
 
     /** True if the acceptors that answered are enough. */
@@ -67,7 +79,7 @@ final class Quorum {
             if (forgottenLogs.contains(acceptor.logId())) {
                 continue;
             }
-            if (endedBefore.contains(peer)) {
+            if (endedBefore.contains(peer) || lostBefore.contains(acceptor.logId())) {
                 levels[members] = -1;
                 ended++;
             } else {

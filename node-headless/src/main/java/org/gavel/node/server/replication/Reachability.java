@@ -1,7 +1,9 @@
 package org.gavel.node.server.replication;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
@@ -10,8 +12,10 @@ import org.gavel.protocol.wire.Acceptor;
 final class Reachability {
     private final Replica replica;
     private final GroupLinks links;
+    private final GroupListener listener;
 
-    Reachability(Replica replica, GroupLinks links) {
+    Reachability(Replica replica, GroupLinks links, GroupListener listener) {
+        this.listener = listener;
         this.replica = replica;
         this.links = links;
     }
@@ -56,7 +60,7 @@ final class Reachability {
      * counted.
      */
     boolean isQuorumReachable(Set<Long> without) {
-        Quorum quorum = new Quorum(links.ended(), without);
+        Quorum quorum = new Quorum(links.ended(), without, lostLogIds());
         return replica.configurations().all().stream()
                 .allMatch(c -> quorum.reached(c.acceptors(), a -> a.logId() == replica.logId() || links.isUp(a)));
     }
@@ -67,11 +71,25 @@ final class Reachability {
      */
     boolean isQuorumWith(Set<PeerId> peers) {
         return Stream.of(Set.<Long>of(), givenUp())
-                .map(without -> new Quorum(links.ended(), without))
+                .map(without -> new Quorum(links.ended(), without, lostLogIds()))
                 .anyMatch(quorum -> replica.configurations().all().stream()
                         .anyMatch(c -> quorum.reached(
                                 c.acceptors(),
                                 a -> a.logId() == replica.logId()
                                         || peers.contains(a.node().peer()))));
+    }
+
+    /** Returns the lost replica of each pair of acceptors. The other one has everything that the pair has committed. */
+    Set<Long> lostLogIds() {
+        if (!listener.survivesLostLog()) {
+            return Set.of();
+        }
+        return replica.configurations().all().stream()
+                .map(Configuration::acceptors)
+                .filter(acceptors -> acceptors.size() == 2)
+                .flatMap(List::stream)
+                .map(Acceptor::logId)
+                .filter(links::isDropped)
+                .collect(Collectors.toSet());
     }
 }

@@ -113,6 +113,11 @@ public final class ReplicatedGroup implements EntrySource {
         return !replica.knowsConfiguration() || roles.reach().isQuorumWith(peers);
     }
 
+    /** Returns true if the replicas that are neither lost nor presumed dead are a quorum in every configuration. */
+    public boolean isQuorumReachable() {
+        return roles.reach().isQuorumReachable(Set.of());
+    }
+
     // ---------------------------------------------------------------- commands
 
     /**
@@ -191,6 +196,11 @@ public final class ReplicatedGroup implements EntrySource {
         return isServing() && roles.leadership().quorum().reached(committedConfiguration().acceptors(), a -> acceptors.stream().anyMatch(b -> b.logId() == a.logId()));
     }
 
+    /** Returns true on a serving leader if the acceptors are not changing, and no successor can need the former ones. */
+    public boolean isConfigurationSettled() {
+        return isServing() && !isReconfiguring() && committedIndex() > committedConfiguration().index() && roles.leadership().isConfigurationKnown();
+    }
+
     /** On a serving leader: how many acceptors were told of the newest committed configuration. Else 0. */
     public int knowing() {
         return isServing() ? roles.leadership().knowing() : 0;
@@ -240,7 +250,10 @@ public final class ReplicatedGroup implements EntrySource {
 
     /** The node of that copy has given it up, though it may live: whoever leads does not take it for one of those who can be reached. */
     public void dropped(long logId) {
-        peers.dropped(logId);
+        if (peers.dropped(logId)) {
+            roles.trace(TraceKind.FRESH_EPOCH, Uid.NOBODY, "stops counting a lost log towards the quorum, in epoch " + (highestEpoch() + 1));
+            takeOver(highestEpoch() + 1);
+        }
     }
 
     /** Whether {@link #dropped} was told so. */

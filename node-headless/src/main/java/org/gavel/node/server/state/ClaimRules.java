@@ -32,7 +32,7 @@ final class ClaimRules {
     /** Why this claim is refused; null if it holds. */
     String refusal(RingCommand.Claim claim) {
         String item = itemRefusal(claim.start());
-        return item != null ? item : nodesRefusal(claim);
+        return item != null || ring.isUnited() ? item : nodesRefusal(claim);
     }
 
     /** Why this item cannot be claimed, whoever would serve it; null if it can. */

@@ -10,11 +10,14 @@ import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.ring.NodeJson;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
 
 /**
  * One auction as the ring knows it.
@@ -43,8 +46,8 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
      * @param epoch     in which it was elected
      */
     public record Group(List<NodeRef> members, List<Acceptor> acceptors, List<Uid> reserved, List<NodeRef> former, Uid active, long epoch) {
-        /** 1 + 3, and as many again on their way in and out. */
-        public static final int MEMBERS_MAX = 8;
+        /** In an event, every member of the ring serves every auction. */
+        public static final int MEMBERS_MAX = RingView.MEMBERS_MAX;
         /** So many are remembered, the last ones. */
         public static final int FORMER_MAX = 32;
 
@@ -91,6 +94,21 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
     public boolean lacksLots() {
         return assignment.item().sale() != null
                 && (stage == AuctionStage.CANCELLED || stage == AuctionStage.FINISHED && record.isEmpty());
+    }
+
+    /** Builds the message that a node needs to serve this auction. Without acceptors, the node joins a running group. */
+    public Message.Assign toAssign(ViewId view, long managerEpoch, List<NodeRef> members, List<Acceptor> acceptors) {
+        return new Message.Assign(view, managerEpoch, auctionId(), members, acceptors, assignment.item().toJson().toString(), assignment.durationMs(),
+            assignment.seller(), assignment.sellerName());
+    }
+
+    /** Returns the nodes of the first acceptors. */
+    public List<NodeRef> firstVoters() {
+        return group.acceptors().stream().map(Acceptor::node).toList();
+    }
+
+    DirectoryEntry servedBy(List<NodeRef> members, List<Acceptor> firstAcceptors) {
+        return withGroup(new Group(members, firstAcceptors, List.of(), List.of(), group.active(), group.epoch()));
     }
 
     DirectoryEntry withGroup(Group other) {

@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ring.NodeJson;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -85,10 +86,25 @@ public sealed interface RingCommand {
         }
     }
 
-    /** From now on a node may serve several auctions at once, as in a hosted event. */
+    /** From now on a node may serve several auctions at once, as in a hosted event of version 0.4. */
     record Share() implements RingCommand {
         @Override
         public void addTo(JsonObject json) { }
+    }
+
+    /** From now on every member serves every auction. */
+    record Unite() implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+        }
+    }
+
+    /** Takes nodes that no group needs any more out of the event's profile, so that their computers stop them. */
+    record Retire(List<Uid> nodes) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "nodes", Json.array(nodes, Uid::toString));
+        }
     }
 
     /** The founding view had enough members: auctions may start from now on. */
@@ -326,6 +342,8 @@ public sealed interface RingCommand {
             case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));
             case "founded" -> new Founded();
             case "share" -> new Share();
+            case "unite" -> new Unite();
+            case "retire" -> new Retire(in.uids("nodes", RingView.MEMBERS_MAX));
             case "claim" -> readClaim(in);
             case "elect" -> new Elect(auctionId(in));
             case "activated" -> new Activated(auctionId(in), in.number("epoch"), in.uid("active"),

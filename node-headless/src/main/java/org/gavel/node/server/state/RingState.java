@@ -58,6 +58,7 @@ public final class RingState implements StateMachine {
     private boolean founded;
     private boolean dissolved;
     private boolean sharesNodes;
+    private boolean united;
     private long auctionsStarted;
     private String erasure = "";
 
@@ -87,6 +88,7 @@ public final class RingState implements StateMachine {
             boolean text = payload != null && payload.isJsonPrimitive() && payload.getAsJsonPrimitive().isString();
             view = text ? readPayload(payload.getAsString()) : RingView.fromJson(JsonFields.of(payload, "the view"));
             web.onView(view);
+            assignAllMembers();
             return RingOutcome.accepted("config");
         } catch (MalformedException e) {
             return new RingOutcome("config", false, "", 0, "", false, e.getMessage());
@@ -103,6 +105,9 @@ public final class RingState implements StateMachine {
         }
         RingOutcome outcome = apply(command);
         external.update(items, directory);
+        if (command instanceof RingCommand.Claim || command instanceof RingCommand.Activated || command instanceof RingCommand.Unite) {
+            assignAllMembers();
+        }
         return outcome;
     }
 
@@ -114,6 +119,8 @@ public final class RingState implements StateMachine {
             case "stock" -> once(((RingCommand.Stock) command).requestId(), command, () -> stock((RingCommand.Stock) command));
             case "founded" -> found();
             case "share" -> share();
+            case "unite" -> unite();
+            case "retire" -> retire((RingCommand.Retire) command);
             case "claim" -> once(((RingCommand.Claim) command).start().requestId(), command, () -> claim((RingCommand.Claim) command));
             case "refuse" -> once(((RingCommand.Refuse) command).requestId(), command, () -> refuse((RingCommand.Refuse) command));
             case "release" -> once(((RingCommand.Release) command).requestId(), command, () -> release((RingCommand.Release) command));
@@ -204,6 +211,27 @@ public final class RingState implements StateMachine {
     private RingOutcome share() {
         sharesNodes = true;
         return RingOutcome.accepted("share");
+    }
+
+    /** The first acceptors of an older sale may have been replaced long ago, so none of them may begin its log again. */
+    private RingOutcome unite() {
+        if (!united) {
+            auctionsRunning().stream().filter(e -> e.stage() == AuctionStage.RUNNING).forEach(e -> directory.put(e.servedBy(view.nodes(), List.of())));
+        }
+        united = true;
+        sharesNodes = true;
+        return RingOutcome.accepted("unite");
+    }
+
+    private void assignAllMembers() {
+        if (united) {
+            directory.all().stream().filter(DirectoryEntry::isBusy).forEach(e -> directory.put(e.servedBy(view.nodes(), e.group().acceptors())));
+        }
+    }
+
+    private RingOutcome retire(RingCommand.Retire command) {
+        web.retire(command.nodes());
+        return RingOutcome.accepted(command.type());
     }
 
     private RingOutcome name(RingCommand.Name command) {
@@ -478,6 +506,16 @@ public final class RingState implements StateMachine {
         return ledger.numberOf(requestId) > 0 ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
     }
 
+    /** Returns true if every member serves every auction. */
+    public boolean isUnited() {
+        return united;
+    }
+
+    /** Returns the members that the event's profile means to vote, in ring order. */
+    public List<NodeRef> voters() {
+        return view.nodes().stream().filter(n -> web.event().isVoter(n.uid())).toList();
+    }
+
     /** Returns true if a node may serve several auctions at once. */
     public boolean sharesNodes() {
         return sharesNodes;
@@ -537,7 +575,7 @@ public final class RingState implements StateMachine {
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
             "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson(),
-            "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null);
+            "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null, "united", united ? true : null);
     }
 
     @Override
@@ -558,12 +596,14 @@ public final class RingState implements StateMachine {
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
         boolean restoredSharing = in.flagOr("sharesNodes", false);
+        boolean restoredUnited = in.flagOr("united", false);
         String restoredErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");
         auctionsStarted = in.number("auctionsStarted");
         erasure = restoredErasure;
         founded = restoredFounded;
         dissolved = restoredDissolved;
         sharesNodes = restoredSharing;
+        united = restoredUnited;
         view = restored;
         items.replaceWith(restoredItems);
         directory.replaceAll(entries);

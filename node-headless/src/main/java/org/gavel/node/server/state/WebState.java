@@ -149,6 +149,11 @@ public final class WebState {
         }
     }
 
+    void retire(List<Uid> nodes) {
+        event = event.withRetired(nodes);
+        nextVersion();
+    }
+
     private Optional<String> announce(WebAddress address, RingView view) {
         if (!view.contains(peer(address))) {
             return Optional.of("the node is not a member of the ring; announce its address once it has joined");

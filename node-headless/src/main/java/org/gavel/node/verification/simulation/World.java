@@ -48,6 +48,7 @@ public final class World {
     private long clientTimeoutMs;
     private long startLagMs;
     private boolean nodesBootstrap = true;
+    private boolean fixedVoters = true;
 
     public World(long seed) {
         this(seed, WorldSettings.DEFAULTS);
@@ -119,7 +120,8 @@ public final class World {
     private SimulatedNode add(SimulatedHost host, Uid uid, String name, int place, ProcessIdentity process) {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
-            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true, nodesBootstrap, settings.eventTitle()), settings, nowMs(),
+            NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true, nodesBootstrap, settings.eventTitle(),
+            fixedVoters && settings.eventTitle() != null), settings, nowMs(),
             database.apply(host), startLagMs);
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));
@@ -139,6 +141,11 @@ public final class World {
     /** Sets whether the nodes that start from now on may create a ring, or only join one. */
     public void letNodesBootstrap(boolean allowed) {
         nodesBootstrap = allowed;
+    }
+
+    /** Sets whether an event's nodes that start from now on keep their votes, or evict and replace each other as in version 0.4. */
+    public void fixVoters(boolean fixed) {
+        fixedVoters = fixed;
     }
 
     /** A client on a machine of its own. */

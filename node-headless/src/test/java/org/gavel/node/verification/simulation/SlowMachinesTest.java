@@ -125,7 +125,7 @@ class SlowMachinesTest {
     }
 
     private void slowDown(List<SimulatedNode> nodes) {
-        nodes.forEach(node -> new SlowProcessor(world, node, random.split()).start());
+        nodes.forEach(node -> new SlowProcessor(world, node, 20, random.split()).start());
     }
 
     private List<String> watchVerdicts() {

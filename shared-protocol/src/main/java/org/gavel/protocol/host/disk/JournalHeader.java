@@ -24,7 +24,7 @@ record JournalHeader(int format, long store, int checksum) {
      * cancelled sales, format 11 the ledger's amendments in a sale's log, format 12 a seller's early end, and format 13
      * nodes that serve several auctions, and restored backups.
      */
-    static final int FORMAT = 13;
+    static final int FORMAT = 14;
 
     private static final long MAGIC = 0x676176656C6C6F67L;
 

@@ -58,6 +58,7 @@ public final class Run {
         plan = Plan.of(spec);
         world = new World(spec.seed(), (spec.shared() ? WorldSettings.DEFAULTS.asEvent() : WorldSettings.DEFAULTS).withItems(items()).withFounders(plan.founders()).withLasting(spec.disasters() || plan.isLasting(spec.seed()))
             .withExtendWindowMs(spec.seed() % 3 == 0 ? 3_000 : 0).withRecentEvents(recentEvents));
+        world.fixVoters(false);
         if (spec.secured()) {
             SimulatedSecurity.secure(world);
         } else if (spec.mode() != Mode.LIVENESS && spec.seed() % 5 != 0) {

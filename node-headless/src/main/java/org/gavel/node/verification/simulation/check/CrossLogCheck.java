@@ -21,12 +21,17 @@ final class CrossLogCheck {
     private final Set<String> begun = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
 
+    /** Whether the ring has assigned all its members to every auction. */
+    private boolean united;
+
     /** Records a command that the ring has committed and accepted. */
     void onRingCommand(RingCommand command, String auctionId) {
         if (command instanceof RingCommand.Claim claim) {
             assign(auctionId, claim.members());
         } else if (command instanceof RingCommand.Members named) {
             assign(auctionId, named.members());
+        } else if (command instanceof RingCommand.Unite) {
+            united = true;
         } else if (command instanceof RingCommand.Elect) {
             begun.add(auctionId);
         } else if (command instanceof RingCommand.Settle settle
@@ -44,7 +49,7 @@ final class CrossLogCheck {
 
     /** Checks a replica that a node has newly created, as opposed to loaded from its disk. */
     void copyMade(String auctionId, NodeRef node, long logId) {
-        if (!assignments.contains(new Assignment(auctionId, node.peer()))) {
+        if (!united && !assignments.contains(new Assignment(auctionId, node.peer()))) {
             throw new Violation(
                     InvariantNames.SEAT_BEFORE_COPY,
                     node + " creates a replica of " + auctionId

@@ -40,6 +40,10 @@ public final class InvariantNames {
     public static final String MAJORITY_PROGRESSES = "majority-makes-progress";
     /** An event takes bids whenever it says so. If it says "Protected", it still does after any one computer is lost. */
     public static final String PROTECTION_TRUE = "protection-is-true";
+    /** An event takes bids and payments, and shows its computers as connected, while a majority of its voters can talk. */
+    public static final String MAJORITY_WORKS = "majority-works";
+    /** A computer deletes no photo that the others lack. */
+    public static final String PHOTOS_KEPT = "photos-kept";
     /** An event carries out the removals that it offers, and ends up listing exactly the computers that run it. */
     public static final String EVENT_SETTLES = "event-settles";
     /** Each view of a foundation is built on the one installed before it (protocol.md section 8). */

@@ -9,14 +9,13 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
-import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Invariants;
-import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 
 /** Takes an event through numbered steps that its seed chooses, and checks what its computers say in between. */
@@ -29,6 +28,9 @@ public final class EventScenario {
     private static final long JOIN_MS = 30_000;
     private static final long BUSY_MS = 15_000;
     private static final long STALL_MS_MAX = 1_500;
+    private static final long ABSENCE_MS_MAX = 120_000;
+    private static final long UPGRADE_MS = 12_000;
+    private static final int PHOTOS_MAX = 6;
 
     /** Five computers can lose two, and more would only make a run slower. */
     private static final int COMPUTERS_MAX = 5;
@@ -45,7 +47,11 @@ public final class EventScenario {
         REMOVAL(4),
         REMOVAL_WHILE_BUSY(1),
         SALE(1),
-        NETWORK_FAULT(3);
+        SLEEP(2),
+        UNPLUGGING(2),
+        DAMAGE(2),
+        BLACKOUT(1),
+        NETWORK_FAULT(2);
 
         private static final List<Step> DRAW = Stream.of(values())
                 .flatMap(step -> Collections.nCopies(step.weight, step).stream())
@@ -85,7 +91,7 @@ public final class EventScenario {
 
     /** Returns the settings with which an event starts its nodes. */
     public static WorldSettings settings() {
-        return WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(Enrolment.NODES_PER_COMPUTER);
+        return WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(1);
     }
 
     /** Returns how many steps fit into this much simulated time. */
@@ -93,22 +99,69 @@ public final class EventScenario {
         return (int) Math.max(1, durationMs / STEP_MS);
     }
 
-    /** Creates the event on one computer, opens up to four sales, and lets up to three more computers join. */
+    /**
+     * Creates the event on one computer, opens up to four sales, and lets up to four more computers join. Every fifth
+     * seed does that in the manner of version 0.4, on up to three computers, and then upgrades.
+     */
     public void begin() {
         SplittableRandom random = random(0);
-        SimulatedComputer first = venue.add(random);
-        if (!venue.await(first::isStaying, JOIN_MS)
+        venue.setUpgraded(Math.floorMod(seed, 5) != 0);
+        SimulatedComputer first = add(random);
+        if (!venue.await(() -> first.isStaying() && venue.world().isSettled(), JOIN_MS)
                 || !LongStream.rangeClosed(0, Math.floorMod(seed, 4)).allMatch(sale -> sales.start(first))) {
-            throw new Violation(InvariantNames.EVENT_SETTLES, "the first computer could not open its sales");
+            throw venue.violation(InvariantNames.EVENT_SETTLES, "the first computer could not open its sales");
         }
+        sales.addPhotos(first, 1 + random.nextInt(PHOTOS_MAX));
         protection.requireBids(first, "a sale has opened, but");
-        for (int joins = 1 + random.nextInt(3); joins > 0; joins--) {
-            SimulatedComputer next = venue.add(random);
+        new MajorityCheck(venue, sales, random.split()).look();
+        for (int joins = venue.isUpgraded() ? 1 + random.nextInt(COMPUTERS_MAX - 1) : random.nextInt(3);
+                joins > 0;
+                joins--) {
+            SimulatedComputer next = add(random);
             if (!venue.await(next::isStaying, JOIN_MS)) {
-                throw new Violation(InvariantNames.EVENT_SETTLES, next + " could not join: " + venue.describe());
+                throw venue.violation(InvariantNames.EVENT_SETTLES, next + " could not join");
             }
         }
+        if (!venue.isUpgraded()) {
+            upgrade(random);
+        }
         pause(random);
+    }
+
+    private SimulatedComputer add(SplittableRandom random) {
+        return venue.add(random, computer -> {
+            if (venue.isUpgraded() && Math.floorMod(seed, 7) < 2 && random.nextBoolean()) {
+                computer.slowDown(random.nextBoolean() ? 4 : 10);
+                venue.count("slow computers");
+            }
+            if (venue.isUpgraded() && computer.id().equals(new Uid(3)) && random.nextInt(4) == 0) {
+                computer.cable().addOtherNetwork();
+            }
+        });
+    }
+
+    /** Stops the computers in turn, so that some are evicted, and then interrupts the upgrade with power cuts. */
+    private void upgrade(SplittableRandom random) {
+        for (int left = venue.computers(any -> true).size(); left > 0; left--) {
+            venue.world().run(1 + random.nextLong(UPGRADE_MS));
+            disturb(
+                    SimulatedComputer::isOn,
+                    random.nextBoolean() ? SimulatedComputer::stop : SimulatedComputer::cutPower,
+                    random);
+        }
+        venue.world().run(SHORT_PAUSE_MS_MAX);
+        venue.setUpgraded(true);
+        venue.count("upgrades");
+        for (int cuts = random.nextInt(4); cuts > 0; cuts--) {
+            venue.computers(one -> one.canResume() && random.nextInt(4) > 0).forEach(SimulatedComputer::switchOn);
+            venue.world().run(1 + random.nextLong(UPGRADE_MS));
+            venue.computers(one -> one.isOn() && random.nextInt(4) > 0).forEach(SimulatedComputer::cutPower);
+        }
+        venue.computers(SimulatedComputer::canResume).forEach(SimulatedComputer::switchOn);
+        venue.disturb(0);
+        if (!venue.await(() -> !venue.electorate().isChanging(), JOIN_MS)) {
+            throw venue.violation(InvariantNames.EVENT_SETTLES, "the upgrade has not ended in " + JOIN_MS + " ms");
+        }
     }
 
     /**
@@ -138,12 +191,24 @@ public final class EventScenario {
         return switch (step) {
             case JOIN -> join(random);
             case RESUME -> disturb(SimulatedComputer::canResume, SimulatedComputer::switchOn, random);
-            case STOP -> disturb(SimulatedComputer::isOn, SimulatedComputer::stop, random);
+            case STOP -> disturb(SimulatedComputer::isAwake, SimulatedComputer::stop, random);
             case POWER_CUT -> disturb(SimulatedComputer::isOn, SimulatedComputer::cutPower, random);
             case LOSS -> disturb(one -> one.isOn() && venue.canSpare(one), SimulatedComputer::lose, random);
             case REMOVAL -> remove(false, random);
             case REMOVAL_WHILE_BUSY -> remove(true, random);
             case SALE -> startSale(random);
+            case SLEEP -> disturb(SimulatedComputer::isAwake, one -> one.sleep(absenceMs(random)), random);
+            case UNPLUGGING ->
+                disturb(SimulatedComputer::isWorking, one -> one.cable().unplug(absenceMs(random)), random);
+            case DAMAGE ->
+                disturb(
+                        one -> !venue.electorate().isChanging() && one.isStaying() && one.isOn() && venue.canSpare(one),
+                        one -> {
+                            one.damage();
+                            one.switchOn();
+                        },
+                        random);
+            case BLACKOUT -> blackOut();
             case NETWORK_FAULT ->
                 disturb(
                         one -> one.isWorking() && venue.canSpare(one),
@@ -162,6 +227,19 @@ public final class EventScenario {
         return chosen.isPresent();
     }
 
+    /** Short absences are likelier than long ones. */
+    private static long absenceMs(SplittableRandom random) {
+        return 500 + random.nextLong(ABSENCE_MS_MAX >> random.nextInt(6));
+    }
+
+    private boolean blackOut() {
+        List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
+        on.forEach(SimulatedComputer::cutPower);
+        on.forEach(SimulatedComputer::switchOn);
+        venue.disturb(0);
+        return !on.isEmpty();
+    }
+
     private boolean isDeafWithoutMajority() {
         List<SimulatedComputer> counted = venue.computers(one -> one.role() == ComputerRole.MEMBER);
         return counted.stream().anyMatch(one -> one.isOn() && one.fault().equals(Optional.of(MachineFault.DEAF)))
@@ -178,13 +256,14 @@ public final class EventScenario {
                 venue.computers(one -> one.isOn() || one.canResume()).size() < COMPUTERS_MAX
                         && desk(random).isPresent();
         if (isPossible) {
-            venue.add(random);
+            add(random);
         }
         return isPossible;
     }
 
     private Optional<SimulatedComputer> desk(SplittableRandom random) {
-        return venue.pick(one -> one.isStaying() && one.report().isPresent(), random);
+        return venue.pick(
+                one -> one.isStaying() && one.isWorking() && one.report().isPresent(), random);
     }
 
     private boolean startSale(SplittableRandom random) {

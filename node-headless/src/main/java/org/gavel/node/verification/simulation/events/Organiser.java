@@ -81,6 +81,7 @@ final class Organiser {
         removed.forEach(SimulatedComputer::markAsRemoved);
         if (removal.kind() == ComputerRemoval.Kind.GIVE_UP) {
             onGiveUp.run();
+            venue.electorate().onRecovery();
             sales.keepOnly(this::hasOpenedOnARunningComputer);
             // Together they could run the event separately, and the question warns of that.
             removed.stream().skip(1).forEach(SimulatedComputer::lose);
@@ -94,7 +95,7 @@ final class Organiser {
             }
             venue.count("removals interrupted");
         });
-        if (!venue.await(() -> done.isDone() || !desk.isOn(), REMOVAL_MS)) {
+        if (!venue.await(() -> done.isDone() || !desk.isOpen(house), REMOVAL_MS)) {
             throw violation(what + " did not end");
         }
         venue.world().run(1);
@@ -134,6 +135,6 @@ final class Organiser {
     }
 
     private Violation violation(String sentence) {
-        return new Violation(InvariantNames.EVENT_SETTLES, sentence + " (now: " + venue.describe() + ")");
+        return venue.violation(InvariantNames.EVENT_SETTLES, sentence);
     }
 }

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.Protection;
-import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.node.verification.simulation.events.SimulatedComputer.Report;
@@ -50,14 +48,16 @@ final class ProtectionCheck {
                 .flatMap(computer -> computer.report().stream())
                 .filter(report -> isSettled(report)
                         || report.askedAtMs() > venue.disturbedAtMs()
-                                && venue.computers(one -> !one.isWorking() && report.showsConnected(one))
+                                && venue.computers(one ->
+                                                (!one.isWorking() || one.isDamaged()) && report.showsConnected(one))
                                         .isEmpty())
                 .toList();
     }
 
     private boolean isSettled(Report report) {
         return report.askedAtMs()
-                >= venue.disturbedAtMs() + NOTICE_MS + (report.computer().canTalk() ? 0 : DEAF_EXTRA_MS);
+                >= venue.disturbedAtMs()
+                        + venue.stretched(NOTICE_MS + (report.computer().canTalk() ? 0 : DEAF_EXTRA_MS));
     }
 
     /** Cuts the power of one computer at once, and requires that the event still takes bids and changes. */
@@ -65,7 +65,8 @@ final class ProtectionCheck {
         List<SimulatedComputer> working = venue.computers(SimulatedComputer::canTalk);
         SimulatedComputer victim = random.nextBoolean()
                 ? working.get(random.nextInt(working.size()))
-                : Collections.max(working, Comparator.comparing(ProtectionCheck::replicas));
+                : Collections.max(
+                        working, Comparator.comparing(one -> one.node().inside().isActive()));
         victim.cutPower();
         venue.disturb(0);
         venue.count("computers cut off while protected");
@@ -77,15 +78,11 @@ final class ProtectionCheck {
                 && venue.computers(SimulatedComputer::isWorking).isEmpty()) {
             throw violation(claim + " phones can reach no computer");
         }
+        if (promise.showsConnected(victim) && !victim.page().isCopiedTo(promise::showsConnected)) {
+            throw violation(claim + " a photo is missing");
+        }
         requireBids(witness, claim);
         requireChange(witness, claim);
-    }
-
-    private static long replicas(SimulatedComputer computer) {
-        return computer.nodes().stream()
-                .filter(SimulatedNode::isAlive)
-                .mapToLong(node -> node.inside().auctions().size())
-                .sum();
     }
 
     /** Checks the reports that have had time to notice everything. */
@@ -93,25 +90,13 @@ final class ProtectionCheck {
         List<Report> settled = currentReports().stream().filter(this::isSettled).toList();
         settled.stream().filter(report -> report.computer().isWorking()).forEach(this::requireNames);
         List<Report> bidding = settled.stream()
-                .filter(report -> report.protection().level() != Protection.Level.PAUSED
-                        || report.protection().kind() == Protection.Kind.ONLY_BIDDING)
+                .filter(report -> report.protection().level() != Protection.Level.PAUSED)
                 .toList();
         if (!bidding.isEmpty()) {
             Report report = bidding.get(random.nextInt(bidding.size()));
             venue.count("bids tried on " + report.protection().kind());
-            requireBids(
-                    bidder(report),
-                    report + ", but",
-                    sale -> report.protection().level() != Protection.Level.PAUSED || knows(report, sale));
+            requireBids(bidder(report), report + ", but");
         }
-    }
-
-    /** Computers without the ring's quorum cannot know of a sale that began while they were off. */
-    private boolean knows(Report report, String sale) {
-        return venue.computers(report::showsConnected).stream()
-                .flatMap(computer -> computer.nodes().stream())
-                .filter(node -> node.isAlive() && node.inside().isMember())
-                .anyMatch(node -> node.inside().ringState().auction(sale).isPresent());
     }
 
     /**
@@ -139,7 +124,7 @@ final class ProtectionCheck {
                     && report.health().problems().stream()
                             .anyMatch(problem -> problem instanceof EventProblem.PageBlocked blocked
                                     && computer.is(blocked.computer()));
-            boolean hasNoPage = computer.canTalk() && !computer.runsWebNode();
+            boolean hasNoPage = computer.canTalk() && !computer.page().isServed();
             if (!isNamed && !hasNoPage && computer.role() != ComputerRole.DESK) {
                 throw violation(report + ", but " + computer + " has been out of reach for " + NOTICE_MS + " ms");
             }
@@ -147,11 +132,7 @@ final class ProtectionCheck {
     }
 
     void requireBids(SimulatedComputer computer, String claim) {
-        requireBids(computer, claim, sale -> true);
-    }
-
-    private void requireBids(SimulatedComputer computer, String claim, Predicate<String> isMeant) {
-        List<String> silent = sales.bidFrom(computer, isMeant);
+        List<String> silent = sales.bidFrom(computer);
         if (!silent.isEmpty()) {
             throw violation(claim + " " + computer + " could not bid in " + silent + " for " + Sales.BID_MS + " ms");
         }
@@ -172,6 +153,6 @@ final class ProtectionCheck {
     }
 
     private Violation violation(String sentence) {
-        return new Violation(InvariantNames.PROTECTION_TRUE, sentence + " (now: " + venue.describe() + ")");
+        return venue.violation(InvariantNames.PROTECTION_TRUE, sentence);
     }
 }

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
@@ -15,6 +17,8 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
 
 /** Starts the event's sales, and bids in them. */
 final class Sales {
@@ -25,6 +29,8 @@ final class Sales {
     private static final long RETRY_MS = 500;
     private static final long STEP_CENTS = 1_00;
     private static final String LOT = "1";
+    private static final String PAYMENT = "a payment";
+    private static final int PADDLES = 500;
 
     /** No lot closes during a run. */
     private static final SaleTerms TERMS =
@@ -75,21 +81,57 @@ final class Sales {
         open.keySet().removeIf(isKept.negate());
     }
 
-    /** Bids in every sale from a computer, and returns the sales that did not accept the bid in time. */
-    List<String> bidFrom(SimulatedComputer computer) {
-        return bidFrom(computer, sale -> true);
+    /** Gives some lots photos, which only this computer has at first. */
+    void addPhotos(SimulatedComputer desk, int count) {
+        Map<String, String> ids = new TreeMap<>();
+        IntStream.rangeClosed(1, count).forEach(lot -> ids.put(Integer.toString(lot), "%032x".formatted(lot)));
+        AuctionHouse house = desk.open("");
+        CompletableFuture<Void> set = house.setPictures(open.keySet().iterator().next(), ids);
+        venue.await(set::isDone, START_MS);
+        set.getNow(null);
+        desk.page().photos().addAll(ids.values());
+        desk.close(house);
     }
 
-    /** Does the same for some of the sales. */
-    List<String> bidFrom(SimulatedComputer computer, Predicate<String> isTried) {
-        List<String> tried = open.keySet().stream().filter(isTried).toList();
-        List<String> waiting = new ArrayList<>(tried);
-        AuctionHouse house = computer.open("bidder " + ++bidders);
-        long endMs = venue.world().nowMs() + BID_MS;
-        tried.forEach(sale -> bid(computer, house, sale, waiting, endMs));
-        venue.await(() -> waiting.isEmpty() || !computer.isOn(), BID_MS);
+    /** Bids in every sale from a computer, and returns the sales that did not accept the bid in time. */
+    List<String> bidFrom(SimulatedComputer computer) {
+        List<String> waiting = new ArrayList<>();
+        AuctionHouse house = beginBids(computer, waiting, BID_MS);
+        venue.await(() -> waiting.isEmpty() || !computer.isOpen(house), BID_MS);
+        List<String> silent = computer.isOpen(house) ? List.copyOf(waiting) : List.of();
         computer.close(house);
-        return computer.isOn() ? List.copyOf(waiting) : List.of();
+        return silent;
+    }
+
+    /** Returns at once, with a list from which each sale and the payment disappear when they have succeeded. */
+    List<String> beginBidsAndPayment(SimulatedComputer computer, long limitMs) {
+        List<String> waiting = new ArrayList<>(List.of(PAYMENT));
+        AuctionHouse house = beginBids(computer, waiting, limitMs);
+        int paddle = 1 + bidders % PADDLES;
+        String guest = Integer.toString(paddle);
+        String name = "Guest " + bidders;
+        CompletableFuture<Ledger> paid = house.ledger()
+                .thenCompose(read -> house.record(read.changes().name(paddle, name), ""))
+                .thenCompose(
+                        read -> house.record(read.changes().charge(read.guest(guest), "Raffle", STEP_CENTS, "€"), ""))
+                .thenCompose(read -> house.record(read.changes().pay(read.guest(guest), PaymentMethod.CASH), ""));
+        paid.whenComplete((ledger, failure) -> {
+            waiting.remove(PAYMENT);
+            if (failure != null) {
+                waiting.add(PAYMENT + " (" + failure.getMessage() + ")");
+            }
+        });
+        computer.timer(limitMs).thenRun(() -> computer.close(house));
+        return waiting;
+    }
+
+    private AuctionHouse beginBids(SimulatedComputer computer, List<String> waiting, long limitMs) {
+        AuctionHouse house = computer.open("bidder " + ++bidders);
+        waiting.addAll(open.keySet());
+        open.keySet()
+                .forEach(sale ->
+                        bid(computer, house, sale, waiting, venue.world().nowMs() + limitMs));
+        return house;
     }
 
     /** A bid that fails is followed by a higher one, because the first may still take effect. */

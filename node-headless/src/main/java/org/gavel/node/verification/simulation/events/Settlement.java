@@ -2,18 +2,19 @@ package org.gavel.node.verification.simulation.events;
 
 import java.util.List;
 import java.util.SplittableRandom;
-import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.node.verification.simulation.events.SimulatedComputer.Report;
 
 /**
  * Ends a run. The organiser resumes the event wherever that is possible, and removes the other computers. The event
- * must then take bids, list exactly the computers that run it, and be as protected as their number allows.
+ * must then take bids, list exactly the computers that run it, with one node and one vote each, and be as protected as
+ * their number allows.
  */
 final class Settlement {
-    /** A handover that cannot succeed is given up after a minute, and several computers may have to leave in turn. */
+    /** A computer may sleep for two minutes, and several computers may have to leave in turn. */
     private static final long SETTLED_MS = 240_000;
 
     private static final long LOOK_MS = 2_000;
@@ -34,10 +35,7 @@ final class Settlement {
         venue.disturb(0);
         long endMs = venue.world().nowMs() + SETTLED_MS;
         while (!venue.await(this::isSettled, LOOK_MS)) {
-            if (venue.world().nowMs() > endMs && isOnlyRejoining()) {
-                venue.count("events left to a computer that was rejoining");
-                return;
-            }
+
             if (venue.world().nowMs() > endMs) {
                 throw violation("the event has not settled in " + SETTLED_MS + " ms");
             }
@@ -52,19 +50,6 @@ final class Settlement {
         }
     }
 
-    /** The ring had evicted the surviving nodes, and was lost while it admitted them again. They must claim nothing. */
-    private boolean isOnlyRejoining() {
-        List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
-        return venue.computers(SimulatedComputer::isLost).stream().anyMatch(lost -> lost.role() == ComputerRole.MEMBER)
-                && !on.isEmpty()
-                && on.stream().allMatch(computer -> computer.report().isEmpty())
-                && on.stream()
-                        .flatMap(computer -> computer.nodes().stream())
-                        .allMatch(node -> node.isAlive()
-                                && node.inside().view() != null
-                                && !node.inside().isMember());
-    }
-
     private void removeLostComputer(Report report) {
         report.health().computers().stream()
                 .filter(row -> !row.connected() && !venue.behind(row.computer()).isOn())
@@ -77,15 +62,22 @@ final class Settlement {
         Protection.Kind expected = on.size() >= Protection.COMPUTERS_MIN
                 ? Protection.Kind.PROTECTED
                 : on.size() == 1 ? Protection.Kind.ONLY_HERE : Protection.Kind.TWO_COMPUTERS;
-        return on.stream().allMatch(computer -> computer.report()
-                .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
-                .filter(report -> report.protection().kind() == expected)
-                .filter(report -> report.health().computers().size() == on.size())
-                .filter(report -> on.stream().allMatch(report::showsConnected))
-                .isPresent());
+        return on.stream()
+                                .flatMap(one -> one.nodes().stream())
+                                .filter(SimulatedNode::isAlive)
+                                .count()
+                        == on.size()
+                && on.stream()
+                        .allMatch(one -> one.isRemoved() || venue.electorate().votes(one))
+                && on.stream().allMatch(computer -> computer.report()
+                        .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
+                        .filter(report -> report.protection().kind() == expected)
+                        .filter(report -> report.health().computers().size() == on.size())
+                        .filter(report -> on.stream().allMatch(report::showsConnected))
+                        .isPresent());
     }
 
     private Violation violation(String sentence) {
-        return new Violation(InvariantNames.EVENT_SETTLES, sentence + " (now: " + venue.describe() + ")");
+        return venue.violation(InvariantNames.EVENT_SETTLES, sentence);
     }
 }

@@ -1,5 +1,6 @@
 package org.gavel.node.verification.simulation.events;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,23 +10,28 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.NetworkChoice;
+import org.gavel.node.client.event.Networks;
+import org.gavel.node.client.event.PageServers;
 import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.RemovalException;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.SlowProcessor;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
-import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.web.Departure;
+import org.gavel.protocol.web.EventProfile;
 
 /** One computer of an event, with its nodes, its background service and an open Overview. */
 final class SimulatedComputer {
@@ -34,6 +40,9 @@ final class SimulatedComputer {
 
     /** As on a real computer, a node that has ended is started again after this long. */
     private static final long SUPERVISOR_MS = 1_000;
+
+    private static final long NETWORK_CHECK_MS = 2_000;
+    private static final int NODES_BEFORE_UPGRADE = 4;
 
     /** What the Overview shows, and when it asked for that. */
     record Report(SimulatedComputer computer, long askedAtMs, EventHealth health) {
@@ -62,6 +71,10 @@ final class SimulatedComputer {
     private final String machine;
     private final List<Uid> nodeIds;
     private final Map<AuctionHouse, SimulatedClient> clients = new LinkedHashMap<>();
+    private final SplittableRandom random;
+    private final SimulatedPage page;
+    private final SimulatedCable cable;
+    private final Set<Uid> deletedNodes = new HashSet<>();
     private ComputerRole role;
     /** The background service, or null while the event is not running here. */
     private Enrolment enrolment;
@@ -71,6 +84,11 @@ final class SimulatedComputer {
     private MachineFault fault;
     private boolean lost;
     private boolean removed;
+    private boolean damaged;
+    private long slowdown = 1;
+    private long busyUntilMs;
+    private long asleepUntilMs;
+    private long silentAtMs;
 
     /** Prepares a computer that is off. The first one creates the event. */
     SimulatedComputer(Venue venue, int number, SplittableRandom random) {
@@ -79,9 +97,22 @@ final class SimulatedComputer {
         id = new Uid(number);
         machine = "computer-" + number;
         role = number == 1 ? ComputerRole.CREATING : ComputerRole.JOINING;
-        nodeIds = random.longs(Enrolment.NODES_PER_COMPUTER)
+        this.random = random.split();
+        nodeIds = random.longs(venue.isUpgraded() ? 1 : NODES_BEFORE_UPGRADE)
                 .mapToObj(bits -> new Uid(bits | 1))
                 .toList();
+        page = new SimulatedPage(venue, this);
+        cable = new SimulatedCable(world, () -> !venue.computers(one -> one != this && one.isWorking())
+                .isEmpty());
+        world.network()
+                .cutWhen((from, to) -> !isConnected()
+                        && from.process().host().equals(machine)
+                                != to.process().host().equals(machine));
+        world.onStart(node -> {
+            if (slowdown > 1 && node.machine().equals(machine)) {
+                new SlowProcessor(world, node, slowdown, this.random.split()).start();
+            }
+        });
     }
 
     Uid id() {
@@ -98,17 +129,54 @@ final class SimulatedComputer {
 
     /** Returns true if it is on, and its network works. */
     boolean isWorking() {
-        return isOn() && fault == null;
+        return canTalk() && fault == null;
+    }
+
+    boolean isAwake() {
+        return isOn() && world.nowMs() >= asleepUntilMs;
+    }
+
+    boolean isConnected() {
+        return world.nowMs() >= asleepUntilMs && cable.isConnected();
+    }
+
+    boolean isSlow() {
+        return slowdown > 1 || world.nowMs() < busyUntilMs;
+    }
+
+    boolean isDamaged() {
+        return damaged;
+    }
+
+    void onRefilled() {
+        damaged = false;
+    }
+
+    /** Returns when it was last unable to talk as a voter. */
+    long silentAtMs() {
+        return silentAtMs;
+    }
+
+    void onSilent() {
+        silentAtMs = world.nowMs();
+    }
+
+    SimulatedPage page() {
+        return page;
+    }
+
+    SimulatedCable cable() {
+        return cable;
     }
 
     /** Returns true if its own processes can work with the others. A firewall admits replies, so that is enough. */
     boolean canTalk() {
-        return isWorking() || isOn() && fault == MachineFault.FIREWALL;
+        return isOn() && isConnected() && (fault == null || fault == MachineFault.FIREWALL);
     }
 
     /** Returns true if it is a member that is not lost, and that nobody has tried to remove. */
     boolean isStaying() {
-        return role == ComputerRole.MEMBER && !lost && !removed && fault == null;
+        return role == ComputerRole.MEMBER && !lost && !removed && !damaged && fault == null;
     }
 
     boolean canResume() {
@@ -129,12 +197,17 @@ final class SimulatedComputer {
 
     /** Returns what its Overview shows, unless it is off or the event has not answered. */
     Optional<Report> report() {
-        return Optional.ofNullable(report);
+        return overview().filter(shown -> !shown.health().computers().isEmpty());
     }
 
-    /** Returns true if this is the computer that the event lists, or one that failed before it could list itself. */
+    /** Returns what its Overview shows, even if that is the lack of an answer. */
+    Optional<Report> overview() {
+        return Optional.ofNullable(report).filter(shown -> isAwake());
+    }
+
+    /** Returns true if this is the computer that the event lists, or an unlisted one that still has a vote. */
     boolean is(Computer listed) {
-        return listed.nodes().stream().anyMatch(nodeIds::contains);
+        return listed.id().equals(id) || listed.nodes().stream().anyMatch(nodeIds::contains);
     }
 
     List<SimulatedNode> nodes() {
@@ -143,11 +216,24 @@ final class SimulatedComputer {
                 .toList();
     }
 
+    /** Returns the node that votes and serves the page. */
+    SimulatedNode node() {
+        return nodes().get(0);
+    }
+
     /** Starts or resumes the event here. */
     void switchOn() {
         world.network().note(machine + " is switched on");
+        start(new NetworkChoice(Networks.LAN, cable, random::nextLong));
+    }
+
+    private void start(NetworkChoice networks) {
+        onSilent();
+        cable.use(networks.bind());
+        List<Uid> present =
+                nodeIds.stream().filter(node -> !deletedNodes.contains(node)).toList();
         enrolment =
-                new Enrolment(id, Computer.Platform.LINUX, nodeIds, role, "Fair", "€", new PhotoHandover(null, null));
+                new Enrolment(id, Computer.Platform.LINUX, present, role, "Fair", "€", new PhotoHandover(page, page));
         stoppedNodes = List.of();
         if (nodes().isEmpty()) {
             world.letNodesBootstrap(role == ComputerRole.CREATING);
@@ -156,6 +242,51 @@ final class SimulatedComputer {
         supervise();
         serve(open(""));
         watch(open(""));
+        followNetwork(networks);
+    }
+
+    private void followNetwork(NetworkChoice networks) {
+        after(NETWORK_CHECK_MS, () -> {
+            if (networks.mustLeave(cable.used(), NETWORK_CHECK_MS).join()) {
+                venue.count("moves to another network");
+                venue.disturb(SUPERVISOR_MS);
+                end("moves to another network", SimulatedNode::terminate);
+                start(networks);
+            } else {
+                followNetwork(networks);
+            }
+        });
+    }
+
+    /** Closes its lid for a while. */
+    void sleep(long ms) {
+        world.network().note(machine + " sleeps for " + ms + " ms");
+        asleepUntilMs = world.nowMs() + ms;
+        after(ms, () -> venue.disturb(0));
+        report = null;
+        nodes().stream().filter(SimulatedNode::isAlive).forEach(node -> node.pause(ms));
+        clients.values().forEach(client -> client.host().pause(ms));
+    }
+
+    /** Makes the nodes that start from now on this many times slower. */
+    void slowDown(long factor) {
+        slowdown = factor;
+    }
+
+    /** Cuts its power and destroys one of its node's files. */
+    void damage() {
+        cutPower();
+        SimulatedHost host = node().host();
+        List<Long> groups = host.storedGroups().stream().sorted().toList();
+        int file = random.nextInt(groups.size() + 1);
+        if (file < groups.size()) {
+            host.loseLog(groups.get(file));
+        } else {
+            host.loseFacts();
+        }
+        world.network().note(machine + " has lost " + (file < groups.size() ? "log " + groups.get(file) : "its facts"));
+        damaged = true;
+        venue.electorate().onChange(this);
     }
 
     /** Stops the event here, as its user would. */
@@ -175,6 +306,7 @@ final class SimulatedComputer {
 
     void markAsRemoved() {
         removed = true;
+        venue.electorate().onChange(this);
     }
 
     void impair(MachineFault lasting, SplittableRandom random) {
@@ -184,6 +316,7 @@ final class SimulatedComputer {
 
     /** Slows all its processes down for a while, as a virus scan does. */
     void keepBusy(long untilMs, long stallMsMax, SplittableRandom random) {
+        busyUntilMs = untilMs;
         if (world.nowMs() < untilMs) {
             nodes().stream()
                     .filter(SimulatedNode::isAlive)
@@ -196,6 +329,7 @@ final class SimulatedComputer {
         world.network().note(machine + " " + what);
         enrolment = null;
         report = null;
+        asleepUntilMs = 0;
         clients.values().forEach(client -> client.host().powerOff());
         clients.clear();
         nodes().stream().filter(SimulatedNode::isAlive).forEach(ending);
@@ -209,6 +343,10 @@ final class SimulatedComputer {
         return house;
     }
 
+    boolean isOpen(AuctionHouse house) {
+        return clients.containsKey(house);
+    }
+
     /** Ends a client's process. Its open calls never complete. */
     void close(AuctionHouse house) {
         Optional.ofNullable(clients.remove(house))
@@ -219,8 +357,10 @@ final class SimulatedComputer {
     private void after(long ms, Runnable action) {
         Enrolment service = enrolment;
         world.in(ms, () -> {
-            if (service != null && service == enrolment) {
+            if (service == enrolment && isAwake()) {
                 action.run();
+            } else if (service == enrolment && isOn()) {
+                after(asleepUntilMs - world.nowMs(), action);
             }
         });
     }
@@ -248,7 +388,7 @@ final class SimulatedComputer {
     private void supervise() {
         world.letNodesBootstrap(role == ComputerRole.CREATING);
         for (SimulatedNode node : nodes()) {
-            if (!node.isAlive() && !stoppedNodes.contains(node.uid())) {
+            if (!node.isAlive() && !stoppedNodes.contains(node.uid()) && !deletedNodes.contains(node.uid())) {
                 world.restart(node, true, true);
             }
         }
@@ -266,47 +406,34 @@ final class SimulatedComputer {
     private void follow(Runnable nextCheck) {
         role = enrolment.role();
         if (role == ComputerRole.DESK) {
+            if (enrolment.departure() != Departure.KEEP_COPIES) {
+                page.delete();
+            }
             end("has left the event", SimulatedNode::terminate);
             return;
         }
         stoppedNodes = enrolment.stoppedNodes();
+        nodeIds.stream().skip(1).filter(stoppedNodes::contains).forEach(deletedNodes::add);
         nodes().stream()
                 .filter(node -> node.isAlive() && stoppedNodes.contains(node.uid()))
                 .forEach(SimulatedNode::terminate);
         after(enrolment.pauseMs(), nextCheck);
     }
 
-    /** The first node serves the page, and is the first to stop in a handover. */
-    boolean runsWebNode() {
-        return isOn() && nodes().get(0).isAlive();
-    }
-
-    private String url() {
-        return "http://" + nodes().get(0).host().address().host() + ":8080";
-    }
-
-    /** No page is served. This stands in for trying each address, and for the web node that lists its own. */
-    private CompletableFuture<Map<String, Set<String>>> livingUrls(AuctionHouse house, WebDirectory directory) {
-        if (runsWebNode() && !directory.urls().contains(url())) {
-            house.announceWebAddress(nodeIds.get(0), url());
-        }
-        return CompletableFuture.completedFuture(
-                venue.computers(one -> one == this || canTalk() && one.isWorking()).stream()
-                        .map(SimulatedComputer::url)
-                        .distinct()
-                        .collect(Collectors.toMap(url -> url, url -> Set.of())));
-    }
-
     private void watch(AuctionHouse house) {
         long askedAtMs = world.nowMs();
-        Consumer<Report> show = shown -> {
-            report = shown;
+        Consumer<EventHealth> show = health -> {
+            report = new Report(this, askedAtMs, health);
             after(OVERVIEW_MS, () -> watch(house));
         };
+        PageServers pages = directory -> {
+            page.follow(house, directory);
+            return page.storedPictures(directory);
+        };
         whenDone(
-                EventHealth.read(house, id, directory -> livingUrls(house, directory)),
-                health -> show.accept(new Report(this, askedAtMs, health)),
-                failure -> show.accept(null));
+                EventHealth.read(house, id, pages),
+                show,
+                failure -> show.accept(EventHealth.unreachable(EventProfile.NONE, id)));
     }
 
     @Override

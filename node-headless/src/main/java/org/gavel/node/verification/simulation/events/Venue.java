@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.web.Computer;
 
 /** The computers of a simulated event, and what has happened to them. */
@@ -19,7 +20,9 @@ final class Venue {
     private final World world;
     private final Consumer<String> coverage;
     private final List<SimulatedComputer> computers = new ArrayList<>();
+    private final Electorate electorate = new Electorate(this);
     private long disturbedAtMs;
+    private boolean upgraded = true;
 
     Venue(World world, Consumer<String> coverage) {
         this.world = world;
@@ -35,9 +38,30 @@ final class Venue {
         coverage.accept("events: " + what);
     }
 
-    SimulatedComputer add(SplittableRandom random) {
+    Electorate electorate() {
+        return electorate;
+    }
+
+    /** Chooses between this version and 0.4, with its four nodes and its evictions, for all later starts. */
+    void setUpgraded(boolean now) {
+        upgraded = now;
+        world.fixVoters(now);
+    }
+
+    boolean isUpgraded() {
+        return upgraded;
+    }
+
+    /** Doubles a time limit if any computer is slow, although that computer is slower still. */
+    long stretched(long ms) {
+        return computers.stream().anyMatch(SimulatedComputer::isSlow) ? 2 * ms : ms;
+    }
+
+    SimulatedComputer add(SplittableRandom random, Consumer<SimulatedComputer> preparation) {
         SimulatedComputer computer = new SimulatedComputer(this, computers.size() + 1, random);
         computers.add(computer);
+        electorate.onChange(computer);
+        preparation.accept(computer);
         computer.switchOn();
         return computer;
     }
@@ -81,9 +105,11 @@ final class Venue {
         return true;
     }
 
-    /** Describes each computer, for the report of a failure. */
-    String describe() {
-        return computers.stream().map(Venue::describe).collect(Collectors.joining("; "));
+    /** Reports a failure with the state of each computer. */
+    Violation violation(String invariant, String sentence) {
+        return new Violation(
+                invariant,
+                computers.stream().map(Venue::describe).collect(Collectors.joining("; ", sentence + " (now: ", ")")));
     }
 
     private static String describe(SimulatedComputer computer) {
@@ -92,6 +118,7 @@ final class Venue {
                     + (computer.isLost() ? " is lost" : computer.role() == ComputerRole.DESK ? " has left" : " is off");
         }
         return computer.report().map(Object::toString).orElse(computer + " has no answer") + " as " + computer.role()
+                + (computer.isSlow() ? ", slow" : "") + (computer.isConnected() ? "" : ", asleep or unplugged")
                 + computer.fault().map(fault -> ", " + fault).orElse("");
     }
 }

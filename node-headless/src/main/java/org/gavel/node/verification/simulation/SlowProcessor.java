@@ -3,11 +3,10 @@ package org.gavel.node.verification.simulation;
 import java.util.SplittableRandom;
 
 /**
- * Gives a simulated node a twentieth of a core. Each datagram costs time, and so does an occasional garbage collection
+ * Gives a simulated node a fraction of a core. Each datagram costs time, and so does an occasional garbage collection
  * or compilation. The node is then frozen until it has earned that time, so more traffic means longer stalls.
  */
-final class SlowProcessor {
-    private static final long SLOWDOWN = 20;
+public final class SlowProcessor {
     /** A node that has only just started needs about this long per datagram, including the compiler's work. */
     private static final long DATAGRAM_MICROS = 400;
 
@@ -18,15 +17,18 @@ final class SlowProcessor {
     private final World world;
     private final SimulatedNode node;
     private final SplittableRandom random;
+    private final long slowdown;
     private long paidDatagrams;
 
-    SlowProcessor(World world, SimulatedNode node, SplittableRandom random) {
+    /** Makes the node this many times slower than on a core of its own. */
+    public SlowProcessor(World world, SimulatedNode node, long slowdown, SplittableRandom random) {
+        this.slowdown = slowdown;
         this.world = world;
         this.node = node;
         this.random = random;
     }
 
-    void start() {
+    public void start() {
         paidDatagrams = datagrams();
         world.in(random.nextLong(SLICE_MS), this::endSlice);
     }
@@ -44,7 +46,7 @@ final class SlowProcessor {
         if (micros > 0 && random.nextInt(SLICES_PER_HICCUP) == 0) {
             micros += random.nextLong(HICCUP_MICROS_MAX);
         }
-        long stallMs = micros * SLOWDOWN / 1_000;
+        long stallMs = micros * slowdown / 1_000;
         if (stallMs > 0) {
             node.pause(stallMs);
         }

@@ -1,0 +1,126 @@
+package org.gavel.node.verification.simulation.events;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.replication.Configuration;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.verification.simulation.SimulatedNode;
+
+/**
+ * Knows which computers vote, from what people have done. A join or removal takes effect in one group after another, so
+ * until the last group has it, a majority must exist both with and without that computer, as in Raft's joint consensus.
+ */
+final class Electorate {
+    private final Venue venue;
+    private final Set<SimulatedComputer> voters = new LinkedHashSet<>();
+    private final Set<SimulatedComputer> changing = new LinkedHashSet<>();
+
+    Electorate(Venue venue) {
+        this.venue = venue;
+    }
+
+    /** Notes that a computer joins, is removed, is upgraded or needs a new log. */
+    void onChange(SimulatedComputer computer) {
+        voters.remove(computer);
+        changing.add(computer);
+    }
+
+    /** Notes that the groups start again from single replicas. */
+    void onRecovery() {
+        List.copyOf(voters).forEach(this::onChange);
+    }
+
+    boolean votes(SimulatedComputer computer) {
+        return voters.contains(computer);
+    }
+
+    boolean isChanging() {
+        return !changing.isEmpty();
+    }
+
+    /** Returns true if these computers are a majority, whichever of the unfinished changes a group has made. */
+    boolean isMajority(List<SimulatedComputer> talking) {
+        long present = voters.stream().filter(talking::contains).count();
+        long absent = voters.size()
+                - present
+                + changing.stream()
+                        .filter(one -> !talking.contains(one) || one.isDamaged())
+                        .count();
+        return present > absent;
+    }
+
+    /** Ends the changes that every group has made. Nothing that the nodes do takes a vote away here. */
+    void update() {
+        if (changing.isEmpty()) {
+            return;
+        }
+        List<NodeInspection> nodes = venue.computers(SimulatedComputer::isAwake).stream()
+                .flatMap(one -> one.nodes().stream())
+                .filter(SimulatedNode::isAlive)
+                .map(SimulatedNode::inside)
+                .toList();
+        NodeInspection manager = nodes.stream()
+                .filter(NodeInspection::isMember)
+                .max(Comparator.comparing(NodeInspection::ringGroup, byRank()))
+                .orElse(null);
+        if (manager == null || !manager.ringState().isUnited()) {
+            return;
+        }
+        List<Function<NodeInspection, Optional<ReplicatedGroup>>> groups = new ArrayList<>();
+        groups.add(node -> Optional.ofNullable(node.ringGroup()));
+        manager.ringState()
+                .auctionsRunning()
+                .forEach(sale ->
+                        groups.add(node -> node.auction(sale.auctionId()).map(AuctionGroup::group)));
+        for (SimulatedComputer computer : List.copyOf(changing)) {
+            boolean isDone = groups.stream().allMatch(group -> nodes.stream()
+                    .flatMap(node -> group.apply(node).stream())
+                    .max(byRank())
+                    .filter(leader -> leader.isConfigurationSettled() && leader.isQuorumReachable())
+                    .filter(leader -> hasChanged(leader.committedConfiguration(), computer, group))
+                    .isPresent());
+            if (isDone
+                    && computer.isRemoved()
+                            != manager.ringState()
+                                    .web()
+                                    .event()
+                                    .isVoter(computer.node().uid())) {
+                changing.remove(computer);
+                computer.onSilent(); // Its ten seconds as a voter begin now.
+
+                computer.onRefilled();
+                if (!computer.isRemoved()) {
+                    voters.add(computer);
+                }
+            }
+        }
+    }
+
+    private static Comparator<ReplicatedGroup> byRank() {
+        return Comparator.comparingLong(ReplicatedGroup::epoch).thenComparing(ReplicatedGroup::isServing);
+    }
+
+    private static boolean hasChanged(
+            Configuration configuration,
+            SimulatedComputer computer,
+            Function<NodeInspection, Optional<ReplicatedGroup>> group) {
+        long votes = computer.nodes().stream()
+                .filter(node -> configuration.contains(node.uid()))
+                .count();
+        SimulatedNode first = computer.node();
+        return computer.isRemoved()
+                ? votes == 0
+                : votes == 1
+                        && (first.isAlive() || !computer.isDamaged())
+                        && group.apply(first.inside())
+                                .filter(own -> configuration.contains(first.uid(), own.logId()))
+                                .isPresent();
+    }
+}
