@@ -237,7 +237,7 @@ public final class EventFolder {
         }
     }
 
-    private static void deleteTree(Path root) throws IOException {
+    static void deleteTree(Path root) throws IOException {
         if (Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
             try (Stream<Path> tree = Files.walk(root)) {
                 for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {

@@ -1,24 +1,28 @@
 package org.gavel.node.event;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.supervisor.NodeSupervisor;
 import org.gavel.node.runtime.supervisor.RepeatedCommand;
 import org.gavel.node.runtime.supervisor.RestartPolicy;
+import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Worded;
 
-/** Runs this computer's nodes of an event, and knows their IDs and problems. */
+/** Runs this computer's node of an event, and the extra nodes of an older event until they are retired. */
 final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
-    static final int COUNT = 1;
+    private static final int FIRST = 1;
 
     private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
     private static final String PROBLEM = "problem code=";
@@ -33,8 +37,13 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
     private final SavedEvent event;
     private final String bind;
     private final Consumer<String> log;
-    private final List<Node> nodes = Stream.generate(Node::new).limit(COUNT).toList();
+    private final ExtraNodeFolders extras;
+    /** Has the nodes by their numbers. */
+    private final Map<Integer, Node> nodes = new TreeMap<>();
+
     private final NodeSupervisor supervisor;
+    private boolean closed;
+    private boolean deletionFailed;
 
     /** Starts the nodes, and returns at once. */
     EventNodes(EventFolder folder, SavedEvent event, String bind, boolean moved, Consumer<String> log) {
@@ -45,55 +54,74 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
         NodeSupervisor.Starter starter = (number, restart) ->
                 new RepeatedCommand(options(number, moved), null, JvmFlags.WEB_NODE).start(number, restart);
         supervisor = new NodeSupervisor(starter, RestartPolicy.ALWAYS, this, log);
-        supervisor.start(COUNT);
+        extras = new ExtraNodeFolders(folder.nodeData());
+        nodes.put(FIRST, new Node());
+        extras.numbers().forEach(number -> nodes.put(number, new Node()));
+        nodes.keySet().forEach(supervisor::start);
     }
 
-    /** Returns the IDs of all nodes, or none until each has been listening. */
+    /** Returns the IDs of the nodes that could start, beginning with the first, or none until they are known. */
     List<Uid> ids() {
-        return nodes.stream().allMatch(node -> node.id != null)
-                ? nodes.stream().map(node -> node.id).toList()
+        return haveReported() && nodes.get(FIRST).id != null
+                ? nodes.values().stream()
+                        .map(node -> node.id)
+                        .filter(Objects::nonNull)
+                        .toList()
                 : List.of();
     }
 
-    /** Returns true once each node has either started or failed. A member can do without some, but not without all. */
+    /** Returns true once each node has either started or failed, unless all have failed. */
     boolean haveStarted() {
-        return event.role() == ComputerRole.MEMBER
-                ? nodes.stream().allMatch(node -> node.id != null || node.problem != NodeProblem.NONE)
-                        && nodes.stream().anyMatch(node -> node.id != null)
-                : !ids().isEmpty();
+        return haveReported() && nodes.values().stream().anyMatch(node -> node.id != null);
     }
 
-    /** Returns true if the nodes will not start until the user has removed the {@link #problem}. */
+    /** Returns true if no node will start until the user has removed the {@link #problem}. */
     boolean haveFailed() {
-        return !haveStarted() && nodes.stream().allMatch(node -> node.id != null || node.problem != NodeProblem.NONE);
+        return haveReported() && !haveStarted();
+    }
+
+    private boolean haveReported() {
+        return nodes.values().stream().allMatch(node -> node.id != null || node.problem != NodeProblem.NONE);
     }
 
     /** Returns the problem of the first node that has one. */
     NodeProblem problem() {
-        return nodes.stream()
+        return nodes.values().stream()
                 .map(node -> node.problem)
                 .filter(problem -> problem != NodeProblem.NONE)
                 .findFirst()
                 .orElse(NodeProblem.NONE);
     }
 
-    /** Stops one node, or starts it again. */
-    void set(Uid id, boolean on) {
-        for (int number = 1; number <= COUNT; number++) {
-            Node node = nodes.get(number - 1);
-            if (id.equals(node.id) && on) {
-                supervisor.resume(number);
-            } else if (id.equals(node.id)) {
-                supervisor.suspend(number);
-                node.problem = NodeProblem.NONE;
+    /** Stops these nodes permanently, and deletes the folders of the extra ones. The next call repeats what fails. */
+    synchronized void retire(List<Uid> retired) {
+        if (closed) {
+            return; // The folders may be in use again, on another network.
+        }
+        List<Integer> numbers = nodes.keySet().stream()
+                .filter(number -> retired.stream().anyMatch(id -> id.equals(nodes.get(number).id)))
+                .toList();
+        for (int number : numbers) {
+            supervisor.retire(number);
+            nodes.get(number).problem = NodeProblem.NONE;
+        }
+        try {
+            for (int number : numbers) {
+                extras.retire(number);
             }
+            extras.deleteRetired();
+        } catch (IOException e) {
+            if (!deletionFailed) {
+                log.accept("a retired node's folder cannot be deleted yet (" + FileTrouble.reason(e) + ")");
+            }
+            deletionFailed = true;
         }
     }
 
     @Override
     public void onOutput(int number, String line) {
         log.accept("node " + number + ": " + line);
-        Node node = nodes.get(number - 1);
+        Node node = nodes.get(number);
         Matcher ready = READY.matcher(line);
         if (ready.matches()) {
             node.id = Uid.parseHex(ready.group(1));
@@ -105,14 +133,15 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
 
     @Override
     public void onFailure(int number) {
-        Node node = nodes.get(number - 1);
+        Node node = nodes.get(number);
         if (node.problem == NodeProblem.NONE || node.problem == NodeProblem.CANNOT_SEND) {
             node.problem = NodeProblem.UNKNOWN;
         }
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         supervisor.stop();
     }
 
@@ -125,18 +154,18 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
                 "--bind=" + bind,
                 "--port=" + event.network().port(),
                 "--data=" + SystemText.name(folder.nodeData()),
-                "--founders=" + COUNT,
+                "--founders=1",
                 "--no-allow-faults"));
         if (!event.network().peers().isEmpty()) {
             options.add("--peer=" + event.network().peersOption());
         }
-        if (event.role() != ComputerRole.CREATING) {
+        if (number != FIRST || event.role() != ComputerRole.CREATING) {
             options.add("--no-bootstrap");
         }
         if (moved) {
             options.add("--moved");
         }
-        if (number == 1) {
+        if (number == FIRST) {
             options.add(
                     "--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
         }

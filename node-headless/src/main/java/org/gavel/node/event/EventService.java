@@ -187,7 +187,7 @@ public final class EventService {
         }
     }
 
-    /** Saves what the enrolment has decided, and then stops or starts nodes. */
+    /** Saves what the enrolment has decided, and then stops the retired nodes. */
     private void follow(Enrolment enrolment, EventNodes own) {
         SavedEvent wanted = event.withRole(enrolment.role()).describedAs(enrolment.title(), enrolment.currency());
         if (!wanted.runsNodes()) {
@@ -200,7 +200,7 @@ public final class EventService {
             folder.write(folder.read().withRole(wanted.role()).describedAs(wanted.title(), wanted.currency()));
             event = wanted;
         }
-        own.ids().forEach(node -> own.set(node, !enrolment.stoppedNodes().contains(node)));
+        own.retire(enrolment.stoppedNodes());
     }
 
     /** Copies that cannot be deleted stay with a desk, which tells its user about them. */

@@ -34,7 +34,7 @@ public final class LocalChecks {
             "This computer cannot leave the event yet, because no other computer has taken its photos. Leave it on,"
                     + " and check that the others have disk space and that their firewalls allow Gavel.";
 
-    /** The logs of four nodes and a few dozen photos fit in this space. */
+    /** The logs and a few dozen photos fit in this space. */
     private static final long START_MB_MIN = 32;
 
     private static final long COMFORTABLE_MB_MIN = 200;

@@ -14,7 +14,7 @@ import org.gavel.node.text.SystemText;
 /** Starts and stops the background service of an event, and waits for the result. */
 final class ServiceControl {
     private static final long POLL_MS = 100;
-    /** Five virtual machines start, perhaps on an old laptop beside a virus scanner. */
+    /** An older event starts five virtual machines, perhaps on an old laptop beside a virus scanner. */
     private static final long START_MS_MAX = 180_000;
 
     private static final long STOP_MS_MAX = 30_000;

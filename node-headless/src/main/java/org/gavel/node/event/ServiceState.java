@@ -22,7 +22,7 @@ public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem 
     public enum Phase implements Worded {
         /** Some nodes are not listening yet. */
         STARTING,
-        /** Too few nodes could start. */
+        /** No node could start. */
         FAILED,
         /** All nodes are listening, but the event does not list this computer yet. */
         JOINING,

@@ -61,8 +61,7 @@ public final class NodeSupervisor {
     private final Listener listener;
     private final Consumer<String> err;
     private final Map<Integer, Process> running = new HashMap<>();
-    /** Has a future for each suspended node, which completes when the node is resumed. */
-    private final Map<Integer, CompletableFuture<Void>> suspended = new ConcurrentHashMap<>();
+    private final Set<Integer> retired = ConcurrentHashMap.newKeySet();
 
     private final CompletableFuture<Void> stopping = new CompletableFuture<>();
     private Downtime.Listener restarts = (downtime, restart) -> () -> {};
@@ -81,11 +80,9 @@ public final class NodeSupervisor {
         this.restarts = restarts;
     }
 
-    /** Starts the nodes together, and returns at once. */
-    public void start(int nodes) {
-        for (int number = 1; number <= nodes; number++) {
-            start(number, () -> {});
-        }
+    /** Starts one node, and returns at once. */
+    public void start(int number) {
+        start(number, () -> {});
     }
 
     /** Returns a future that completes when the node is first ready, or else when it stays down. */
@@ -117,19 +114,14 @@ public final class NodeSupervisor {
         return isStopping() ? STOPPED_EXIT : lastExitCode;
     }
 
-    /** Shuts one node down, and keeps it down until it is resumed. It returns when the node has exited. */
-    public void suspend(int number) {
+    /** Shuts one node down permanently. It returns when the node has exited. */
+    public void retire(int number) {
         Process process;
         synchronized (running) {
-            suspended.putIfAbsent(number, new CompletableFuture<>());
+            retired.add(number);
             process = running.get(number);
         }
         Pipes.stop(Stream.ofNullable(process).toList());
-    }
-
-    /** Starts a node again if it is suspended. */
-    public void resume(int number) {
-        Stream.ofNullable(suspended.remove(number)).forEach(resumed -> resumed.complete(null));
     }
 
     /** Shuts all nodes down together, so that none starts a failover for another. It returns when they have exited. */
@@ -171,9 +163,8 @@ public final class NodeSupervisor {
 
     /** Returns false if the node stays down. A restart that fails is repeated, because the network may return. */
     private boolean awaitRestart(int number, Outcome outcome) {
-        CompletableFuture<Void> resumed = suspended.get(number);
-        if (isStopping() || resumed != null) {
-            return !isStopping() && await(resumed, Long.MAX_VALUE);
+        if (isStopping() || retired.contains(number)) {
+            return false;
         }
         if (outcome.downtime() != null) {
             return keepDown(number, outcome.downtime());
@@ -215,7 +206,7 @@ public final class NodeSupervisor {
         Consumer<String> notices = line -> err.accept("node " + number + ": " + line);
         Process process;
         synchronized (running) {
-            if (isStopping() || suspended.containsKey(number)) {
+            if (isStopping() || retired.contains(number)) {
                 return new Outcome(0, false);
             }
             try {

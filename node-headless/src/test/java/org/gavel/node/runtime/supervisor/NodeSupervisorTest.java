@@ -136,17 +136,16 @@ class NodeSupervisorTest {
     }
 
     @Test
-    void shouldKeepASuspendedNodeDownUntilItIsResumed() throws Exception {
+    void shouldKeepARetiredNodeDown() throws Exception {
         run(NODE, NODE, NODE, NODE);
         awaitBoth();
 
-        supervisor.suspend(1);
+        supervisor.retire(1);
         assertThat(started).extracting(Process::isAlive).containsExactly(false, true);
         exit(1, 137);
         assertThat(out.take()).isEqualTo("ready 2-again");
 
-        supervisor.resume(1);
-        assertThat(out.take()).isEqualTo("ready 1-again");
+        assertThat(started).hasSize(3);
         assertThat(failed).isEmpty();
     }
 

@@ -1,0 +1,84 @@
+package org.gavel.node.event;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
+import org.gavel.protocol.host.disk.FileNames;
+import org.gavel.protocol.host.disk.Fsync;
+
+/**
+ * The folders of nodes 2 to 4, which computers had before version 0.5.0.
+ *
+ * @param first the data folder of the first node, which contains them
+ */
+record ExtraNodeFolders(Path first) {
+    private static final int NUMBER_MAX = 4;
+    private static final Pattern SET_ASIDE = Pattern.compile(".*\\.log\\.(replaced|damaged)-.*|log\\.former-.*\\.log");
+
+    /** Returns the numbers of the nodes that have not been retired yet. */
+    List<Integer> numbers() {
+        return IntStream.rangeClosed(2, NUMBER_MAX)
+                .filter(number -> Files.isDirectory(folder(number, "")))
+                .boxed()
+                .toList();
+    }
+
+    /** Renames a stopped node's folder, so that no node can ever start on a part of it. */
+    void retire(int number) throws IOException {
+        if (number > 1 && Files.exists(folder(number, ""))) {
+            FileNames.rename(folder(number, ""), folder(number, ".retired"), Fsync.SYSTEM);
+        }
+    }
+
+    /** Deletes the retired folders. It can be repeated after a failure or a power cut at any point. */
+    void deleteRetired() throws IOException {
+        for (int number = 2; number <= NUMBER_MAX; number++) {
+            Path retired = folder(number, ".retired");
+            if (Files.exists(retired)) {
+                // This makes the new name durable. Windows cannot force a folder, so a file beside it stands in.
+                FileNames.force(first.resolve("node.json"), Fsync.SYSTEM);
+                for (Path log : setAsideLogs(retired)) {
+                    keep(log);
+                }
+                EventFolder.deleteTree(retired);
+            }
+        }
+    }
+
+    private Path folder(int number, String suffix) {
+        return first.resolve("node-" + number + suffix);
+    }
+
+    /** A node sets single logs aside, or its whole folder of logs if it has lost its identity. */
+    private static List<Path> setAsideLogs(Path node) throws IOException {
+        try (Stream<Path> files = Files.walk(node)) {
+            return files.filter(file -> SET_ASIDE
+                            .matcher(file.getParent().getFileName() + "/" + file.getFileName())
+                            .matches())
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    /**
+     * Moves a log among those that the first node has set aside, where people find it and an erasure deletes it. It
+     * gets a lineage of its own, so that it replaces no other log, and none replaces it.
+     */
+    private void keep(Path log) throws IOException {
+        String prefix = log.getFileName().toString().replaceFirst("\\.log.*", ".log.replaced-e");
+        Path kept = IntStream.iterate(0, lineage -> lineage + 1)
+                .mapToObj(lineage -> first.resolve(NodeDataDirectory.LOGS).resolve(prefix + lineage + "-0"))
+                .filter(name -> !Files.exists(name))
+                .findFirst()
+                .orElseThrow();
+        FileNames.rename(log, kept, Fsync.SYSTEM);
+        FileNames.force(kept, Fsync.SYSTEM);
+    }
+}
