@@ -3,8 +3,8 @@ package org.gavel.node.process;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Holds processes to a share of one core each, with Linux control groups of version 1 or 2. It needs root. */
 final class CpuLimit implements AutoCloseable {
@@ -14,10 +14,15 @@ final class CpuLimit implements AutoCloseable {
 
     private final boolean isVersion1 = Files.exists(VERSION_1.resolve("cpu.cfs_quota_us"));
     private final Path root = isVersion1 ? VERSION_1 : VERSION_2;
-    private final List<Path> groups = new ArrayList<>();
+    private final Set<Path> groups = new HashSet<>();
 
     void hold(ProcessHandle process, double percent) throws IOException {
-        Path group = Files.createDirectory(root.resolve("gavel-" + process.pid()));
+        hold(Long.toString(process.pid()), process, percent);
+    }
+
+    /** Makes a process, and those that it starts later, divide the share with all others of this name. */
+    void hold(String name, ProcessHandle process, double percent) throws IOException {
+        Path group = Files.createDirectories(root.resolve("gavel-" + name));
         groups.add(group);
         long quotaMicros = Math.round(PERIOD_MICROS * percent / 100);
         if (isVersion1) {

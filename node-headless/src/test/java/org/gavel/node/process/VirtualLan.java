@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,17 @@ final class VirtualLan implements AutoCloseable {
         run("ip -n %s link set v%d master br0 up", bridge(), number);
         run("ip -n %s link set eth0 up", name(number));
         address(number, address);
+    }
+
+    /** Connects this process to the bridge. It must run in a new network namespace of its own. */
+    void connectThisProcess(String address) throws IOException, InterruptedException {
+        run("ip link set lo up");
+        assertThat(NetworkInterface.networkInterfaces().map(NetworkInterface::getName))
+                .containsExactly("lo");
+        run("ip link add eth0 type veth peer name tester netns %s", bridge());
+        run("ip -n %s link set tester master br0 up", bridge());
+        run("ip addr add %s/24 brd + dev eth0", address);
+        run("ip link set eth0 up");
     }
 
     /** Takes the link from a machine's cable, or gives it back. The machine keeps its address. */
@@ -191,16 +203,31 @@ final class VirtualLan implements AutoCloseable {
         }
     }
 
-    /** An event's service and its nodes outlive the command that started them. */
-    private static void endBackgroundProcesses(String namespace) throws IOException {
+    List<ProcessHandle> programs(int machine) throws IOException {
+        return programs(name(machine));
+    }
+
+    private static List<ProcessHandle> programs(String namespace) throws IOException {
         try (BufferedReader ids =
                 new ProcessBuilder("ip", "netns", "pids", namespace).start().inputReader()) {
-            List<ProcessHandle> left = ids.lines()
+            return ids.lines()
                     .flatMap(id -> ProcessHandle.of(Long.parseLong(id)).stream())
                     .toList();
-            left.forEach(ProcessHandle::destroyForcibly);
-            left.forEach(process -> process.onExit().join());
         }
+    }
+
+    /** Sends a signal, such as STOP, to every program on a machine. */
+    void signal(int machine, String signal) throws IOException, InterruptedException {
+        for (ProcessHandle program : programs(machine)) {
+            attempt(List.of("sh", "-c", "kill -" + signal + " " + program.pid()), "");
+        }
+    }
+
+    /** An event's service and its nodes outlive the command that started them. */
+    private static void endBackgroundProcesses(String namespace) throws IOException {
+        List<ProcessHandle> left = programs(namespace);
+        left.forEach(ProcessHandle::destroyForcibly);
+        left.forEach(process -> process.onExit().join());
     }
 
     /** Waits until a process has printed a text. */
