@@ -80,7 +80,7 @@ public final class GavelNode {
         List<String> needed = new ArrayList<>(NEEDED);
         if (isNode(args)) {
             NEEDED_BY_OPTION.keySet().stream().filter(option -> hasOption(option, args)).map(NEEDED_BY_OPTION::get).forEach(needed::add);
-        } else {
+        } else if (args.length < 2 || !args[0].equals("event") || !args[1].equals("run")) {
             needed.addAll(NEEDED_BY_CLIENTS);
         }
         return needed;

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeSupervisor;
 import org.gavel.node.runtime.supervisor.RepeatedCommand;
 import org.gavel.node.runtime.supervisor.RestartPolicy;
@@ -51,8 +52,12 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
         this.event = event;
         this.bind = bind;
         this.log = log;
-        NodeSupervisor.Starter starter = (number, restart) ->
-                new RepeatedCommand(options(number, moved), null, JvmFlags.WEB_NODE).start(number, restart);
+        List<String> flags = JvmFlags.typed();
+        flags.removeAll(JvmFlags.EVENT_SERVICE);
+        JvmLauncher launcher = JvmLauncher.current().withFlags(flags);
+        NodeSupervisor.Starter starter =
+                (number, restart) -> launcher.process(JvmFlags.EVENT_NODE, arguments(number, moved && !restart))
+                        .start();
         supervisor = new NodeSupervisor(starter, RestartPolicy.ALWAYS, this, log);
         extras = new ExtraNodeFolders(folder.nodeData());
         nodes.put(FIRST, new Node());
@@ -145,8 +150,10 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
         supervisor.stop();
     }
 
-    private List<String> options(int number, boolean moved) {
+    private List<String> arguments(int number, boolean moved) {
         List<String> options = new ArrayList<>(List.of(
+                "node",
+                RepeatedCommand.NUMBER_OPTION + "=" + number,
                 "--config=none",
                 "--cluster=" + event.name(),
                 "--event-title=" + event.title(),

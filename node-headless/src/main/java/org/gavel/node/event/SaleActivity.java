@@ -10,12 +10,16 @@ final class SaleActivity {
     private SaleActivity() {}
 
     static CompletableFuture<Boolean> isSelling(AuctionHouse house) {
-        return house.status().thenCompose(status -> status.auctions().stream()
-                .filter(auction -> !auction.status().isOver())
-                .map(auction -> hasBegun(house, auction))
-                .reduce(
-                        CompletableFuture.completedFuture(false),
-                        (one, other) -> one.thenCombine(other, Boolean::logicalOr)));
+        return house.status().thenCompose(status -> {
+            // Each answer lists all lots of a sale, so the questions end with the first sale that has begun.
+            CompletableFuture<Boolean> selling = CompletableFuture.completedFuture(false);
+            for (AuctionInfo auction : status.auctions()) {
+                selling = selling.thenCompose(found -> found || auction.status().isOver()
+                        ? CompletableFuture.completedFuture(found)
+                        : hasBegun(house, auction));
+            }
+            return selling;
+        });
     }
 
     private static CompletableFuture<Boolean> hasBegun(AuctionHouse house, AuctionInfo auction) {

@@ -79,7 +79,7 @@ final class ServiceControl {
     private Process launch(EventFolder folder, SavedEvent event, boolean moved) {
         // The service runs in the event's folder, because the caller's may be deleted or unplugged.
         List<String> arguments = List.of("event", "run", event.name(), "--config=none", "--moved=" + moved);
-        ProcessBuilder builder = launcher.detached(JvmFlags.WEB_NODE, arguments, folder.path());
+        ProcessBuilder builder = launcher.detached(JvmFlags.EVENT_SERVICE, arguments, folder.path());
         // The user's settings are meant for other clusters. The event's folder has everything that its nodes need.
         builder.environment().putAll(changedVariables(environment));
         builder.environment().keySet().removeIf(name -> name.startsWith("GAVEL_"));

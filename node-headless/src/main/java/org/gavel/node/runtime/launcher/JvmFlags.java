@@ -35,6 +35,19 @@ public final class JvmFlags {
     public static final List<String> WEB_NODE = List.of(
             "-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=96m");
 
+    /** For an event's background service. It does little, and nobody waits for it during a collection. */
+    public static final List<String> EVENT_SERVICE = List.of(
+            "-Xms12m",
+            "-XX:MaxNewSize=2m",
+            "-XX:MinHeapFreeRatio=20",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=10");
+
+    /** For an event's node, which shares a laptop with the window. It has less room for garbage than a web node. */
+    public static final List<String> EVENT_NODE = List.of(
+            "-Xms52m", "-XX:MaxNewSize=8m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=96m");
+
     /**
      * For the desktop app, where a ring of 100 nodes uses up to 179 MB of heap. The initial sizes spare the start a
      * full collection, and the optimising compiler would take a third of its processor time.
