@@ -119,7 +119,7 @@ class EventWindowTest {
     @Test
     void shouldShowTheCopyingOfPhotosAndOfferToRemoveAComputerThatStaysAway() {
         openEvent();
-        event.report(new Protection(Protection.Kind.COPYING, List.of(), List.of(), false, new PhotoCopies(46, 100)));
+        event.report(new Protection(Protection.Kind.COPYING, List.of(), false, new PhotoCopies(46, 100)));
         awaitText("#overview-protection", "Not protected yet: 46 of 100 photos copied");
         assertThat(TestWindow.call(
                         () -> window.find("overview-copying", ProgressBar.class).getProgress()))
