@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.gavel.node.server.api.LookupHandler;
 import org.gavel.node.server.api.NodeApi;
+import org.gavel.node.server.api.RingHealth;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.protocol.heartbeat.FailureDetector;
@@ -41,12 +42,14 @@ final class MessageDispatcher {
     private final Auctions auctions;
     private final FailureDetector detector;
     private final LookupHandler lookups;
+    private final RingHealth health;
 
     MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api) {
         this.participant = participant;
         this.auctions = auctions;
         this.detector = detector;
         lookups = api.lookups();
+        health = api.health();
         RingBorder border = participant.border();
 
         // Discovery and membership
@@ -119,6 +122,9 @@ final class MessageDispatcher {
         } else if (group == Links.NODE_GROUP) {
             participant.membership().onElection(from, message);
         } else if (participant.isRingGroup(group)) {
+            if (message instanceof Message.Heartbeat heartbeat) {
+                health.onHeartbeat(sender, heartbeat);
+            }
             participant.onRingMessage(from, sender, message);
         } else if (!(message instanceof Message.Attach && lookups.answerAttachWithResult(sender, group))) {
             auctions.onMessage(from, sender, group, message);

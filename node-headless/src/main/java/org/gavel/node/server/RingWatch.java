@@ -78,7 +78,9 @@ final class RingWatch {
         Stream<NodeRef> group;
         // A manager's verdict evicts a member, so half of an auction, which may be one faulty machine, is not enough for it.
         boolean evicts = seat.isManager() && seat.ring().isMember(suspect.peer());
-        if (!evicts && auctions.isMember(suspect.peer())) {
+        if (context.hasFixedVoters() && seat.view() != null) {
+            group = seat.view().nodes().stream(); // Silent voters count too, because a quick verdict is of no use without a majority.
+        } else if (!evicts && auctions.isMember(suspect.peer())) {
             group = livingMembers(sharedWith(suspect).sorted(Comparator.comparing(auction -> !auction.isLedBy(suspect))));
         } else {
             group = seat.view() == null ? Stream.empty() : seat.view().nodes().stream().filter(n -> !seat.ring().isDead(n.uid()));

@@ -303,7 +303,7 @@ class EventBackupTest {
         event = new SimulatedEvent(5);
         Laptop first = event.add();
         begin(first.client("Robin"), "silent");
-        event.world.followers("silent-1").forEach(SimulatedNode::powerOff);
+        event.add().switchOff();
 
         assertThatThrownBy(event.await(backUp(first))::join).hasCauseInstanceOf(NoAnswerException.class);
     }

@@ -289,6 +289,10 @@ public final class FailureDetector {
     }
 
     private void onReply(Message.ProbeReply reply) {
+        Watched target = find(reply.target());
+        if (target != null && target.peer.process().isLasting()) {
+            target.saidGoodbye = false; // A process that has said Goodbye answers no probe, so this is its successor.
+        }
         if (responder.onReply(reply) || prober.onReply(reply)) {
             return;
         }

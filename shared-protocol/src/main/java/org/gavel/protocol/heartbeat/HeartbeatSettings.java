@@ -74,7 +74,7 @@ public record HeartbeatSettings(long periodMs, int missedMax, int directProbes, 
     }
 
     /** Returns after how long a silent peer is suspected although nothing is overdue. */
-    long silenceMs() {
+    public long silenceMs() {
         return periodMs * missedMax;
     }
 

@@ -68,7 +68,7 @@ final class ClusterReporter {
         RingView view = current.view();
         List<NodeInfo> nodes = new ArrayList<>();
         Iterator<String> names = names(view.nodes()).iterator();
-        view.nodes().forEach(member -> nodes.add(describe(member, names.next(), !health.isReachable(member))));
+        view.nodes().forEach(member -> nodes.add(describe(member, names.next(), !health.isPresent(member))));
         current.ring().awaitedJoiners().stream()
                 .filter(joiner -> view.member(joiner.uid()).isEmpty()
                         && context.watchlist().isDead(joiner))
@@ -124,7 +124,8 @@ final class ClusterReporter {
                     && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
                     && auctioneerOf(auction) != null
                     && 2 * reachableAcceptors(report).size()
-                            > report.acceptors().size()) {
+                            > Math.max(
+                                    report.acceptors().size(), report.voters().size())) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()
@@ -142,7 +143,9 @@ final class ClusterReporter {
 
     private List<NodeRef> reachableAcceptors(Message.ActiveReport report) {
         return current.view().nodes().stream()
-                .filter(node -> report.acceptors().contains(node.uid()) && health.isReachable(node))
+                .filter(node -> (report.acceptors().contains(node.uid())
+                                || report.voters().contains(node.uid()))
+                        && health.isPresent(node))
                 .toList();
     }
 
@@ -152,7 +155,7 @@ final class ClusterReporter {
         }
         RingState state = current.ring().state();
         List<NodeRef> reachable =
-                current.view().nodes().stream().filter(health::isReachable).toList();
+                current.view().nodes().stream().filter(health::isPresent).toList();
         List<MachineRisks.Auction> auctions = new ArrayList<>();
         for (DirectoryEntry auction : state.auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.context.Watchlist;
 import org.gavel.node.server.membership.MissingNodes;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
@@ -24,6 +25,9 @@ public final class RingHealth {
     private final long startedMs;
     /** When each node, this one included, was last seen to have an earlier view than another. */
     private final Map<Uid, Long> outdatedAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
+    /** When each node last looked for its ring. */
+    private final Map<Uid, Long> helloAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
+
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
 
@@ -67,10 +71,20 @@ public final class RingHealth {
 
     /** Notes a node with an earlier view, which will learn that from this node's reply and leave clients to others. */
     public void onHello(Message.Hello hello) {
+        helloAtMs.put(hello.node().uid(), context.host().nowMs());
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())
                 && !hello.node().uid().equals(context.self().uid())) {
             outdatedAtMs.put(hello.node().uid(), context.host().nowMs());
+        }
+    }
+
+    /** Compares the views of two voters of an event. One that has slept through a change sends no {@code Hello}. */
+    public void onHeartbeat(NodeRef sender, Message.Heartbeat heartbeat) {
+        RingView view = current.view();
+        if (context.hasFixedVoters() && view != null && !view.id().equals(heartbeat.view())) {
+            NodeRef outdated = view.id().isNewerThan(heartbeat.view()) ? sender : context.self();
+            outdatedAtMs.put(outdated.uid(), context.host().nowMs());
         }
     }
 
@@ -93,6 +107,29 @@ public final class RingHealth {
         }
         boolean dead = current.ring() != null && current.ring().isDead(member.uid());
         return !dead && (hasSeenManager() || context.watchlist().hasHeard(member));
+    }
+
+    /**
+     * Returns true if people are told that the member is there. A stall of half a second is worth a failover, but an
+     * event calls a computer off only if it has crashed or has missed three heartbeats.
+     */
+    boolean isPresent(NodeRef member) {
+        Watchlist watched = context.watchlist();
+        boolean stalls = watched.hasHeard(member)
+                && !watched.hasCrashed(member)
+                && watched.lastHeardAgoMs(member.uid())
+                        < context.settings().timeouts().silenceMs();
+        return isReachable(member) || context.hasFixedVoters() && (stalls || awaitsRefill(member));
+    }
+
+    /** A node that has lost all its data runs as a new incarnation, which a ring without a quorum cannot admit. */
+    private boolean awaitsRefill(NodeRef node) {
+        return !isManagerWithQuorum()
+                && isRecent(helloAtMs.get(node.uid()))
+                && current.view()
+                        .member(node.uid())
+                        .filter(current.ring().lostCopies()::isGone)
+                        .isPresent();
     }
 
     /** Describes the cluster to a stranger. A node without a ring counts only itself. */
@@ -127,7 +164,10 @@ public final class RingHealth {
     }
 
     private boolean isOutdated(NodeRef node) {
-        Long atMs = outdatedAtMs.get(node.uid());
+        return isRecent(outdatedAtMs.get(node.uid()));
+    }
+
+    private boolean isRecent(Long atMs) {
         return atMs != null && context.host().nowMs() - atMs < OUTDATED_MS;
     }
 

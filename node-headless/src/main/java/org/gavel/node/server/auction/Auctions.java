@@ -336,8 +336,10 @@ public final class Auctions {
             group.onRingChanged();
             if (group.isAssignedHere()) {
                 confirmed.put(group.number(), true);
-                if (auction != null && (auction.stage() == AuctionStage.ELECTING || state.isUnited() && auction.stage() == AuctionStage.RUNNING && !group.joinedLate())) {
+                if (auction != null && auction.stage() == AuctionStage.ELECTING) {
                     group.electFirst();
+                } else if (auction != null && auction.stage() == AuctionStage.RUNNING && state.isUnited() && !group.joinedLate()) {
+                    group.electFirst(); // This voter may have missed the start, and the pre-vote protects any auctioneer.
                 }
             } else if (confirmed.get(group.number()) && !group.isLeading() && !mayCount(group, auction)) {
                 close(group, auction == null || auction.freed() ? "is over" : "continues without this node");

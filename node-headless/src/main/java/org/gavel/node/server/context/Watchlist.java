@@ -61,6 +61,11 @@ public final class Watchlist {
         return detector.isDead(node.peer());
     }
 
+    /** See {@link FailureDetector#hasCrashed}. */
+    public boolean hasCrashed(NodeRef node) {
+        return detector.hasCrashed(node.peer());
+    }
+
     /** See {@link FailureDetector#presumedDeadAlone}. */
     public Optional<NodeRef> presumedDeadAlone(Uid uid, Predicate<Set<PeerId>> areEnough) {
         return detector.presumedDeadAlone(uid, areEnough);

@@ -3,6 +3,7 @@ package org.gavel.node.server.membership;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionStatus;
@@ -11,6 +12,7 @@ import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
@@ -60,7 +62,8 @@ final class ElectionConsent {
             granted.clear();
         }
         if (!startIfGranted() && !isAsking) {
-            askSoon();
+            pauseMs = 0;
+            endRound();
         }
     }
 
@@ -68,11 +71,20 @@ final class ElectionConsent {
         return election != null;
     }
 
-    /** Asks without further delay, for example because a voter has returned. */
-    void askSoon() {
+    /** Asks a voter that has returned, without waiting for the next round. */
+    void onAlive(Uid voter) {
+        ask(node -> node.uid().equals(voter));
+    }
+
+    private void ask(Predicate<NodeRef> isAsked) {
         if (isWaiting()) {
-            pauseMs = 0;
-            timers.set(Timer.ROUND, 0);
+            Message question = new Message.PreVote(nonce, lcr.status().view(), group.logId());
+            group.configurations().stream()
+                    .flatMap(configuration -> configuration.acceptors().stream())
+                    .map(Acceptor::node)
+                    .filter(node -> !context.isSelf(node) && isAsked.test(node))
+                    .distinct()
+                    .forEach(node -> send.accept(node, question));
         }
     }
 
@@ -85,13 +97,7 @@ final class ElectionConsent {
         if (startIfGranted()) {
             return;
         }
-        Message question = new Message.PreVote(nonce, lcr.status().view(), group.logId());
-        group.configurations().stream()
-                .flatMap(configuration -> configuration.acceptors().stream())
-                .map(Acceptor::node)
-                .filter(node -> !context.isSelf(node))
-                .distinct()
-                .forEach(node -> send.accept(node, question));
+        ask(node -> true);
         long heartbeatMs = context.settings().heartbeatMs();
         pauseMs = Math.min(heartbeatMs, Math.max(2 * pauseMs, 1 + heartbeatMs / FIRST_ROUNDS_PER_HEARTBEAT));
         timers.set(Timer.ROUND, pauseMs + context.watchlist().graceMs());
@@ -101,8 +107,9 @@ final class ElectionConsent {
         }
     }
 
-    private boolean startIfGranted() {
-        if (!group.isQuorumWith(granted)) {
+    /** Starts the waiting election if it has its quorum, which an operator's command may have made smaller. */
+    boolean startIfGranted() {
+        if (!isWaiting() || !group.isQuorumWith(granted)) {
             return false;
         }
         Runnable granting = election;
@@ -134,6 +141,9 @@ final class ElectionConsent {
         send.accept(
                 asker,
                 new Message.PreVoteReply(question.nonce(), grants, isLeading() ? group.epoch() : 0, group.logId()));
+        if (isAhead) {
+            ask(asker::sameStart);
+        }
     }
 
     void onReply(NodeRef voter, Message.PreVoteReply reply) {

@@ -101,7 +101,9 @@ public abstract class LeaderElection {
 
     /** An election that is running repeats itself if it fails. */
     private void beginWithConsent(String reason) {
-        if (!lcr.isRunning() && !consent.isWaiting()) {
+        if (consent.isWaiting()) {
+            consent.startIfGranted();
+        } else if (!lcr.isRunning()) {
             consent.request(() -> beginUnlessRunning(reason));
         }
     }
@@ -172,12 +174,11 @@ public abstract class LeaderElection {
                     .ifPresent(leader -> preVote = new PreVote(context, group, leader, new PreVoteOutcomes()));
         }
         lcr.dead(uid);
-        consent.askSoon();
     }
 
     public final void alive(Uid uid) {
         lcr.alive(uid);
-        consent.askSoon();
+        consent.onAlive(uid);
     }
 
     public final void stop() {

@@ -204,7 +204,7 @@ public final class EventScenario {
                 disturb(
                         one -> !venue.electorate().isChanging() && one.isStaying() && one.isOn() && venue.canSpare(one),
                         one -> {
-                            one.damage();
+                            one.damage(random.nextInt());
                             one.switchOn();
                         },
                         random);
@@ -222,7 +222,7 @@ public final class EventScenario {
         Optional<SimulatedComputer> chosen = venue.pick(possible, random);
         chosen.ifPresent(computer -> {
             action.accept(computer);
-            venue.disturb(isDeafWithoutMajority() ? ProtectionCheck.DEAF_EXTRA_MS : 0);
+            noteDisturbance();
         });
         return chosen.isPresent();
     }
@@ -236,8 +236,12 @@ public final class EventScenario {
         List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
         on.forEach(SimulatedComputer::cutPower);
         on.forEach(SimulatedComputer::switchOn);
-        venue.disturb(0);
+        noteDisturbance();
         return !on.isEmpty();
+    }
+
+    private void noteDisturbance() {
+        venue.disturb(isDeafWithoutMajority() ? ProtectionCheck.DEAF_EXTRA_MS : 0);
     }
 
     private boolean isDeafWithoutMajority() {

@@ -273,12 +273,12 @@ final class SimulatedComputer {
         slowdown = factor;
     }
 
-    /** Cuts its power and destroys one of its node's files. */
-    void damage() {
+    /** Cuts its power and destroys one of its node's files, which are numbered around from 0. */
+    void damage(int number) {
         cutPower();
         SimulatedHost host = node().host();
         List<Long> groups = host.storedGroups().stream().sorted().toList();
-        int file = random.nextInt(groups.size() + 1);
+        int file = Math.floorMod(number, groups.size() + 1);
         if (file < groups.size()) {
             host.loseLog(groups.get(file));
         } else {

@@ -1,0 +1,130 @@
+package org.gavel.node.verification.simulation.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.check.InvariantNames;
+import org.gavel.node.verification.simulation.check.Invariants;
+import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.web.Computer;
+
+/** An event with one sale, for constructed scenarios. The protocol's invariants are checked at every step. */
+final class Evening {
+    static final String SALE = "sale1-1";
+    static final long PATIENCE_MS = 30_000;
+
+    final World world;
+    final Venue venue;
+    final Sales sales;
+    final Organiser organiser;
+    final SplittableRandom random;
+    final List<SimulatedComputer> desks = new ArrayList<>();
+
+    private Evening(long seed, int computers, boolean upgraded) {
+        world = new World(seed, EventScenario.settings());
+        world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
+        Invariants invariants = new Invariants(world);
+        invariants.disturbed(true);
+        random = new SplittableRandom(seed);
+        venue = new Venue(world, what -> {});
+        sales = new Sales(venue);
+        organiser = new Organiser(venue, sales, invariants::suspend);
+        venue.setUpgraded(upgraded);
+        assertThat(sales.start(join())).isTrue();
+        while (desks.size() < computers) {
+            join();
+        }
+        world.run(upgraded ? 3_000 : PATIENCE_MS);
+        assertWorks(desks.get(0), 1_000);
+    }
+
+    static Evening on(int computers, long seed) {
+        return new Evening(seed, computers, true);
+    }
+
+    /** Starts four nodes on each computer, which evict and replace each other. */
+    static Evening beforeUpgrade(int computers, long seed) {
+        return new Evening(seed, computers, false);
+    }
+
+    SimulatedComputer join() {
+        SimulatedComputer desk = venue.add(random, any -> {});
+        desks.add(desk);
+        await(() -> desk.isStaying()
+                && desk.nodes().stream().allMatch(node -> node.inside().isMember()));
+        return desk;
+    }
+
+    void await(BooleanSupplier condition) {
+        if (!venue.await(condition, PATIENCE_MS)) {
+            throw venue.violation(InvariantNames.EVENT_SETTLES, "the condition was not met");
+        }
+    }
+
+    /** Waits until a fresh Overview shows this state, and returns the names in its sentence. */
+    List<String> await(SimulatedComputer desk, Protection.Kind kind) {
+        long sinceMs = world.nowMs();
+        await(() -> desk.report()
+                .filter(report ->
+                        report.askedAtMs() > sinceMs && report.protection().kind() == kind)
+                .isPresent());
+        return desk.report().orElseThrow().protection().computers().stream()
+                .map(Computer::name)
+                .toList();
+    }
+
+    /** Waits until each computer that is on runs one node, which votes in every group. */
+    void awaitVotes() {
+        await(() -> {
+            venue.electorate().update();
+            List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
+            return on.stream().allMatch(venue.electorate()::votes)
+                    && world.livingNodes().size() == on.size();
+        });
+    }
+
+    /** Requires a bid in every sale, a charge and a payment within this time. */
+    void assertWorks(SimulatedComputer desk, long limitMs) {
+        List<String> waiting = sales.beginBidsAndPayment(desk, limitMs);
+        world.runUntil(waiting::isEmpty, limitMs);
+        assertThat(waiting)
+                .as("what %s is waiting for at %d ms", desk, world.nowMs())
+                .isEmpty();
+    }
+
+    /** Returns the number of bids in the first sale, and that of the ledger's entries. */
+    List<Number> contents() {
+        return List.of(
+                world.active(SALE)
+                        .inside()
+                        .auction(SALE)
+                        .orElseThrow()
+                        .machine()
+                        .state()
+                        .standing()
+                        .bids(),
+                world.manager().inside().ringState().ledger().size());
+    }
+
+    /** Returns the highest epochs that the ring and the first sale have used. */
+    List<Long> epochs() {
+        return List.of(
+                highestEpoch(NodeInspection::ringGroup),
+                highestEpoch(node -> node.auction(SALE).orElseThrow().group()));
+    }
+
+    private long highestEpoch(Function<NodeInspection, ReplicatedGroup> group) {
+        return world.livingNodes().stream()
+                .mapToLong(node -> group.apply(node.inside()).highestEpoch())
+                .max()
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,82 @@
+package org.gavel.node.verification.simulation.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.gavel.node.TestProfile;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Upgrades events that have four nodes on each computer. {@code EarlierDataFolderTest} has real logs of such events.
+ */
+@Tag("full")
+class EventUpgradeTest {
+    private static void stopForUpgrade(Evening evening) {
+        evening.venue.computers(SimulatedComputer::isOn).forEach(SimulatedComputer::cutPower);
+        evening.venue.setUpgraded(true);
+    }
+
+    /** Each run cuts the power after more of the steps in which a node appends or commits an entry. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldLoseNothingInAPowerCutAtAnyPoint(int computers) {
+        int stride = (int) TestProfile.size(2 * computers * computers, 1);
+        int cuts = 0;
+        for (boolean interrupted = true; interrupted; cuts++) {
+            Evening evening = Evening.beforeUpgrade(computers, 1);
+            List<Number> contents = evening.contents();
+            stopForUpgrade(evening);
+            evening.desks.forEach(SimulatedComputer::switchOn);
+            for (int step = 0; step <= cuts * stride && interrupted; step++) {
+                long before = progress(evening.world);
+                interrupted = evening.world.runUntil(() -> progress(evening.world) != before, 10_000);
+            }
+
+            evening.desks.forEach(SimulatedComputer::cutPower);
+            evening.desks.forEach(SimulatedComputer::switchOn);
+            evening.awaitVotes();
+
+            assertThat(evening.contents()).as("after cut %d", cuts).isEqualTo(contents);
+            evening.assertWorks(evening.desks.get(0), 5_000);
+        }
+        assertThat(cuts * stride).as("the steps of the upgrade").isGreaterThan(20);
+    }
+
+    private static long progress(World world) {
+        return world.livingNodes().stream()
+                .map(SimulatedNode::inside)
+                .flatMap(node -> Stream.of(node.ringGroup(), node.auctionGroup()))
+                .filter(Objects::nonNull)
+                .mapToLong(log -> log.lastIndex() + log.committedIndex())
+                .sum();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,0", "1,0", "2,0", "0,25000", "1,25000", "2,25000"})
+    void shouldUpgradeTwoComputersAndTheThirdLater(int late, long offBeforeMs) {
+        Evening evening = Evening.beforeUpgrade(3, late);
+        List<Number> contents = evening.contents();
+        SimulatedComputer third = evening.desks.get(late);
+        third.cutPower();
+        evening.world.run(offBeforeMs);
+        stopForUpgrade(evening);
+
+        evening.venue.computers(desk -> desk != third).forEach(SimulatedComputer::switchOn);
+        evening.awaitVotes();
+        assertThat(evening.contents()).isEqualTo(contents);
+        third.switchOn();
+        evening.awaitVotes();
+
+        evening.await(third, Protection.Kind.PROTECTED);
+        evening.desks.get((late + 1) % 3).cutPower();
+        evening.assertWorks(third, 5_000);
+    }
+}

@@ -1,0 +1,213 @@
+package org.gavel.node.verification.simulation.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.verification.simulation.MachineFault;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Constructs the situations in which an event must work because most of its computers can talk. */
+@Tag("full")
+class EventVotersTest {
+    private static final long RESUME_MS = 5_000;
+
+    @ParameterizedTest
+    @CsvSource({"0,1", "0,2", "1,0", "1,2", "2,0", "2,1"})
+    void shouldWorkWithAnyTwoOfThreeComputers(int returning, int off) {
+        Evening evening = Evening.on(3, 3L * returning + off);
+        SimulatedComputer staying = evening.desks.get(3 - returning - off);
+        evening.desks.get(returning).cutPower();
+        evening.world.run(25_000);
+        assertThat(evening.sales.start(staying))
+                .as("a sale that the first one misses")
+                .isTrue();
+        evening.assertWorks(staying, 1_000);
+        evening.desks.get(off).cutPower();
+        evening.world.run(25_000);
+
+        evening.desks.get(returning).switchOn();
+
+        evening.assertWorks(staying, RESUME_MS);
+        for (SimulatedComputer desk : List.of(staying, evening.desks.get(returning))) {
+            assertThat(evening.await(desk, Protection.Kind.VULNERABLE)).containsExactly("Desk " + (off + 1));
+        }
+    }
+
+    @Test
+    void shouldCountAComputerThatHasMissedTwoJoins() {
+        Evening evening = Evening.on(3, 1);
+        evening.desks.get(1).cutPower();
+        evening.join();
+        SimulatedComputer last = evening.join();
+        evening.awaitVotes();
+        evening.desks.get(0).cutPower();
+        evening.desks.get(2).cutPower();
+        evening.world.run(15_000);
+
+        evening.desks.get(1).switchOn();
+
+        evening.assertWorks(last, RESUME_MS);
+    }
+
+    enum Absence {
+        SLEEP,
+        RESTART,
+        SLOW_RESTART,
+        UNPLUGGED,
+        RESTART_WHILE_UNPLUGGED
+    }
+
+    /** Each computer has its turn, so the leader and the highest node ID are among them. */
+    @ParameterizedTest
+    @EnumSource(Absence.class)
+    void shouldNeitherElectNorWaitWhenAComputerReturns(Absence absence) {
+        for (int number = 0; number < 3; number++) {
+            Evening evening = Evening.on(3, 2);
+            SimulatedComputer away = evening.desks.get(number);
+            SimulatedComputer desk = evening.desks.get((number + 1) % 3);
+            switch (absence) {
+                case SLEEP -> away.sleep(15_000);
+                case UNPLUGGED -> away.cable().unplug(15_000);
+                case RESTART, SLOW_RESTART, RESTART_WHILE_UNPLUGGED -> away.cutPower();
+            }
+            evening.assertWorks(desk, RESUME_MS);
+            List<Long> epochs = evening.epochs();
+            evening.world.run(10_000);
+            if (!away.isOn()) {
+                away.slowDown(absence == Absence.SLOW_RESTART ? 20 : 1);
+                away.switchOn();
+                away.cable().unplug(absence == Absence.RESTART_WHILE_UNPLUGGED ? 10_000 : 0);
+            }
+
+            for (int second = 0; second < 20; second++) {
+                evening.assertWorks(desk, 1_000);
+                evening.world.run(1_000);
+            }
+
+            evening.await(desk, Protection.Kind.PROTECTED);
+            assertThat(evening.epochs()).isEqualTo(epochs);
+        }
+    }
+
+    /** The three files are the ring's log, the sale's log and the node's own. */
+    @ParameterizedTest
+    @CsvSource({"2,0", "2,1", "3,0", "3,1"})
+    void shouldRefillADamagedComputer(int computers, int damaged) {
+        for (int file = 0; file < 3; file++) {
+            Evening evening = Evening.on(computers, file);
+            List<Number> contents = evening.contents();
+
+            evening.desks.get(damaged).damage(file);
+            evening.desks.get(damaged).switchOn();
+            evening.awaitVotes();
+
+            assertThat(evening.contents()).isEqualTo(contents);
+            evening.desks.stream().skip(2).forEach(SimulatedComputer::cutPower);
+            evening.assertWorks(evening.desks.get(damaged), RESUME_MS);
+        }
+    }
+
+    /** The computer that is off may have the only copy of a bid or a payment. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldNotCountADamagedComputerBeforeItHasCaughtUp(int file) {
+        Evening evening = Evening.on(3, file);
+        evening.desks.get(2).cutPower();
+        evening.assertWorks(evening.desks.get(0), RESUME_MS);
+        List<Number> contents = evening.contents();
+        evening.desks.get(0).cutPower();
+        evening.desks.get(1).damage(file);
+
+        evening.desks.get(1).switchOn();
+        evening.desks.get(2).switchOn();
+        evening.world.run(20_000);
+
+        assertThat(evening.await(evening.desks.get(2), Protection.Kind.BIDDING_PAUSED))
+                .containsExactly("Desk 1");
+        evening.desks.get(0).switchOn();
+        evening.awaitVotes();
+        assertThat(evening.contents()).isEqualTo(contents);
+    }
+
+    /** The first computer leads, and the second is the first follower that a reply names. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void shouldLetANewClientBidPastFirewalls(int computers) {
+        Evening evening = Evening.on(computers, 3);
+        evening.desks.subList(0, computers / 2).forEach(desk -> desk.impair(MachineFault.FIREWALL, evening.random));
+        evening.world.run(40_000);
+
+        assertThat(evening.world.active(Evening.SALE))
+                .isSameAs(evening.desks.get(0).node());
+        assertThat(evening.sales.bidFrom(evening.desks.get(computers - 1))).isEmpty();
+    }
+
+    @Test
+    void shouldNotCallAComputerOffThatStallsForASecond() {
+        Evening evening = Evening.on(2, 4);
+        SimulatedComputer first = evening.desks.get(0);
+        SimulatedNode stalling = evening.desks.get(1).node();
+        stalling.pause(3_000);
+        evening.sales.beginBidsAndPayment(first, RESUME_MS);
+        evening.await(() -> first.node().inside().presumesDead(stalling.uid()));
+
+        CompletableFuture<ClusterStatus> status = first.open("").status();
+        evening.await(status::isDone);
+
+        assertThat(first.node().inside().presumesDead(stalling.uid())).isTrue();
+        assertThat(status.join().nodes()).hasSize(2).noneMatch(NodeInfo::isMissing);
+    }
+
+    @Test
+    void shouldSayProtectedOnlyOnceThePhotosAreCopied() {
+        Evening evening = Evening.on(3, 5);
+        SimulatedComputer first = evening.desks.get(0);
+
+        evening.sales.addPhotos(first, 6);
+
+        evening.await(first, Protection.Kind.COPYING);
+        evening.await(first, Protection.Kind.PROTECTED);
+        assertThat(first.page().isCopiedTo(any -> true)).isTrue();
+    }
+
+    @Test
+    void shouldPassItsPhotosOnBeforeItLeaves() {
+        Evening evening = Evening.on(2, 6);
+        SimulatedComputer first = evening.desks.get(0);
+        evening.sales.addPhotos(first, 100);
+
+        evening.organiser.remove(
+                first, first.report().orElseThrow().health().computers().get(0).computer());
+        evening.await(() -> !first.isOn());
+
+        assertThat(evening.desks.get(1).page().photos()).hasSize(100);
+    }
+
+    @Test
+    void shouldNotKeepSuspectingAComputerThatWasStoppedAndResumed() {
+        Evening evening = Evening.on(3, 7);
+        evening.desks.get(1).stop();
+        evening.world.run(5_000);
+        evening.desks.get(1).switchOn();
+        evening.world.run(5_000);
+        List<TraceEvent> suspicions = new ArrayList<>();
+        evening.world.network().onTrace(event -> event.is(TraceKind.SUSPECTED), suspicions::add);
+
+        evening.world.run(5_000);
+
+        assertThat(suspicions).isEmpty();
+    }
+}
