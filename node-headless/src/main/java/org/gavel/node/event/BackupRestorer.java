@@ -75,7 +75,7 @@ public final class BackupRestorer {
                 name,
                 contents.title(),
                 profile.get(EventField.CURRENCY),
-                ComputerRole.JOINING,
+                ComputerRole.CREATING,
                 EventClients.newId(),
                 network,
                 System.currentTimeMillis(),

@@ -16,6 +16,7 @@ import org.gavel.node.text.SystemText;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.host.disk.StoreContents;
+import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -32,9 +33,12 @@ final class DamagedEvent {
         this.stored = stored;
     }
 
-    /** Examines an event whose node is not running. A computer that is no member yet has nothing to lose. */
+    /** Examines an event whose node is not running. A new event and a joining computer have nothing to lose. */
     static Optional<DamagedEvent> find(EventFolder folder) {
-        if (folder.read().role() != ComputerRole.MEMBER) {
+        ComputerRole role = folder.read().role();
+        boolean justRestored = role == ComputerRole.CREATING
+                && !RestoredName.original(folder.name()).equals(folder.name());
+        if (role != ComputerRole.MEMBER && !justRestored) {
             return Optional.empty();
         }
         StoredEvent stored = read(folder.nodeData());
@@ -150,10 +154,9 @@ final class DamagedEvent {
                     contents,
                     folder.passphrase(),
                     network);
-            if (contents.event().title().isEmpty()) {
-                // The ring has lost the title and the currency, which a creating computer gives it.
+            if (!stored.isRingWhole()) {
+                // The ring may have lost the currency, which this computer then gives it again.
                 salvaged.write(salvaged.read()
-                        .withRole(ComputerRole.CREATING)
                         .describedAs(contents.title(), folder.read().currency()));
             }
             return salvaged;

@@ -92,7 +92,7 @@ class BackupFileTest {
         assertThat(restored.read().name()).startsWith(ORIGINAL + ".restored-");
         assertThat(restored.read())
                 .extracting(SavedEvent::title, SavedEvent::currency, SavedEvent::role, SavedEvent::webPort)
-                .containsExactly("Fair", "€", ComputerRole.JOINING, 8083);
+                .containsExactly("Fair", "€", ComputerRole.CREATING, 8083);
         assertThat(restored.passphrase()).isEqualTo(WORDS);
         assertThat(files(restored.nodeData().resolve("web-pictures"))).hasSize(2);
         assertThat(events().all(message -> {})).containsExactly(restored.read(), original);

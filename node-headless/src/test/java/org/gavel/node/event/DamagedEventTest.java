@@ -231,6 +231,9 @@ class DamagedEventTest {
         assertThat(ring.auctionsRunning())
                 .extracting(DirectoryEntry::auctionId)
                 .containsExactly("silent-2", "evening-3");
+        assertThat(ring.auctionsRunning())
+                .as("the manager parses request IDs")
+                .allMatch(entry -> entry.assignment().requestId().matches("[0-9a-f]{1,16}"));
         assertThat(ring.paddles().of(guest)).hasValue(510);
     }
 
@@ -259,6 +262,13 @@ class DamagedEventTest {
         folder.deleteCopies();
         assertRefused(EventException.Kind.LOST, "resume it there first");
         assertResumable(new ClusterListing(folder.name(), 2, 1, true, true, "Fair"));
+    }
+
+    @Test
+    void shouldExamineARestoredEventThatHasNeverStarted() throws IOException {
+        folder.write(folder.read().withRole(ComputerRole.CREATING));
+        harm(ringLog(), Harm.DELETED);
+        assertRefused(EventException.Kind.DAMAGED, "2 sales");
     }
 
     @Test

@@ -22,7 +22,8 @@ public final class SalvagedRing {
         for (DirectoryEntry entry : ring.auctionsRunning()) {
             if (!readable.contains(entry.auctionId())) {
                 ring.apply(new RingCommand.Release(
-                                entry.itemId(), "lost-" + entry.assignment().group())
+                                entry.itemId(),
+                                Long.toHexString(~entry.assignment().group()))
                         .toBytes());
             }
         }
@@ -57,14 +58,16 @@ public final class SalvagedRing {
     private static void relist(RingState ring, AuctionTerms terms) throws MalformedException {
         CatalogueItem item = CatalogueItem.available(terms.item()).claimedBy(terms.auctionId());
         long number = item.auctionNumber();
+        long group = ring.view().id().foundation() + 1 + number;
+        // The start's request ID is lost too, and any unique hexadecimal number can replace it.
         Assignment assignment = new Assignment(
                 terms.auctionId(),
-                ring.view().id().foundation() + 1 + number,
+                group,
                 terms.item(),
                 terms.seller(),
                 terms.sellerName(),
                 terms.durationMs(),
-                "salvaged-" + number);
+                Long.toHexString(group));
         DirectoryEntry.Group nobody =
                 new DirectoryEntry.Group(List.of(), List.of(), List.of(), List.of(), Uid.NOBODY, 0);
         JsonObject json = ring.toJson();
