@@ -267,6 +267,11 @@ final class RingParticipant implements CurrentRing {
                 Links.RING_GROUP,
                 member.uid(),
                 "an operator declared " + member + " permanently dead");
+        // An uncommitted view may name a later incarnation, which an operator cannot tell from this one.
+        session.ring().awaitedJoiners().stream()
+                .filter(joiner ->
+                        joiner.uid().equals(member.uid()) && !joiner.sameStart(member) && context.hasFixedVoters())
+                .forEach(session.ring().group()::forgotten);
         session.ring().forget(member);
         session.manager().onDead(member);
     }

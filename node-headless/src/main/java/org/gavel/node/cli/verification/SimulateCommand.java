@@ -65,7 +65,7 @@ public final class SimulateCommand extends BoundedCommand {
     @Option(names = "--guests", description = "add guests who bid through web nodes that crash and who may be blocked, and let all bidders use maximum bids and buy now")
     boolean guests;
 
-    @Option(names = "--shared-nodes", description = "let each node serve several auctions, as in a hosted event")
+    @Option(names = "--shared-nodes", description = "let each node serve several auctions, as an event of version 0.4 does")
     boolean sharedNodes;
 
     @Option(names = "--mode", paramLabel = "MODE", description = {"faults: faults come and go, and the cluster must recover (default)",

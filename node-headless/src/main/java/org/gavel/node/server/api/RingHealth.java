@@ -3,6 +3,7 @@ package org.gavel.node.server.api;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.Watchlist;
 import org.gavel.node.server.membership.MissingNodes;
@@ -25,8 +26,11 @@ public final class RingHealth {
     private final long startedMs;
     /** When each node, this one included, was last seen to have an earlier view than another. */
     private final Map<Uid, Long> outdatedAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
-    /** When each node last looked for its ring. */
-    private final Map<Uid, Long> helloAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
+
+    private record Greeting(NodeRef node, long atMs) {}
+
+    /** The last {@code Hello} of each node. */
+    private final Map<Uid, Greeting> greetings = BoundedCollections.map(RingView.MEMBERS_MAX);
 
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
@@ -71,7 +75,8 @@ public final class RingHealth {
 
     /** Notes a node with an earlier view, which will learn that from this node's reply and leave clients to others. */
     public void onHello(Message.Hello hello) {
-        helloAtMs.put(hello.node().uid(), context.host().nowMs());
+        greetings.put(
+                hello.node().uid(), new Greeting(hello.node(), context.host().nowMs()));
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())
                 && !hello.node().uid().equals(context.self().uid())) {
@@ -119,17 +124,15 @@ public final class RingHealth {
                 && !watched.hasCrashed(member)
                 && watched.lastHeardAgoMs(member.uid())
                         < context.settings().timeouts().silenceMs();
-        return isReachable(member) || context.hasFixedVoters() && (stalls || awaitsRefill(member));
+        return isReachable(member) || context.hasFixedVoters() && stalls;
     }
 
-    /** A node that has lost all its data runs as a new incarnation, which a ring without a quorum cannot admit. */
-    private boolean awaitsRefill(NodeRef node) {
-        return !isManagerWithQuorum()
-                && isRecent(helloAtMs.get(node.uid()))
-                && current.view()
-                        .member(node.uid())
-                        .filter(current.ring().lostCopies()::isGone)
-                        .isPresent();
+    /** Returns the new incarnation of a voter that has lost all its data, while the ring has no quorum to admit it. */
+    Optional<NodeRef> awaitingRefill(NodeRef member) {
+        return Optional.ofNullable(greetings.get(member.uid()))
+                .filter(greeting -> context.hasFixedVoters() && !isManagerWithQuorum() && isRecent(greeting.atMs))
+                .map(Greeting::node)
+                .filter(node -> node.incarnation() > member.incarnation());
     }
 
     /** Describes the cluster to a stranger. A node without a ring counts only itself. */

@@ -87,6 +87,7 @@ final class Electorate {
                     .filter(leader -> hasChanged(leader.committedConfiguration(), computer, group))
                     .isPresent());
             if (isDone
+                    && !computer.isRejoining()
                     && computer.isRemoved()
                             != manager.ringState()
                                     .web()

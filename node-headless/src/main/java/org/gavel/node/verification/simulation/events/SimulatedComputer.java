@@ -84,6 +84,7 @@ final class SimulatedComputer {
     private MachineFault fault;
     private boolean lost;
     private boolean removed;
+    private boolean rejoining;
     private boolean damaged;
     private long slowdown = 1;
     private long busyUntilMs;
@@ -142,6 +143,10 @@ final class SimulatedComputer {
 
     boolean isSlow() {
         return slowdown > 1 || world.nowMs() < busyUntilMs;
+    }
+
+    boolean isRejoining() {
+        return rejoining;
     }
 
     boolean isDamaged() {
@@ -224,6 +229,11 @@ final class SimulatedComputer {
     /** Starts or resumes the event here. */
     void switchOn() {
         world.network().note(machine + " is switched on");
+        if (role == ComputerRole.JOINING && removed) {
+            // Whoever resumes a join that never ended asks to join again.
+            rejoining = true;
+            venue.electorate().onChange(this);
+        }
         start(new NetworkChoice(Networks.LAN, cable, random::nextLong));
     }
 
@@ -305,6 +315,7 @@ final class SimulatedComputer {
     }
 
     void markAsRemoved() {
+        rejoining = false;
         removed = true;
         venue.electorate().onChange(this);
     }
@@ -405,6 +416,10 @@ final class SimulatedComputer {
 
     private void follow(Runnable nextCheck) {
         role = enrolment.role();
+        if (rejoining && role != ComputerRole.JOINING) {
+            rejoining = false;
+            removed = role == ComputerRole.DESK;
+        }
         if (role == ComputerRole.DESK) {
             if (enrolment.departure() != Departure.KEEP_COPIES) {
                 page.delete();

@@ -63,6 +63,12 @@ final class Evening {
         return desk;
     }
 
+    /** Removes the computer in this row of the Overview. */
+    void remove(SimulatedComputer desk, int row) {
+        organiser.remove(
+                desk, desk.report().orElseThrow().health().computers().get(row).computer());
+    }
+
     void await(BooleanSupplier condition) {
         if (!venue.await(condition, PATIENCE_MS)) {
             throw venue.violation(InvariantNames.EVENT_SETTLES, "the condition was not met");

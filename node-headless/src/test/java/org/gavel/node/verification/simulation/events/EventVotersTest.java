@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.ClusterStatus;
@@ -189,8 +191,7 @@ class EventVotersTest {
         SimulatedComputer first = evening.desks.get(0);
         evening.sales.addPhotos(first, 100);
 
-        evening.organiser.remove(
-                first, first.report().orElseThrow().health().computers().get(0).computer());
+        evening.remove(first, 0);
         evening.await(() -> !first.isOn());
 
         assertThat(evening.desks.get(1).page().photos()).hasSize(100);
@@ -209,5 +210,63 @@ class EventVotersTest {
         evening.world.run(5_000);
 
         assertThat(suspicions).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldGiveUpALostComputerWhileAnotherAwaitsItsRefill(int file) {
+        Evening evening = Evening.on(3, file);
+        SimulatedComputer intact = evening.desks.get(2);
+        List<Number> contents = evening.contents();
+        evening.desks.get(0).lose();
+        evening.desks.get(1).damage(file);
+        evening.desks.get(1).switchOn();
+        evening.world.run(20_000);
+
+        evening.remove(intact, 0);
+        evening.awaitVotes();
+
+        evening.await(intact, Protection.Kind.TWO_COMPUTERS);
+        assertThat(evening.contents()).isEqualTo(contents);
+    }
+
+    @Test
+    void shouldGiveUpAComputerThatWasLostWhileItsNewIncarnationJoined() {
+        Evening evening = Evening.on(3, 8);
+        SimulatedComputer first = evening.desks.get(0);
+        SimulatedComputer refilled = evening.desks.get(1);
+        ReplicatedGroup ring = first.node().inside().ringGroup();
+        evening.desks.get(2).lose();
+        refilled.damage(-1);
+        refilled.switchOn();
+        assertThat(evening.world.runUntil(ring::isReconfiguring, Evening.PATIENCE_MS))
+                .isTrue();
+        refilled.lose();
+        evening.world.run(20_000);
+        assertThat(ring.configurations())
+                .hasSize(2)
+                .allMatch(one -> one.contains(refilled.node().uid()));
+
+        evening.remove(first, 2);
+
+        evening.await(first, Protection.Kind.ONLY_HERE);
+    }
+
+    /**
+     * Of the computers that are on, the one with the highest ID would answer, but may have missed a view in its sleep.
+     */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldAnswerFromTheLatestViewWithoutAMajority(int sleeping) {
+        Evening evening = Evening.on(4, 9);
+        SimulatedComputer awake = evening.desks.get(3 - sleeping);
+        evening.desks.get(sleeping).sleep(30_000);
+        evening.join();
+        evening.world.run(5_000);
+
+        Stream.of(0, 3, 4).map(evening.desks::get).forEach(SimulatedComputer::cutPower);
+        evening.world.run(45_000);
+
+        assertThat(evening.await(awake, Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 1", "Desk 4", "Desk 5");
     }
 }
