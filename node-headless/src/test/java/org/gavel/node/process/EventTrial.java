@@ -31,9 +31,9 @@ final class EventTrial {
     private static final long PATIENCE_MS = 300_000;
     private static final long POLL_MS = 500;
     /** Each state is watched for this long after the event has coped with it. */
-    private static final long WATCH_MS = 25_000;
+    private static final long WATCH_MS = Long.getLong("gavel.watchMs", 25_000);
 
-    private static final long SLEEP_MS = 120_000;
+    private static final long SLEEP_MS = Long.getLong("gavel.sleepMs", 120_000);
 
     private final EventComputers computers;
     private final AuctionHouse desk;

@@ -44,9 +44,14 @@ public final class JvmFlags {
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=10");
 
-    /** For an event's node, which shares a laptop with the window. It has less room for garbage than a web node. */
+    /** For an event's node, which shares a laptop with the window. Its heap grows with the event's size. */
     public static final List<String> EVENT_NODE = List.of(
-            "-Xms52m", "-XX:MaxNewSize=8m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=96m");
+            "-Xms40m",
+            "-XX:NewSize=8m",
+            "-XX:MaxNewSize=20m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:MetaspaceSize=96m");
 
     /**
      * For the desktop app, where a ring of 100 nodes uses up to 179 MB of heap. The initial sizes spare the start a

@@ -24,6 +24,12 @@ final class ClusterFollower {
     static final long POLL_MS = 500;
     /** The pause between two readings of the ledger, which all guests share. */
     static final long LEDGER_POLL_MS = 1_000;
+    /**
+     * A guest's first bid in a sale makes the next reading compute all bills again, on the thread that also relays
+     * bids. The pause after such a reading grows with that work, so that a large event spends little time on it.
+     */
+    private static final long LEDGER_PAUSE_PER_GUEST_MS = 3;
+
     /** The cluster counts as lost after so long without an answer, which is longer than a change of manager takes. */
     static final long SILENCE_MS = 4_000;
 
@@ -56,6 +62,7 @@ final class ClusterFollower {
     private CompletableFuture<RecentAuctions> listing;
 
     private Ledger ledger;
+    private long ledgerPauseMs = LEDGER_POLL_MS;
     private WebDirectory billedDirectory;
     private volatile WebDirectory directory = WebDirectory.EMPTY;
     private volatile EventView event = EventView.UNKNOWN;
@@ -73,14 +80,14 @@ final class ClusterFollower {
     }
 
     void start() {
-        new RepeatedRequest<>(client, POLL_MS, client.web()::directory, this::onDirectory).start();
+        new RepeatedRequest<>(client, () -> POLL_MS, client.web()::directory, this::onDirectory).start();
     }
 
     /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
     private void startOtherPolls() {
         started = true;
-        new RepeatedRequest<>(client, POLL_MS, client::recentAuctions, this::onAuctions).start();
-        new RepeatedRequest<>(client, LEDGER_POLL_MS, client::ledger, this::onLedger).start();
+        new RepeatedRequest<>(client, () -> POLL_MS, client::recentAuctions, this::onAuctions).start();
+        new RepeatedRequest<>(client, () -> ledgerPauseMs, this::readLedger, this::onLedger).start();
         host.schedule(LOADING_MS, () -> {
             loaded = true;
             publishSoon();
@@ -181,6 +188,17 @@ final class ClusterFollower {
         sales.update(recent, host.nowMs());
         listed = true;
         publishSoon();
+    }
+
+    private CompletableFuture<Ledger> readLedger() {
+        return client.ledger().thenApply(latest -> {
+            boolean isRecomputed =
+                    ledger != null && latest.guestsChangedSince(ledger).isEmpty();
+            ledgerPauseMs = Math.max(
+                    LEDGER_POLL_MS,
+                    isRecomputed ? LEDGER_PAUSE_PER_GUEST_MS * latest.guests().size() : 0);
+            return latest;
+        });
     }
 
     private void onLedger(Ledger latest) {

@@ -2,6 +2,7 @@ package org.gavel.node.web.view;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gavel.protocol.client.AuctionClient;
 
@@ -11,14 +12,14 @@ import org.gavel.protocol.client.AuctionClient;
  * @param <T> the type of the answer
  */
 record RepeatedRequest<T>(
-        AuctionClient client, long pauseMs, Supplier<CompletableFuture<T>> request, Consumer<T> onAnswer) {
+        AuctionClient client, LongSupplier pauseMs, Supplier<CompletableFuture<T>> request, Consumer<T> onAnswer) {
     /** Sends the first request. A failure is not reported, because the next request makes up for it. */
     void start() {
         if (client.isClosed()) {
             return;
         }
         request.get().whenComplete((answer, failure) -> {
-            client.host().schedule(pauseMs, this::start);
+            client.host().schedule(pauseMs.getAsLong(), this::start);
             if (failure == null) {
                 client.host().atEndOfPass(() -> report(answer)); // Here, the future would swallow an exception.
             }
