@@ -115,14 +115,9 @@ class EventCommandsIT {
         await(2, status, "Desk 1 is off or unreachable");
         String remove = "gavel-node event remove-computer Fair Desk 1";
         String question = run(2, 2, remove);
-        // The random node IDs decide which of the two computers has the quorum of the sale.
-        if (run(2, 0, status).contains("bidding continues")) {
-            run(2, 0, "gavel-node bid lamp-1 550 --as Kim --event Fair");
-            assertThat(run(2, 0, remove + " --yes")).contains("Desk 1 was removed");
-        } else {
-            assertThat(question).contains("the last is", "500", "--yes");
-            assertThat(run(2, 0, remove + " --yes")).contains("Desk 1 was removed", "has 1 bid");
-        }
+
+        assertThat(question).contains("the last is", "500", "--yes");
+        assertThat(run(2, 0, remove + " --yes")).contains("Desk 1 was removed", "has 1 bid");
         run(2, 0, "gavel-node bid lamp-1 600 --as Robin --event Fair");
         await(2, status, "Runs on this computer only");
     }

@@ -29,7 +29,18 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierDataFolderTest {
     private static final Path FIXTURES = Path.of("src/test/resources/org/gavel/node/cli");
     /** These are the facts in {@code node.log}, without the node's former address. */
-    private static final List<String> FACTS = List.of("ring", "auction", "left", "time", "bound", "erasure", "life");
+    private static final List<String> FACTS = List.of(
+            "ring",
+            "auction",
+            "auction-1",
+            "auction-2",
+            "left",
+            "time",
+            "time-1",
+            "time-2",
+            "bound",
+            "erasure",
+            "life");
 
     @TempDir
     Path folder;
@@ -129,6 +140,29 @@ class EarlierDataFolderTest {
         assertThat(priceAfterBid("late-2/3", "45"))
                 .as("the stored maximum of 60.00 answers")
                 .isEqualTo(5_000);
+    }
+
+    /** A hosted event was stopped with a paid auction, and two silent sales that shared three of its four nodes. */
+    @Test
+    void shouldMoveTwoRunningSalesToTheComputersFirstNode() throws IOException {
+        world = new World(1, WorldSettings.DEFAULTS.asEvent().withLasting(true));
+        resumeEvent("1865f66d-event");
+        assertThat(world.runUntil(() -> world.nodes().stream().anyMatch(EarlierDataFolderTest::isAlone), 60_000))
+                .isTrue();
+        world.nodes().stream().filter(node -> !isAlone(node)).toList().forEach(SimulatedNode::powerOff);
+
+        assertPrintsAsBefore(
+                "1865f66d-event", "sale late-3", "pictures late-3", "results", "checkout kim", "ledger", "guests");
+        assertThat(priceAfterBid("hall-2/1", "210")).isEqualTo(21_000);
+        assertThat(priceAfterBid("late-3/1", "200"))
+                .as("the stored maximum of 300.00 answers")
+                .isEqualTo(21_000);
+    }
+
+    private static boolean isAlone(SimulatedNode node) {
+        return node.inside().ringState() != null
+                && node.inside().ringState().web().event().computers().stream()
+                        .anyMatch(computer -> computer.nodes().equals(List.of(node.uid())));
     }
 
     private long priceAfterBid(String lot, String amount) {
