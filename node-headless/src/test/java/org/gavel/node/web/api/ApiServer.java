@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.gavel.node.web.OpenApi;
 import org.gavel.node.web.Phone;
 import org.gavel.node.web.http.HttpPort;
@@ -43,9 +44,13 @@ final class ApiServer implements AutoCloseable {
             new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
     private final HttpPort port;
 
+    /** Counts the requests that were taken for those of a guest. */
+    final AtomicInteger admitted = new AtomicInteger();
+
     ApiServer(String joinCode, Limits limits, List<HttpRoute> otherRoutes) throws IOException {
         port = HttpPort.open(new InetSocketAddress("127.0.0.1", 0), limits);
-        routes.addAll(new WebApi(model, "hall", joinCode, limits, thread, port::isPaused, address -> {})
+        routes.addAll(new WebApi(
+                        model, "hall", joinCode, limits, thread, port::isPaused, address -> admitted.incrementAndGet())
                 .routes(() -> Set.of("a".repeat(32))));
         routes.addAll(otherRoutes);
         port.start(routes);

@@ -101,6 +101,15 @@ class OpenApiTest {
         assertThat(server.openApi.unseenFields()).isEmpty();
     }
 
+    @Test
+    void shouldNotTakeAComputerThatListsThePicturesForAPhone() throws Exception {
+        visitor.get(API + "/pictures").ok();
+        assertThat(server.admitted).hasValue(0);
+
+        visitor.get(API + "/sales").ok();
+        assertThat(server.admitted).hasValue(1);
+    }
+
     private void succeed() throws Exception {
         for (String path : List.of("/", "/assets/1/index.html", API + "/openapi.json", API + "/event")) {
             assertThat(server.stranger.get(path).status()).as(path).isEqualTo(200);
