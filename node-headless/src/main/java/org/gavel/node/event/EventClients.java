@@ -25,6 +25,10 @@ public final class EventClients {
     }
 
     static GavelClient open(String name, Phrase passphrase, EventNetwork network, String bind) {
+        return open(name, ClusterKey.of(passphrase, name), network, bind);
+    }
+
+    static GavelClient open(String name, ClusterKey key, EventNetwork network, String bind) {
         Operators operators = new Operators(
                 List.of(), PersonalKeyFile.of(SystemText.environment()).key());
         try {
@@ -33,7 +37,7 @@ public final class EventClients {
                     network.port(),
                     network.peers(),
                     ClientSettings.defaults(name, newId(), ""),
-                    Admission.to(name, ClusterKey.of(passphrase, name), operators, () -> {}),
+                    Admission.to(name, key, operators, () -> {}),
                     news -> {});
         } catch (IOException | IllegalArgumentException e) {
             throw new EventException(

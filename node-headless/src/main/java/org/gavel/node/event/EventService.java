@@ -13,6 +13,7 @@ import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
 
@@ -40,6 +41,7 @@ public final class EventService {
     /** Is true while a sale has begun and is not over, as far as the event last said. */
     private volatile boolean selling;
 
+    private volatile ClusterKey key;
     private boolean moved;
     /** Is null until the nodes have started. */
     private volatile Enrolment latestEnrolment;
@@ -158,7 +160,7 @@ public final class EventService {
                     event.computer(), platform, own.ids(), event.role(), event.title(), event.currency(), photos);
             latestEnrolment = enrolment;
             while (event.runsNodes()) {
-                try (GavelClient client = EventClients.open(event.name(), folder.passphrase(), event.network(), bind)) {
+                try (GavelClient client = EventClients.open(event.name(), key(), event.network(), bind)) {
                     serve(enrolment, client, own);
                 } catch (ClientException | EventException e) {
                     log.accept("the event has not answered: " + e.getMessage());
@@ -168,6 +170,14 @@ public final class EventService {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Deriving the key is slow on purpose, and a client is opened again just when the computer is overloaded. */
+    private ClusterKey key() {
+        if (key == null) {
+            key = ClusterKey.of(folder.passphrase(), event.name());
+        }
+        return key;
     }
 
     private void serve(Enrolment enrolment, GavelClient client, EventNodes own) throws InterruptedException {
