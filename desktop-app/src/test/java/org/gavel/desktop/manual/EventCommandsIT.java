@@ -153,6 +153,8 @@ class EventCommandsIT {
         machines.plug(3, false);
         run(3, 0, "gavel-node event resume Fair");
         machines.plug(3, true);
+        // The event first answers on loopback, and then moves to the network.
+        await(3, "ss -ltn", "192.168.1.3");
 
         await(3, "gavel-node list --event Fair", "500.00");
         run(3, 0, "gavel-node bid lamp-1 600 --as Noa --event Fair");

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -27,7 +28,7 @@ import org.gavel.protocol.identity.Uid;
 /** Runs the steps of {@link EventMeasurement} inside a network namespace, and prints the figures. */
 final class EventTrial {
     private static final int PHONES = 100;
-    private static final long BID_EVERY_MS = Long.getLong("gavel.bidEveryMs", 10_000);
+
     private static final long PATIENCE_MS = 300_000;
     private static final long POLL_MS = 500;
     /** Each state is watched for this long after the event has coped with it. */
@@ -44,7 +45,10 @@ final class EventTrial {
     private final Queue<Future<Long>> waits = new ConcurrentLinkedQueue<>();
 
     private final AtomicInteger accepted = new AtomicInteger();
-    private volatile boolean bidding = true;
+    /** The mean pause between two bids of one phone. */
+    private long bidEveryMs;
+
+    private final CountDownLatch end = new CountDownLatch(1);
 
     enum Kind {
         MEMORY,
@@ -76,6 +80,7 @@ final class EventTrial {
     }
 
     private void run(Kind kind) throws Exception {
+        bidEveryMs = Long.getLong("gavel.bidEveryMs", kind == Kind.SLOW_FAULTS ? 60_000 : 10_000);
         until(
                 "the page is served",
                 () -> !desk.currentWebDirectory().join().urls().isEmpty());
@@ -93,7 +98,7 @@ final class EventTrial {
             computers.slowDown(10);
         }
         injectFaults();
-        bidding = false;
+        end.countDown();
         for (Future<?> bidder : bidders) {
             bidder.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
         }
@@ -189,8 +194,7 @@ final class EventTrial {
 
     private Void keepBidding(RoamingPhone phone, int paddle) throws Exception {
         SplittableRandom random = new SplittableRandom(paddle);
-        while (bidding) {
-            Thread.sleep(random.nextLong(2 * BID_EVERY_MS));
+        while (!end.await(random.nextLong(2 * bidEveryMs), TimeUnit.MILLISECONDS)) {
             EventBooks.Lot lot = books.lots().get(random.nextInt(books.lots().size()));
             Future<Long> wait = threads.submit(() -> {
                 long cents = lot.nextCents();

@@ -5,11 +5,15 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +27,7 @@ import org.gavel.protocol.wire.Json;
 final class RoamingPhone {
     private static final Pattern SALE_ID = Pattern.compile("\"saleId\":\"([^\"]+)\"");
     private static final int LATE_MS = 500;
+    private static final int HEAD_START_MS = 400;
     private static final int REQUEST_MS = 6_500;
     private static final int STREAM_SILENCE_MS = 5_000;
     private static final long PAUSE_MS_MIN = 250;
@@ -30,6 +35,7 @@ final class RoamingPhone {
 
     private final String authorization;
     private final ExecutorService threads;
+    private final Map<Integer, PhoneConnection> idle = new ConcurrentHashMap<>();
     private volatile int computer;
 
     RoamingPhone(String token, int computer, ExecutorService threads) {
@@ -84,8 +90,8 @@ final class RoamingPhone {
                     () -> post(tried, path, headers, Json.object("amountCents", cents), answer), threads);
             CompletableFuture<Object> either = CompletableFuture.anyOf(answer, attempt);
             boolean waiting = true;
-            while (waiting) {
-                waiting = !completes(either, LATE_MS) && isAlive(tried);
+            for (int checks = 0; waiting; checks++) {
+                waiting = !completes(either, checks == 0 ? LATE_MS : pauseMs(checks)) && !isAnotherQuicker(tried);
             }
             if (completes(answer, failures == 0 ? 0 : pauseMs(failures - 1))) {
                 return answer.join().get("result").getAsString().equals("accepted");
@@ -94,33 +100,55 @@ final class RoamingPhone {
         }
     }
 
-    private static void post(
-            int computer,
+    private void post(
+            int server,
             String path,
             Map<String, String> headers,
             JsonObject body,
             CompletableFuture<JsonObject> answer) {
-        try (PhoneConnection connection = new PhoneConnection(EventComputers.url(computer), REQUEST_MS)) {
-            PhoneConnection.Response response = connection.request(path, headers, body);
-            if (response.status() == 200) {
-                answer.complete(response.json());
-            } else if (response.status() != 429 && response.status() != 503) {
-                answer.completeExceptionally(
-                        new AssertionError(path + " on computer " + computer + ": " + response.text()));
+        request(server, path, headers, body).ifPresent(json -> {
+            if (json.has("result")) {
+                answer.complete(json);
+            } else if (!List.of(429, 503).contains(json.get("status").getAsInt())) {
+                answer.completeExceptionally(new AssertionError(path + " on computer " + server + ": " + json));
             }
-        } catch (IOException e) {
-            // The outcome is unknown, so the bid is repeated.
-        }
+        });
     }
 
-    private static boolean isAlive(int computer) {
-        try (PhoneConnection connection = new PhoneConnection(EventComputers.url(computer), LATE_MS)) {
-            return connection
-                    .request(Phone.API + "/event", Map.of(), null)
-                    .json()
-                    .has("cluster");
+    /** The present computer has a head start, as on the page. */
+    private boolean isAnotherQuicker(int present) throws Exception {
+        CompletableFuture<Integer> quickest = new CompletableFuture<>();
+        for (int i = 0; i < EventComputers.ALL.size(); i++) {
+            int server = (present - 1 + i) % EventComputers.ALL.size() + 1;
+            threads.execute(() ->
+                    request(server, Phone.API + "/event", Map.of(), null).ifPresent(json -> quickest.complete(server)));
+            if (completes(quickest, HEAD_START_MS)) {
+                computer = quickest.join();
+                return quickest.join() != present;
+            }
+        }
+        return false;
+    }
+
+    /** Keeps the connection for the next request, and replaces one that the server has closed, as a browser does. */
+    private Optional<JsonObject> request(int server, String path, Map<String, String> headers, JsonObject body) {
+        PhoneConnection kept = idle.remove(server);
+        PhoneConnection spare = kept;
+        try {
+            try {
+                spare = kept == null ? new PhoneConnection(EventComputers.url(server), REQUEST_MS) : kept;
+                JsonObject json = spare.request(path, headers, body).json();
+                spare = idle.put(server, spare);
+                return Optional.of(json);
+            } finally {
+                if (spare != null) {
+                    spare.close();
+                }
+            }
         } catch (IOException e) {
-            return false;
+            return kept == null || e instanceof SocketTimeoutException
+                    ? Optional.empty()
+                    : request(server, path, headers, body);
         }
     }
 
