@@ -95,7 +95,7 @@ final class EventTrial {
         startPhones(EventComputers.ALL.size());
         phase("The phones arrive", () -> {});
         if (kind == Kind.SLOW_FAULTS) {
-            computers.slowDown(10);
+            computers.slowDown(Integer.getInteger("gavel.percent", 10));
         }
         injectFaults();
         end.countDown();

@@ -44,10 +44,14 @@ public final class JvmFlags {
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=10");
 
-    /** For an event's node, which shares a laptop with the window. Its heap grows with the event's size. */
+    /**
+     * For an event's node, which shares a laptop with the window. Its heap grows with the event's size, and then has
+     * room to spare, because a full collection on a slow computer is long enough to cause an election.
+     */
     public static final List<String> EVENT_NODE = List.of(
             "-Xms40m",
             "-XX:NewSize=8m",
+            "-XX:MinHeapFreeRatio=65",
             "-XX:MaxNewSize=20m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
