@@ -236,7 +236,7 @@ final class ClusterFollower {
         }
         List<Search> ended = searches.stream()
                 .filter(search -> sales.get(search.saleId())
-                        .filter(FollowedSale::isLoading)
+                        .filter(FollowedSale::isAwaited)
                         .isEmpty())
                 .toList();
         ended.forEach(searches::remove);

@@ -84,6 +84,12 @@ final class FollowedSale implements RelayListener {
         return view == null && !relay.isEnded();
     }
 
+    /** Is also true for a running sale whose relay has given up, because {@link #follow} starts another. */
+    boolean isAwaited() {
+        return isLoading()
+                || view == null && !relay.isOver() && !listed.status().isOver();
+    }
+
     CompletableFuture<RelayAnswer> bid(RelayedBid bid) {
         return relay.bid(bid);
     }
