@@ -160,7 +160,8 @@ public final class Enrolment {
     private CompletableFuture<Void> correctEntry(AuctionHouse house, Presence presence, WebDirectory directory) {
         EventProfile profile = directory.event();
         Computer own = profile.computer(id).orElse(null);
-        if (!profile.isEvent()) {
+        // An event that version 0.4 has restored lists no computer, and its own node is joining.
+        if (!profile.isEvent() && !presence.isUp(nodes.get(0))) {
             return completedFuture(null);
         }
         if (own == null && role == ComputerRole.JOINING && !listed) {

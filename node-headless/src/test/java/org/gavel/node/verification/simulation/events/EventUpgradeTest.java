@@ -28,7 +28,7 @@ class EventUpgradeTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void shouldLoseNothingInAPowerCutAtAnyPoint(int computers) {
-        int stride = (int) TestProfile.size(2 * computers * computers, 1);
+        int stride = TestProfile.size(2 * computers * computers, 1);
         int cuts = 0;
         for (boolean interrupted = true; interrupted; cuts++) {
             Evening evening = Evening.beforeUpgrade(computers, 1);
