@@ -124,6 +124,11 @@ public interface AuctionHouse extends AutoCloseable {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support sales of many lots"));
     }
 
+    /** Returns the ledger's title, or an empty string. Unlike {@link #ledger}, it need not follow the sales. */
+    default CompletableFuture<String> title() {
+        return ledger().thenApply(Ledger::title);
+    }
+
     /** Returns who owes what, for all sales and single auctions. One running node is enough. */
     default CompletableFuture<Ledger> ledger() {
         return CompletableFuture.failedFuture(new RefusedException("this client does not support the ledger"));

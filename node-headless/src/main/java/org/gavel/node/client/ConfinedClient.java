@@ -166,6 +166,11 @@ public class ConfinedClient implements AuctionHouse {
     }
 
     @Override
+    public CompletableFuture<String> title() {
+        return call(AuctionClient::title);
+    }
+
+    @Override
     public CompletableFuture<Ledger> ledger() {
         return call(AuctionClient::ledger);
     }

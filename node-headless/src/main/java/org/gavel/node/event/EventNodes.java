@@ -55,14 +55,30 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
         List<String> flags = JvmFlags.typed();
         flags.removeAll(JvmFlags.EVENT_SERVICE);
         JvmLauncher launcher = JvmLauncher.current().withFlags(flags);
-        NodeSupervisor.Starter starter =
-                (number, restart) -> launcher.process(JvmFlags.EVENT_NODE, arguments(number, moved && !restart))
-                        .start();
+        NodeSupervisor.Starter starter = (number, restart) -> {
+            if (restart && number == FIRST && stopIfDamaged(folder, log)) {
+                throw new IOException("its files are damaged");
+            }
+            return launcher.process(JvmFlags.EVENT_NODE, arguments(number, moved && !restart))
+                    .start();
+        };
         supervisor = new NodeSupervisor(starter, RestartPolicy.ALWAYS, this, log);
         extras = new ExtraNodeFolders(folder.nodeData());
         nodes.put(FIRST, new Node());
         extras.numbers().forEach(number -> nodes.put(number, new Node()));
         nodes.keySet().forEach(supervisor::start);
+    }
+
+    /** Ends the service if the event's only copy is damaged, so that the next resume reports that. */
+    static boolean stopIfDamaged(EventFolder folder, Consumer<String> log) throws IOException {
+        try {
+            DamagedEvent.requireResumable(folder, List.of());
+            return false;
+        } catch (EventException e) {
+            log.accept(e.getMessage());
+            folder.requestStop();
+            return true;
+        }
     }
 
     /** Returns the IDs of the nodes that could start, beginning with the first, or none until they are known. */
@@ -166,7 +182,7 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
         if (!event.network().peers().isEmpty()) {
             options.add("--peer=" + event.network().peersOption());
         }
-        if (number != FIRST || event.role() != ComputerRole.CREATING) {
+        if (number != FIRST || folder.read().role() != ComputerRole.CREATING) {
             options.add("--no-bootstrap");
         }
         if (moved) {

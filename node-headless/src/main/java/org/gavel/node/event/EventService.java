@@ -72,6 +72,9 @@ public final class EventService {
                 try (StayAwake awake = new StayAwake(false)) {
                     while (isWanted()) {
                         runOn(networks.bind(), awake);
+                        if (isWanted()) {
+                            EventNodes.stopIfDamaged(folder, log);
+                        }
                     }
                 }
             }

@@ -247,6 +247,11 @@ public final class AuctionClient {
         return relay;
     }
 
+    /** Returns the ledger's title, without following the sales. */
+    public CompletableFuture<String> title() {
+        return closed ? CompletableFuture.failedFuture(new RefusedException("this client is closed")) : ledgerReader.title();
+    }
+
     /** Returns who owes what, for all sales and single auctions. One running node is enough. */
     public CompletableFuture<Ledger> ledger() {
         return closed ? CompletableFuture.failedFuture(new RefusedException("this client is closed")) : ledgerReader.read();

@@ -143,9 +143,8 @@ public final class Enrolment {
     /** Updates the title and the currency that this computer shows while the event is stopped. */
     private CompletableFuture<Void> copyDescription(AuctionHouse house, EventProfile profile) {
         currency = profile.get(EventField.CURRENCY);
-        return house.ledger()
-                .thenAccept(
-                        ledger -> title = ClusterListing.asTitle(ledger.title()).orElse(title));
+        return house.title()
+                .thenAccept(latest -> title = ClusterListing.asTitle(latest).orElse(title));
     }
 
     /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */

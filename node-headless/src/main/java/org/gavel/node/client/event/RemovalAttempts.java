@@ -85,7 +85,7 @@ final class RemovalAttempts {
                 .orElse(completedFuture(null));
     }
 
-    /** Forgets all nodes at once, because the ring evicts the rest as soon as it has a quorum again. */
+    /** Forgets all nodes at once, so that the ring starts only one new generation. */
     private CompletableFuture<Void> forget(Presence presence) {
         return CompletableFuture.allOf(removal.computers().stream()
                 .flatMap(computer -> presence.missing(computer).stream())

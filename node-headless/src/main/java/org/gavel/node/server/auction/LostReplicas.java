@@ -67,8 +67,8 @@ final class LostReplicas {
         return switch (message.type()) {
             case PREPARE -> onReplicaSeen(sender, ((Message.Prepare) message).logId());
             case PROMISE -> onReplicaSeen(sender, ((Message.Promise) message).logId());
-            case PRE_VOTE -> onReplicaSeen(sender, ((Message.PreVote) message).logId());
-            case PRE_VOTE_REPLY -> onReplicaSeen(sender, ((Message.PreVoteReply) message).logId());
+            case PRE_VOTE -> onVoterSeen(sender, ((Message.PreVote) message).logId());
+            case PRE_VOTE_REPLY -> onVoterSeen(sender, ((Message.PreVoteReply) message).logId());
             case HELD -> onReplicaSeen(sender, ((Message.Held) message).logId());
             case TOKEN, ELECTED, APPEND -> onReplicaSeen(sender, NO_LOG_ID);
             case HEARTBEAT -> isFromMember((Message.Heartbeat) message) && onReplicaSeen(sender, NO_LOG_ID);
@@ -79,6 +79,12 @@ final class LostReplicas {
     /** A client's heartbeat has no view, and one that the manager sends as a query has no epoch. */
     private static boolean isFromMember(Message.Heartbeat heartbeat) {
         return !heartbeat.view().isNone() && heartbeat.epoch() > 0;
+    }
+
+    /** A voter that has missed a sale's start may report having no replica, and create it afterwards. */
+    private boolean onVoterSeen(NodeRef node, long logId) {
+        log.found(logId);
+        return onReplicaSeen(node, logId);
     }
 
     private boolean onReplicaSeen(NodeRef node, long logId) {

@@ -256,6 +256,13 @@ public final class ReplicatedGroup implements EntrySource {
         }
     }
 
+    /** Takes {@link #dropped} back, because the node has shown that very replica since. */
+    public void found(long logId) {
+        if (links.setThere(logId) && roles.leadership() != null) {
+            roles.leadership().judgePause();
+        }
+    }
+
     /** Whether {@link #dropped} was told so. */
     public boolean isDropped(long logId) {
         return links.isDropped(logId);

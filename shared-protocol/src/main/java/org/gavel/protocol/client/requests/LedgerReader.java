@@ -75,6 +75,7 @@ public final class LedgerReader {
     private final Map<Long, Known> known = new HashMap<>();
 
     private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
+    private Copy titleCopy = copy;
     private Ledger last = Ledger.EMPTY;
     private WebDirectory lastDirectory = WebDirectory.EMPTY;
     private List<CheckedIn> lastCheckedIn = List.of();
@@ -100,6 +101,16 @@ public final class LedgerReader {
 
     public CompletableFuture<Ledger> read() {
         return readUpTo(0);
+    }
+
+    /** Reads the entries alone. It has a copy of its own, so that a full reading still notices an erasure. */
+    public CompletableFuture<String> title() {
+        Copy before = titleCopy;
+        return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
+            LedgerPage page = ReplyJson.read(body, LedgerPage.class);
+            titleCopy = extend(before, page);
+            return page.more() ? title() : CompletableFuture.completedFuture(Ledger.titleIn(titleCopy.entries()));
+        });
     }
 
     /** Reads a ledger that has at least this many entries. A deposed manager or a read-only node may have fewer. */

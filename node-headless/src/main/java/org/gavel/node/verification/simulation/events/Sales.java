@@ -3,6 +3,7 @@ package org.gavel.node.verification.simulation.events;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -84,7 +85,8 @@ final class Sales {
     /** Gives some lots photos, which only this computer has at first. */
     void addPhotos(SimulatedComputer desk, int count) {
         Map<String, String> ids = new TreeMap<>();
-        IntStream.rangeClosed(1, count).forEach(lot -> ids.put(Integer.toString(lot), "%032x".formatted(lot)));
+        IntStream.rangeClosed(1, count)
+                .forEach(lot -> ids.put(Integer.toString(lot), String.format(Locale.ROOT, "%032x", lot)));
         AuctionHouse house = desk.open("");
         CompletableFuture<Void> set = house.setPictures(open.keySet().iterator().next(), ids);
         venue.await(set::isDone, START_MS);
