@@ -23,6 +23,11 @@ final class AuctionReplica {
     private final AuctionMachine machine = new AuctionMachine();
     private final AuctionClock clock;
     private final ReplicatedGroup log;
+
+    /** The state after the log that ends with this chained checksum. Every query of a paused auction needs it. */
+    private record Preview(long lastChecksum, AuctionState state) {}
+
+    private Preview preview;
     private long endIndex;
     private String pauseReason = "";
 
@@ -83,7 +88,14 @@ final class AuctionReplica {
      * its last entries are committed, and those are the bids that people ask about.
      */
     AuctionState stateWithUncommitted() {
-        return stateWithUncommitted(outcome -> {});
+        if (log.committedIndex() == log.lastIndex()) {
+            return state();
+        }
+        long checksum = log.entry(log.lastIndex()).checksum();
+        if (preview == null || preview.lastChecksum != checksum) {
+            preview = new Preview(checksum, stateWithUncommitted(outcome -> {}));
+        }
+        return preview.state;
     }
 
     /** Does the same, and passes the outcome of each uncommitted entry to the consumer. */
@@ -139,6 +151,7 @@ final class AuctionReplica {
     }
 
     void unpause() {
+        preview = null;
         pauseReason = "";
     }
 }
