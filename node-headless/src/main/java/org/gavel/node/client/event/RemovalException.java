@@ -17,7 +17,7 @@ public final class RemovalException extends RuntimeException {
         PAUSED,
         /** The event is electing a leader, so it is not known yet what the removal would cost. */
         RECONNECTING,
-        /** A sale has lost its quorum for good, so a running one cannot hand over. */
+        /** A sale has lost its quorum permanently, so a running one cannot hand over. */
         SALE_STRANDED,
         /** The removal was confirmed, but the event did not complete it in time. */
         UNFINISHED

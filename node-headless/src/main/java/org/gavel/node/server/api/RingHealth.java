@@ -115,7 +115,7 @@ public final class RingHealth {
     }
 
     /**
-     * Returns true if people are told that the member is there. A stall of half a second is worth a failover, but an
+     * Returns true if the status shows the member as present. A stall of half a second is worth a failover, but an
      * event calls a computer off only if it has crashed or has missed three heartbeats.
      */
     boolean isPresent(NodeRef member) {

@@ -230,7 +230,7 @@ final class SimulatedComputer {
     void switchOn() {
         world.network().note(machine + " is switched on");
         if (role == ComputerRole.JOINING && removed) {
-            // Whoever resumes a join that never ended asks to join again.
+            // A user who resumes a join that never ended asks to join again.
             rejoining = true;
             venue.electorate().onChange(this);
         }
