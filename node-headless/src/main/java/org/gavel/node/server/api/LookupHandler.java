@@ -29,8 +29,6 @@ public final class LookupHandler {
     private static final int SERVERS_PER_REPLY = 4;
     /** This many lookups that another node had to answer are remembered. */
     private static final int MAX_UNANSWERED = 256;
-    /** Every member receives a client's broadcasts, so each limits its forwarding to protect the manager. */
-    private static final long FORWARD_INTERVAL_MS = 200;
 
     /** The state of an auction, as a lookup reply reports it. */
     private enum State implements Worded {
@@ -61,7 +59,7 @@ public final class LookupHandler {
     /** The clients whose lookups this node did not answer, by request ID. */
     private final Map<Long, NodeRef> unanswered = BoundedCollections.map(MAX_UNANSWERED);
 
-    private long nextForwardMs = Long.MIN_VALUE;
+    private final ForwardingBudget budget = new ForwardingBudget();
     private long nextAuctioneerForwardMs = Long.MIN_VALUE;
 
     LookupHandler(
@@ -229,8 +227,7 @@ public final class LookupHandler {
             return;
         }
         context.watchlist().doubt(manager, HintKind.CLIENT_WAITING);
-        if (nowMs >= nextForwardMs) {
-            nextForwardMs = nowMs + FORWARD_INTERVAL_MS;
+        if (budget.take(lookup.requestId(), current.view().size(), nowMs)) {
             context.links()
                     .sendUnreliable(
                             manager,
@@ -257,7 +254,7 @@ public final class LookupHandler {
     private void forwardToAuctioneer(NodeRef client, Message.Lookup lookup, NodeRef auctioneer) {
         long nowMs = context.host().nowMs();
         if (nowMs >= nextAuctioneerForwardMs) {
-            nextAuctioneerForwardMs = nowMs + FORWARD_INTERVAL_MS;
+            nextAuctioneerForwardMs = nowMs + ForwardingBudget.INTERVAL_MS;
             unanswered.put(lookup.requestId(), client);
             context.links()
                     .sendUnreliable(

@@ -132,6 +132,12 @@ public final class AuctioneerElection extends LeaderElection {
         firstAllowed = true;
     }
 
+    /** Starts the election with which an auctioneer that has no vote steps down. */
+    void handOver(String reason) {
+        installRing();
+        beginUnlessRunning(reason);
+    }
+
     /** Prepares a restarted node to accept tokens from whichever member first notices that there is no auctioneer. */
     void resume() {
         installRing();

@@ -112,7 +112,7 @@ final class SaleVoters implements Staffing {
                             new Message.NeedMember(replica.auctionId(), log.epoch(), uids(wanted()), List.of()));
         }
         if (!isVoter(context.self()) && log.isDoneWithout(context.self())) {
-            election.beginUnlessRunning("the auctioneer is leaving the event");
+            election.handOver("the auctioneer is leaving the event");
         }
     }
 

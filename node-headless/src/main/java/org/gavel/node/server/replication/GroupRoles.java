@@ -53,7 +53,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         this.timers = new Timers<>(host, this::onTimer);
         this.replica = new Replica(group, logId, host, machine, listener, settings, this::onStored, this::onApplied);
         this.parties = new Parties(replica);
-        this.reach = new Reachability(replica, links, listener);
+        this.reach = new Reachability(self, replica, links, listener);
         this.intake = new CommandIntake(replica, settings);
         this.acceptance = new Acceptance(replica, links, host, listener, settings, this);
     }

@@ -5,16 +5,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
 
 /** Works out whether the reachable replicas form a quorum. */
 final class Reachability {
+    private final NodeRef self;
     private final Replica replica;
     private final GroupLinks links;
     private final GroupListener listener;
 
-    Reachability(Replica replica, GroupLinks links, GroupListener listener) {
+    Reachability(NodeRef self, Replica replica, GroupLinks links, GroupListener listener) {
+        this.self = self;
         this.listener = listener;
         this.replica = replica;
         this.links = links;
@@ -42,7 +45,7 @@ final class Reachability {
             for (Acceptor acceptor : configuration.acceptors()) {
                 if (links.forgottenLogs().contains(acceptor.logId())) {
                     forgotten.add(acceptor.logId());
-                } else if (links.isDropped(acceptor.logId())) {
+                } else if (isLost(acceptor)) {
                     dropped.add(acceptor.logId());
                 } else {
                     isAnyAwaited |= acceptor.logId() != replica.logId() && !links.isUp(acceptor);
@@ -88,8 +91,14 @@ final class Reachability {
                 .map(Configuration::acceptors)
                 .filter(acceptors -> acceptors.size() == 2)
                 .flatMap(List::stream)
+                .filter(this::isLost)
                 .map(Acceptor::logId)
-                .filter(links::isDropped)
                 .collect(Collectors.toSet());
+    }
+
+    /** A node has one replica of a group, so it knows without being told that an earlier one of its own is lost. */
+    private boolean isLost(Acceptor acceptor) {
+        return links.isDropped(acceptor.logId())
+                || acceptor.node().sameStart(self) && acceptor.logId() != replica.logId();
     }
 }

@@ -46,7 +46,8 @@ final class QuorumPreference {
             quorumReplyMs = nowMs;
             quorumInstanceId = reply.view().foundation();
         } else {
-            searchingSinceMs = nowMs - noQuorumReplyMs > RECENT_MS ? nowMs : searchingSinceMs;
+            boolean isNews = nowMs - noQuorumReplyMs > RECENT_MS || ownQuorumReplyMs > noQuorumReplyMs;
+            searchingSinceMs = isNews ? nowMs : searchingSinceMs;
             noQuorumReplyMs = nowMs;
         }
         if (nowMs - Math.min(quorumReplyMs, noQuorumReplyMs) < SAME_LOOKUP_MS) {
@@ -54,9 +55,15 @@ final class QuorumPreference {
         }
     }
 
-    /** True if this reply has no quorum behind it, while the client also reaches a side of the network that has one. */
+    /**
+     * True if this reply has no quorum behind it, while the client also reaches a side of the network that has one. An
+     * overloaded node answers old lookups, so a ring that had a quorum a moment ago gets the time of a search to show
+     * it again.
+     */
     boolean isFromMinority(Message.LookupReply reply) {
-        return !hasQuorum(reply) && host.nowMs() - bothSidesMs < RECENT_MS;
+        long nowMs = host.nowMs();
+        return !hasQuorum(reply)
+                && (nowMs - bothSidesMs < RECENT_MS || trustsOwnRing() && nowMs - searchingSinceMs < searchMs);
     }
 
     /** Records that the ring that the client uses has answered with a quorum. */

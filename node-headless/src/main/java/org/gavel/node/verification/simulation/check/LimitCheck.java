@@ -38,11 +38,12 @@ final class LimitCheck {
     private long nextTablesNs = TABLES_EVERY_NS;
     private long secondBeganNs;
     private long secondBeganSteps;
-    /** When that second began: all may have lost power since. */
+    /** The most hosts that were alive since that second began. All of them may have lost power by now. */
     private long livedThen;
 
     LimitCheck(World world) {
         this.world = world;
+        world.onStart(node -> livedThen = Math.max(livedThen, livingHosts() + 1));
     }
 
     void look() {
@@ -60,7 +61,7 @@ final class LimitCheck {
         limit("timers and datagrams in flight", world.network().pendingEvents(), (long) EVENTS_PER_HOST_MAX * hosts);
         if (world.nowNs() - secondBeganNs >= 1_000_000_000L) {
             double seconds = (world.nowNs() - secondBeganNs) / 1e9;
-            long livesNow = world.nodes().stream().filter(SimulatedNode::isAlive).count() + world.clients().stream().filter(c -> c.host().isAlive()).count();
+            long livesNow = livingHosts();
             // Before the first look, every host has been alive at some time.
             long living = Math.max(secondBeganSteps == 0 ? hosts : livedThen, livesNow);
             // Survivors also probe the dead members of their view.
@@ -103,5 +104,9 @@ final class LimitCheck {
         if (value > max) {
             throw new Violation(InvariantNames.LIMITS, what + ": " + value + ", the limit is " + max);
         }
+    }
+
+    private long livingHosts() {
+        return world.nodes().stream().filter(SimulatedNode::isAlive).count() + world.clients().stream().filter(c -> c.host().isAlive()).count();
     }
 }

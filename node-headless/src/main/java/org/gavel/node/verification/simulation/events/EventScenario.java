@@ -111,7 +111,11 @@ public final class EventScenario {
                 || !LongStream.rangeClosed(0, Math.floorMod(seed, 4)).allMatch(sale -> sales.start(first))) {
             throw venue.violation(InvariantNames.EVENT_SETTLES, "the first computer could not open its sales");
         }
-        sales.addPhotos(first, 1 + random.nextInt(PHOTOS_MAX));
+        int photos = 1 + random.nextInt(PHOTOS_MAX);
+        // Copying photos takes longer than copying logs, and would hide a claim that is made too early.
+        if (Math.floorMod(seed, 3) != 0) {
+            sales.addPhotos(first, photos);
+        }
         protection.requireBids(first, "a sale has opened, but");
         new MajorityCheck(venue, sales, random.split()).look();
         for (int joins = venue.isUpgraded() ? 1 + random.nextInt(COMPUTERS_MAX - 1) : random.nextInt(3);

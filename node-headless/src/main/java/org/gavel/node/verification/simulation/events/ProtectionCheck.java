@@ -124,11 +124,17 @@ final class ProtectionCheck {
                     && report.health().problems().stream()
                             .anyMatch(problem -> problem instanceof EventProblem.PageBlocked blocked
                                     && computer.is(blocked.computer()));
-            boolean hasNoPage = computer.canTalk() && !computer.page().isServed();
+            boolean hasNoPage = computer.canTalk() && (!computer.page().isServed() || cannotListPage(computer, report));
             if (!isNamed && !hasNoPage && computer.role() != ComputerRole.DESK) {
                 throw violation(report + ", but " + computer + " has been out of reach for " + NOTICE_MS + " ms");
             }
         }
+    }
+
+    /** A paused event cannot list the address of a computer that has returned, so nobody is sent there. */
+    private static boolean cannotListPage(SimulatedComputer computer, Report report) {
+        return report.protection().isBiddingPaused()
+                && !report.computer().page().hasSeenListed(computer.page());
     }
 
     void requireBids(SimulatedComputer computer, String claim) {

@@ -1,5 +1,6 @@
 package org.gavel.node.verification.simulation.events;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,6 +19,7 @@ final class SimulatedPage implements PageServers, PhotoHandover.Disk {
     private final Venue venue;
     private final SimulatedComputer computer;
     private final Set<String> photos = new TreeSet<>();
+    private List<String> listedUrls = List.of();
 
     SimulatedPage(Venue venue, SimulatedComputer computer) {
         this.venue = venue;
@@ -32,6 +34,10 @@ final class SimulatedPage implements PageServers, PhotoHandover.Disk {
         return computer.isOn() && computer.node().isAlive();
     }
 
+    boolean hasSeenListed(SimulatedPage other) {
+        return listedUrls.contains(other.url());
+    }
+
     private String url() {
         return "http://" + computer.node().host().address().host() + ":8080";
     }
@@ -44,6 +50,7 @@ final class SimulatedPage implements PageServers, PhotoHandover.Disk {
 
     /** Lists its address if necessary, and fetches one missing photo. */
     void follow(AuctionHouse house, WebDirectory directory) {
+        listedUrls = directory.urls();
         if (!isServed()) {
             return;
         }

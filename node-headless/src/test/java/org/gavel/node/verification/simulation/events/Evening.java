@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.replication.ReplicatedGroup;
@@ -48,6 +49,20 @@ final class Evening {
 
     static Evening on(int computers, long seed) {
         return new Evening(seed, computers, true);
+    }
+
+    /** Returns an event on two computers, of which the one with this index has the higher node ID. */
+    static Evening pairWithHigherId(int index) {
+        return LongStream.iterate(1, seed -> seed + 1)
+                .mapToObj(seed -> on(2, seed))
+                .filter(pair -> pair.desks
+                                .get(index)
+                                .node()
+                                .uid()
+                                .compareTo(pair.desks.get(1 - index).node().uid())
+                        > 0)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Starts four nodes on each computer, which evict and replace each other. */

@@ -6,14 +6,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventChange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -268,5 +273,83 @@ class EventVotersTest {
         evening.world.run(45_000);
 
         assertThat(evening.await(awake, Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 1", "Desk 4", "Desk 5");
+    }
+
+    /** The auctioneer has the higher ID, and wins the election that follows the other computer's absence. */
+    @Test
+    void shouldHandOverToAComputerThatStopsInTheMiddleOfIt() {
+        Evening evening = Evening.pairWithHigherId(0);
+        SimulatedComputer first = evening.desks.get(0);
+        SimulatedComputer second = evening.desks.get(1);
+        ReplicatedGroup sale =
+                first.node().inside().auction(Evening.SALE).orElseThrow().group();
+        first.open("")
+                .changeEvent(new EventChange.PutComputer(
+                        first.id(),
+                        Computer.Platform.LINUX,
+                        List.of(first.node().uid()),
+                        true));
+        assertThat(evening.world.runUntil(
+                        () -> sale.isConfigurationSettled()
+                                && !sale.committedConfiguration()
+                                        .contains(first.node().uid()),
+                        Evening.PATIENCE_MS))
+                .isTrue();
+        second.stop();
+        evening.world.run(15_000);
+        second.switchOn();
+        evening.await(second, Protection.Kind.ONLY_HERE);
+    }
+
+    /** The damaged computer has the higher ID, so it is nominated while the view still lists its lost log. */
+    @Test
+    void shouldResumeWhenARefillIsInterruptedOnBothComputers() {
+        Evening evening = Evening.pairWithHigherId(1);
+        SimulatedComputer damaged = evening.desks.get(1);
+        List<Number> contents = evening.contents();
+        damaged.damage(
+                damaged.node().host().storedGroups().stream().sorted().toList().indexOf(Links.RING_GROUP));
+        damaged.switchOn();
+        evening.world.run(300);
+        assertThat(damaged.node().inside().view()).isNotNull();
+        assertThat(damaged.node().inside().isMember()).isFalse();
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        evening.desks.forEach(SimulatedComputer::switchOn);
+        evening.awaitVotes();
+        assertThat(evening.contents()).isEqualTo(contents);
+    }
+
+    /** The manager hears no broadcast, so all clients depend on the other computer. */
+    @Test
+    void shouldForwardEachClientsLookupPastAFirewall() {
+        Evening evening = Evening.on(2, 3);
+        SimulatedComputer desk = evening.desks.get(1);
+        evening.desks.get(0).impair(MachineFault.FIREWALL, evening.random);
+        evening.world.run(40_000);
+        List<CompletableFuture<ClusterStatus>> calls =
+                Stream.generate(() -> desk.open("").status()).limit(30).toList();
+        evening.world.run(RESUME_MS);
+        assertThat(calls).allMatch(call -> call.isDone() && !call.isCompletedExceptionally());
+    }
+
+    /** Its reply is the only one that the client's first lookup gets, as if it had been working off old lookups. */
+    @Test
+    void shouldNotTakeTheStatusFromAComputerThatHearsNoOtherNode() {
+        Evening evening = Evening.on(3, 3);
+        SimulatedHost lonely = evening.desks.get(2).node().host();
+        List<SimulatedHost> nodes =
+                evening.desks.stream().map(desk -> desk.node().host()).toList();
+        long backAtMs = evening.world.nowMs() + 20_000;
+        evening.world
+                .network()
+                .cutWhen((from, to) -> to == lonely && (nodes.contains(from) || evening.world.nowMs() < backAtMs));
+        evening.world.run(19_000);
+        AuctionHouse house = evening.desks.get(1).open("");
+        evening.await(house.status()::isDone);
+        evening.world.run(1_500);
+        evening.world.manager().pause(200);
+        CompletableFuture<ClusterStatus> status = house.status();
+        evening.await(status::isDone);
+        assertThat(status.join().quorums().writable()).isTrue();
     }
 }

@@ -1,0 +1,32 @@
+package org.gavel.node.server.api;
+
+import java.util.Set;
+import org.gavel.protocol.host.BoundedCollections;
+
+/**
+ * Limits the lookups that a member forwards to the manager, because every member receives a client's broadcasts. New
+ * searches have a reserve of their own, so that clients that search in vain cannot crowd them out.
+ */
+final class ForwardingBudget {
+    static final long INTERVAL_MS = 200;
+
+    /** The members together forward this many new searches at once. */
+    private static final int RESERVE = 64;
+
+    private final Set<Long> forwarded = BoundedCollections.set(4 * RESERVE);
+    private long nextMs = Long.MIN_VALUE;
+    private long reserveFullAtMs = Long.MIN_VALUE;
+
+    /** Returns true if this lookup may be forwarded now, and counts it. */
+    boolean take(long requestId, int members, long nowMs) {
+        if (nowMs >= nextMs) {
+            nextMs = nowMs + INTERVAL_MS;
+        } else if (!forwarded.contains(requestId) && reserveFullAtMs < nowMs + RESERVE / members * INTERVAL_MS) {
+            reserveFullAtMs = Math.max(nowMs, reserveFullAtMs) + INTERVAL_MS;
+        } else {
+            return false;
+        }
+        forwarded.add(requestId);
+        return true;
+    }
+}
