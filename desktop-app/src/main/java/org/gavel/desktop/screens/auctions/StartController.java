@@ -117,7 +117,7 @@ final class StartController {
     /** Updates the form. The manager is asked for items only while the form is open. */
     void show() {
         if (open) {
-            form.tick(desk.view().get().market());
+            form.tick(desk.view().get().market(), desk.event().isPresent());
         }
     }
 

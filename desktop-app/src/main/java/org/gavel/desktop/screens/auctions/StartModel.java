@@ -126,9 +126,9 @@ final class StartModel {
     }
 
     /** Says why the cluster has no room for another auction, or returns an empty string. The status may be null. */
-    static String lackOfNodes(ClusterStatus status) {
+    static String lackOfNodes(ClusterStatus status, boolean inEvent) {
         long idle = status == null ? NODES_MIN : status.nodes().stream().filter(node -> Role.of(node.role()) == Role.IDLE && !node.isMissing()).count();
-        if (idle >= NODES_MIN) {
+        if (inEvent || idle >= NODES_MIN) {
             return "";
         }
         boolean busy = status.nodes().stream().anyMatch(node -> node.auctionId() != null);

@@ -80,7 +80,7 @@ class BidPanelTest extends AuctionsWindow {
                 () -> {}));
 
         now.set(Instant.parse("2026-01-05T08:25:00Z"));
-        TestWindow.run(() -> form.tick(Market.NONE));
+        TestWindow.run(() -> form.tick(Market.NONE, false));
 
         assertThat(TestWindow.call(() -> form.root().lookupAll(".understood")))
                 .extracting(label -> ((Label) label).getText())

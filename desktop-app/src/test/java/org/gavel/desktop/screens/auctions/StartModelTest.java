@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.junit.jupiter.api.Test;
@@ -85,5 +87,12 @@ class StartModelTest {
         form.mine(true);
         form.startPrice("50.5");
         assertThat(form.request()).isEqualTo(new StartRequest("lamp", 120_000, null, 5_050L, 8_000L, false));
+    }
+
+    @Test
+    void shouldAskForIdleNodesOnlyOutsideAnEvent() {
+        ClusterStatus noneIdle = new ClusterStatus("fair", "1", null, List.of(), List.of(), null);
+        assertThat(StartModel.lackOfNodes(noneIdle, false)).endsWith("Add nodes.");
+        assertThat(StartModel.lackOfNodes(noneIdle, true)).isEmpty();
     }
 }
