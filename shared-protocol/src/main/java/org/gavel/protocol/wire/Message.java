@@ -219,7 +219,10 @@ public sealed interface Message {
     /** {@code accepted} false: busy, with {@code reason}. {@code logId} is the acceptor's fresh log. */
     record AssignReply(String auctionId, boolean accepted, String reason, long logId) implements Message { }
 
-    /** An active, once it serves and whenever its group changed: INM, this is my group now. In an event, {@code voters} lists all acceptors unless they are changing. */
+    /**
+     * An auctioneer reports its group to the manager once it serves, and after every change. In an event,
+     * {@code voters} lists all acceptors unless they are changing.
+     */
     record ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
                         long bids, long endsInMs, String state, List<Uid> acceptors, String title, List<Uid> voters) implements Message {
         /** Creates a report without the present title, which only the auctioneer of a sale gives. */

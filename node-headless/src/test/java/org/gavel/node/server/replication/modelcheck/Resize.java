@@ -27,14 +27,14 @@ enum Resize {
         this.after = after;
     }
 
-    /** Opens the model with one bid, one take-over and a crash of the first leader, or as system properties say. */
+    /** Opens the model with one bid, one failover and a crash of the first leader, or as system properties say. */
     GroupWorld open(boolean reduced) {
         return open(Integer.getInteger("worlds.bids", 1), Integer.getInteger("worlds.failovers", 1), reduced);
     }
 
-    GroupWorld open(int bids, int takeOvers, boolean reduced) {
+    GroupWorld open(int bids, int failovers, boolean reduced) {
         GroupCast cast = GroupCast.resizing(before, after, Boolean.getBoolean("worlds.slowStore"));
-        GroupWorld.Bounds bounds = new GroupWorld.Bounds(bids, takeOvers, takeOvers + 1, 1, 0, 0);
+        GroupWorld.Bounds bounds = new GroupWorld.Bounds(bids, failovers, failovers + 1, 1, 0, 0);
         return new GroupWorld(bounds, cast, "", reduced, node -> new GroupSubject(cast, node));
     }
 }
