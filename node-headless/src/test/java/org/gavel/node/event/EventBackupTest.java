@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.event.SimulatedEvent.Laptop;
 import org.gavel.node.server.RestorableEvent;
 import org.gavel.node.verification.simulation.SimulatedClient;
@@ -46,6 +47,7 @@ import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Takes backups of simulated events, and continues each on another computer. */
@@ -86,7 +88,7 @@ class EventBackupTest {
     }
 
     /** Replaces the event with one that continues the backup, and returns its only computer. */
-    private Laptop restore(RestorableEvent backup, long seed) {
+    private Laptop restore(RestorableEvent backup, long seed, ComputerRole role) {
         event = new SimulatedEvent(-seed);
         World world = event.world;
         world.letNodesBootstrap(false);
@@ -105,11 +107,11 @@ class EventBackupTest {
                         }));
             }
         });
-        return event.add();
+        return event.add(role);
     }
 
     private Laptop restore(CompletableFuture<EventSnapshot> backup, long seed) throws MalformedException {
-        return restore(new RestorableEvent(event.await(backup).join()), seed);
+        return restore(new RestorableEvent(event.await(backup).join()), seed, ComputerRole.CREATING);
     }
 
     @Test
@@ -176,10 +178,12 @@ class EventBackupTest {
                 .containsExactly(7, 31_00L, false);
     }
 
-    @Test
-    void shouldContinueFromFormat1() throws Exception {
+    /** Version 0.4 saved the computer of a restored event as joining, which it still is if it has never started. */
+    @ParameterizedTest
+    @EnumSource(names = {"CREATING", "JOINING"})
+    void shouldContinueFromFormat1(ComputerRole role) throws Exception {
         try (BackupReader file = BackupReader.open(BackupFileTest.fixture())) {
-            Laptop spare = restore(file.readEvent(BackupFileTest.WORDS).event(), 2);
+            Laptop spare = restore(file.readEvent(BackupFileTest.WORDS).event(), 2, role);
 
             assertThat(spare.house.ledger().join().bills())
                     .extracting(bill -> bill.guest().name() + " paid " + bill.paidCents())

@@ -51,7 +51,11 @@ final class SimulatedEvent {
 
     /** Adds a computer, and returns it once the event lists it. */
     Laptop add() {
-        Laptop laptop = new Laptop(++added);
+        return add(added == 0 ? ComputerRole.CREATING : ComputerRole.JOINING);
+    }
+
+    Laptop add(ComputerRole role) {
+        Laptop laptop = new Laptop(++added, role);
         do {
             world.run(2_000);
             assertThat(world.nowMs()).isLessThan(10 * PATIENCE_MS);
@@ -80,11 +84,10 @@ final class SimulatedEvent {
         final Enrolment enrolment;
         private final IdentityKey key = IdentityKey.make();
 
-        Laptop(int number) {
+        Laptop(int number, ComputerRole role) {
             id = new Uid(number);
-            ComputerRole role = number == 1 ? ComputerRole.CREATING : ComputerRole.JOINING;
             useKey();
-            world.letNodesBootstrap(number == 1);
+            world.letNodesBootstrap(role == ComputerRole.CREATING);
             world.startNode(node, "laptop-" + number);
             house = client("");
             enrolment = new Enrolment(

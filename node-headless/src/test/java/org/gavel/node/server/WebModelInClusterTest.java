@@ -8,14 +8,17 @@ import static org.gavel.node.server.WebEvening.SALE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestRefusal;
 import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.LiveModel;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
@@ -27,6 +30,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
@@ -442,5 +446,28 @@ class WebModelInClusterTest {
         cluster.run(30_000);
 
         assertThat(search).isCompletedExceptionally();
+    }
+
+    @Test
+    void shouldNotCallAListedSaleUnknownWhileItsAuctioneerIsAwaited() {
+        beginSale(1);
+        long awayMs = 60_000;
+        cluster.start(2).settle();
+        cluster.followers(SALE).forEach(node -> node.host.pause(awayMs));
+        cluster.active(SALE).host.pause(awayMs);
+        Bidder node = new Bidder(cluster.net.newHost("restarted"), new Uid(77), "restarted", awayMs / 3);
+        WebModel restarted = LiveModel.start(new ConfinedClient(node.host, node.client, "closed"));
+        List<CompletableFuture<Optional<SaleView>>> searches = new ArrayList<>();
+
+        for (long ms = 0; ms < awayMs; ms += 1_000) {
+            searches.add(restarted.findSale(SALE));
+            cluster.run(1_000);
+        }
+
+        assertThat(searches.get(0)).isCompletedExceptionally();
+        assertThat(searches)
+                .filteredOn(search -> search.isDone() && !search.isCompletedExceptionally())
+                .allMatch(search -> search.join().isPresent());
+        cluster.await("the sale", () -> restarted.sale(SALE).isPresent(), 30_000);
     }
 }
