@@ -14,9 +14,11 @@ import org.gavel.node.server.StoredEvent;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.web.pictures.PictureStore;
+import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.RestoredName;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -26,43 +28,53 @@ import org.gavel.protocol.wire.MalformedException;
  */
 final class DamagedEvent {
     private final EventFolder folder;
+    private final StoreContents files;
     private final StoredEvent stored;
 
-    private DamagedEvent(EventFolder folder, StoredEvent stored) {
+    private DamagedEvent(EventFolder folder, StoreContents files) throws MalformedException {
         this.folder = folder;
-        this.stored = stored;
+        this.files = files;
+        stored = new StoredEvent(files);
     }
 
     /** Examines an event whose node is not running. A new event and a joining computer have nothing to lose. */
     static Optional<DamagedEvent> find(EventFolder folder) {
-        ComputerRole role = folder.read().role();
-        boolean justRestored = role == ComputerRole.CREATING
-                && !RestoredName.original(folder.name()).equals(folder.name());
-        if (role != ComputerRole.MEMBER && !justRestored) {
+        SavedEvent event = folder.read();
+        boolean restored = !RestoredName.original(folder.name()).equals(folder.name());
+        if (event.role() != ComputerRole.MEMBER && !(restored && event.runsNodes())) {
             return Optional.empty();
         }
-        StoredEvent stored = read(folder.nodeData());
-        return stored.isWhole() && NodeDataDirectory.hasIdentity(folder.nodeData())
-                ? Optional.empty()
-                : Optional.of(new DamagedEvent(folder, stored));
+        // Version 0.4 saved the computer that restored an event as joining. Unlike a newcomer, it has the ring.
+        return Optional.of(read(folder, folder.nodeData()))
+                .filter(found -> event.role() != ComputerRole.JOINING || found.stored.isRingWhole())
+                .filter(found -> !found.isConsistent() || found.files.isBehindCheckpoint());
+    }
+
+    /** Returns true if a node could resume from the files, although they may not be its latest. */
+    private boolean isConsistent() {
+        return stored.isWhole() && NodeDataDirectory.hasIdentity(folder.nodeData());
     }
 
     /**
      * Throws if the event is damaged here, and no other node is known that could refill it.
      *
      * @param answering the events that run on the network
+     * @param moved whether the user confirms that the event's folder was moved or restored on purpose
      */
-    static void requireResumable(EventFolder folder, List<ClusterListing> answering) {
+    static void requireResumable(EventFolder folder, List<ClusterListing> answering, boolean moved) {
         if (answering.stream().noneMatch(listing -> listing.name().equals(folder.name()))) {
-            find(folder).filter(damaged -> !damaged.hasOtherNodes()).ifPresent(damaged -> {
-                throw damaged.report();
-            });
+            find(folder)
+                    .filter(damaged -> !(moved && damaged.isConsistent()))
+                    .filter(damaged -> !damaged.hasOtherNodes())
+                    .ifPresent(damaged -> {
+                        throw damaged.report();
+                    });
         }
     }
 
-    private static StoredEvent read(Path nodeData) {
+    private static DamagedEvent read(EventFolder folder, Path nodeData) {
         try {
-            return new StoredEvent(StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)));
+            return new DamagedEvent(folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)));
         } catch (NewerFormatException e) {
             throw new EventException(
                     EventException.Kind.LOCAL,
@@ -84,12 +96,15 @@ final class DamagedEvent {
 
     /** The further nodes of an older event have their folders inside that of the first. */
     private boolean hasOtherNodes() {
+        if (files.awaitsRefill(Links.RING_GROUP)) {
+            return true; // Only other nodes can have made this one leave the ring.
+        }
         if (stored.hasOtherNodes() || stored.isRingWhole() || !Files.isDirectory(folder.nodeData())) {
             return stored.hasOtherNodes();
         }
         try (Stream<Path> inside = Files.list(folder.nodeData())) {
             return inside.filter(NodeDataDirectory::hasIdentity)
-                    .anyMatch(other -> read(other).sharesRing());
+                    .anyMatch(other -> read(folder, other).stored.sharesRing());
         } catch (IOException e) {
             throw unreadable(folder.nodeData(), e);
         }
@@ -129,6 +144,10 @@ final class DamagedEvent {
                     sentences.isEmpty()
                             ? "No damage was found in the sales, guests and payments."
                             : "The guests, the payments and any other sales can be read.");
+        }
+        if (files.isBehindCheckpoint()) {
+            sentences.add("The file " + FileStore.FACTS_FILE
+                    + " has lost its end or is an older copy, so the latest changes may be lost.");
         }
         return String.join(" ", sentences);
     }

@@ -1,7 +1,6 @@
 package org.gavel.node.event;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,21 +8,16 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
-import org.gavel.node.runtime.launcher.JvmFlags;
-import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeSupervisor;
-import org.gavel.node.runtime.supervisor.RepeatedCommand;
 import org.gavel.node.runtime.supervisor.RestartPolicy;
 import org.gavel.node.text.FileTrouble;
-import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Worded;
 
 /** Runs this computer's node of an event, and the extra nodes of an older event until they are retired. */
 final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
-    private static final int FIRST = 1;
+    static final int FIRST = 1;
 
     private static final Pattern READY = Pattern.compile("ready uid=([0-9a-f]{16}) .*");
     private static final String PROBLEM = "problem code=";
@@ -34,9 +28,6 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
         private volatile NodeProblem problem = NodeProblem.NONE;
     }
 
-    private final EventFolder folder;
-    private final SavedEvent event;
-    private final String bind;
     private final Consumer<String> log;
     private final ExtraNodeFolders extras;
     /** Has the nodes by their numbers. */
@@ -48,37 +39,13 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
 
     /** Starts the nodes, and returns at once. */
     EventNodes(EventFolder folder, SavedEvent event, String bind, boolean moved, Consumer<String> log) {
-        this.folder = folder;
-        this.event = event;
-        this.bind = bind;
         this.log = log;
-        List<String> flags = JvmFlags.typed();
-        flags.removeAll(JvmFlags.EVENT_SERVICE);
-        JvmLauncher launcher = JvmLauncher.current().withFlags(flags);
-        NodeSupervisor.Starter starter = (number, restart) -> {
-            if (restart && number == FIRST && stopIfDamaged(folder, log)) {
-                throw new IOException("its files are damaged");
-            }
-            return launcher.process(JvmFlags.EVENT_NODE, arguments(number, moved && !restart))
-                    .start();
-        };
-        supervisor = new NodeSupervisor(starter, RestartPolicy.ALWAYS, this, log);
+        supervisor =
+                new NodeSupervisor(new NodeStarter(folder, event, bind, moved, log), RestartPolicy.ALWAYS, this, log);
         extras = new ExtraNodeFolders(folder.nodeData());
         nodes.put(FIRST, new Node());
         extras.numbers().forEach(number -> nodes.put(number, new Node()));
         nodes.keySet().forEach(supervisor::start);
-    }
-
-    /** Ends the service if the event's only copy is damaged, so that the next resume reports that. */
-    static boolean stopIfDamaged(EventFolder folder, Consumer<String> log) throws IOException {
-        try {
-            DamagedEvent.requireResumable(folder, List.of());
-            return false;
-        } catch (EventException e) {
-            log.accept(e.getMessage());
-            folder.requestStop();
-            return true;
-        }
     }
 
     /** Returns the IDs of the nodes that could start, beginning with the first, or none until they are known. */
@@ -164,34 +131,5 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
     public synchronized void close() {
         closed = true;
         supervisor.stop();
-    }
-
-    private List<String> arguments(int number, boolean moved) {
-        List<String> options = new ArrayList<>(List.of(
-                "node",
-                RepeatedCommand.NUMBER_OPTION + "=" + number,
-                "--config=none",
-                "--cluster=" + event.name(),
-                "--event-title=" + event.title(),
-                "--passphrase-file=" + SystemText.name(folder.passphraseFile()),
-                "--bind=" + bind,
-                "--port=" + event.network().port(),
-                "--data=" + SystemText.name(folder.nodeData()),
-                "--founders=1",
-                "--no-allow-faults"));
-        if (!event.network().peers().isEmpty()) {
-            options.add("--peer=" + event.network().peersOption());
-        }
-        if (number != FIRST || folder.read().role() != ComputerRole.CREATING) {
-            options.add("--no-bootstrap");
-        }
-        if (moved) {
-            options.add("--moved");
-        }
-        if (number == FIRST) {
-            options.add(
-                    "--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
-        }
-        return options;
     }
 }

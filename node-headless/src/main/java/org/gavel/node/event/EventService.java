@@ -73,7 +73,7 @@ public final class EventService {
                     while (isWanted()) {
                         runOn(networks.bind(), awake);
                         if (isWanted()) {
-                            EventNodes.stopIfDamaged(folder, log);
+                            NodeStarter.stopIfDamaged(folder, log);
                         }
                     }
                 }

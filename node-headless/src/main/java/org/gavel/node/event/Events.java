@@ -249,7 +249,7 @@ public final class Events {
             if (folder.read().runsNodes()) {
                 List<ClusterListing> answering = search(network);
                 requireNoRival(folder.read(), answering);
-                DamagedEvent.requireResumable(folder, answering);
+                DamagedEvent.requireResumable(folder, answering, moved);
             }
             folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
         }

@@ -8,12 +8,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.StoredPicture;
@@ -27,7 +29,9 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -121,14 +125,14 @@ class DamagedEventTest {
     }
 
     private void assertRefused(EventException.Kind kind, String words) {
-        assertThatThrownBy(() -> DamagedEvent.requireResumable(folder, List.of()))
+        assertThatThrownBy(() -> DamagedEvent.requireResumable(folder, List.of(), false))
                 .hasMessageContaining(words)
                 .isInstanceOfSatisfying(EventException.class, refusal -> assertThat(refusal.kind())
                         .isEqualTo(kind));
     }
 
     private void assertResumable(ClusterListing... answering) {
-        assertThatCode(() -> DamagedEvent.requireResumable(folder, List.of(answering)))
+        assertThatCode(() -> DamagedEvent.requireResumable(folder, List.of(answering), false))
                 .doesNotThrowAnyException();
     }
 
@@ -291,5 +295,108 @@ class DamagedEventTest {
         Path second = Files.move(folder.nodeData(), home.resolve("second"));
         Files.move(second, Files.createDirectory(folder.nodeData()).resolve("node-2"));
         assertResumable();
+    }
+
+    /** Runs the store as a node does, with its checkpoint. */
+    private void write(Consumer<FileStore> changes) throws IOException {
+        Checkpoint checkpoint = Checkpoint.open(folder.nodeData(), List.of(), Fsync.SYSTEM);
+        try (FileStore store =
+                FileStore.open(logs(), checkpoint, Fsync.SYSTEM, Runnable::run, damage -> {}, failure -> {})) {
+            changes.accept(store);
+        }
+    }
+
+    private void loseTheLatestFact() throws IOException {
+        Path facts = logs().resolve(FileStore.FACTS_FILE);
+        byte[] earlier = Files.readAllBytes(facts);
+        write(store -> store.storeFact("latest", "fact", () -> {}));
+        assertResumable();
+        Files.write(facts, earlier);
+    }
+
+    @Test
+    void shouldSalvageAnEventWhoseNodeLogHasLostOnlyItsEnd() throws Exception {
+        loseTheLatestFact();
+        assertThat(salvage("the latest changes may be lost").auctionsRunning()).hasSize(2);
+    }
+
+    @Test
+    void shouldResumeOlderLogsThatWereRestoredOnPurpose() throws IOException {
+        loseTheLatestFact();
+        assertThatCode(() -> DamagedEvent.requireResumable(folder, List.of(), true))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void shouldLeaveABackupThatWasCopiedOverTheFolderToTheNode() throws IOException {
+        Path earlier =
+                Checkpoint.open(folder.nodeData(), List.of(), Fsync.SYSTEM).file();
+        loseTheLatestFact();
+        Files.createFile(earlier);
+        assertResumable();
+    }
+
+    /** A node that the ring has let go begins an empty replica, and asks to be admitted again. */
+    private void leaveTheRing() throws IOException {
+        write(store -> {
+            store.setAside(Links.RING_GROUP, 1, () -> {});
+            store.storePromise(Links.RING_GROUP, 0, 7, () -> {});
+        });
+    }
+
+    @Test
+    void shouldResumeALeavingComputerSoThatItPassesItsPhotosOn() throws IOException {
+        leaveTheRing();
+        assertResumable();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DELETED", "EMPTIED"})
+    void shouldReportALostRingDespiteALogThatWasReplacedEarlier(Harm harm) throws IOException {
+        leaveTheRing();
+        harm(ringLog(), harm);
+        assertRefused(EventException.Kind.DAMAGED, "2 sales");
+    }
+
+    @Test
+    void shouldExamineAnEventThatVersion04RestoredAndNeverStarted() throws IOException {
+        folder.write(folder.read().withRole(ComputerRole.JOINING));
+        assertResumable();
+        harm(saleLog(), Harm.DELETED);
+        assertRefused(EventException.Kind.DAMAGED, "is lost, with its lots and bids");
+    }
+
+    @Test
+    void shouldLetAComputerJoinARestoredEvent() {
+        folder.write(folder.read().withRole(ComputerRole.JOINING));
+        folder.deleteCopies();
+        assertResumable();
+    }
+
+    @Test
+    void shouldStopTheServiceInsteadOfRestartingANodeOnDamagedFiles() throws IOException {
+        List<String> log = new ArrayList<>();
+        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false, log::add);
+        starter.prepare(1, true);
+        assertThat(folder.isStopRequested()).isFalse();
+
+        harm(saleLog(), Harm.CHANGED);
+
+        assertThatThrownBy(() -> starter.prepare(1, true)).hasMessage("its files are damaged");
+        assertThat(folder.isStopRequested()).isTrue();
+        assertThat(log).singleElement().asString().contains("is lost, with its lots and bids");
+    }
+
+    @Test
+    void shouldNotLetARestartedNodeBootstrapOnceTheEventExists() throws IOException {
+        folder.write(folder.read().withRole(ComputerRole.CREATING));
+        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", true, line -> {});
+        assertThat(starter.prepare(1, false).command()).contains("--moved").doesNotContain("--no-bootstrap");
+
+        folder.write(folder.read().withRole(ComputerRole.MEMBER));
+
+        assertThat(starter.prepare(1, true).command())
+                .contains("--no-bootstrap")
+                .doesNotContain("--moved");
     }
 }

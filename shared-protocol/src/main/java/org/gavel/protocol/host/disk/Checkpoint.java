@@ -43,6 +43,23 @@ public final class Checkpoint {
      * @param companions other files that must exist for as long as the store is open
      */
     public static Checkpoint open(Path folder, List<Path> companions, Fsync disk) throws IOException {
+        List<Mark> marks = marksIn(folder);
+        if (marks.isEmpty()) {
+            Mark first = mark(folder, 0, 0);
+            FileNames.force(Files.createFile(first.file), disk);
+            marks.add(first);
+        }
+        marks.sort(Comparator.comparingLong(Mark::count).reversed());
+        return new Checkpoint(folder, List.copyOf(companions), disk, marks);
+    }
+
+    /** Returns true if the folder's only checkpoint is of this store, and has a higher count. It changes no file. */
+    static boolean isAhead(Path folder, long store, long count) throws IOException {
+        List<Mark> marks = marksIn(folder);
+        return marks.size() == 1 && marks.get(0).store == store && marks.get(0).count > count;
+    }
+
+    private static List<Mark> marksIn(Path folder) throws IOException {
         List<Mark> marks = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {
@@ -52,13 +69,7 @@ public final class Checkpoint {
                 }
             }
         }
-        if (marks.isEmpty()) {
-            Mark first = mark(folder, 0, 0);
-            FileNames.force(Files.createFile(first.file), disk);
-            marks.add(first);
-        }
-        marks.sort(Comparator.comparingLong(Mark::count).reversed());
-        return new Checkpoint(folder, List.copyOf(companions), disk, marks);
+        return marks;
     }
 
     private static Mark mark(Path folder, long store, long count) {

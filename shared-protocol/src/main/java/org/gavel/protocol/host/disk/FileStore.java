@@ -41,7 +41,7 @@ public final class FileStore implements Store, AutoCloseable {
     /** An idle store verifies its files once in this period. */
     private static final long IDLE_CHECK_MS = 1_000;
     /** The key of the fact that holds the count of the {@link Checkpoint}. Only the store itself uses it. */
-    private static final String CHECKPOINT = "checkpoint";
+    static final String CHECKPOINT = "checkpoint";
     /** The pseudo-group of the facts, which belong to no group. Protocols number their groups from 1. */
     public static final long FACTS = 0;
 

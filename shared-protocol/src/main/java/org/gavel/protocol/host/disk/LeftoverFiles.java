@@ -27,6 +27,10 @@ public final class LeftoverFiles {
         return find(directory, DAMAGED);
     }
 
+    static List<Path> replaced(Path directory) throws IOException {
+        return find(directory, REPLACED);
+    }
+
     /** Renames a damaged log, and returns its new path. */
     static Path setAsideDamaged(Path file, Fsync disk) throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged-"

@@ -16,7 +16,9 @@ public final class StoreContents {
     private final MemoryStore memory = new MemoryStore(disk, Runnable::run);
     private final LogLengths lengths = new LogLengths();
     private final Set<Long> whole = new TreeSet<>();
+    private final Set<Long> replaced = new TreeSet<>();
     private long number;
+    private boolean behindCheckpoint;
 
     private StoreContents() {}
 
@@ -35,6 +37,13 @@ public final class StoreContents {
         StoreContents contents = new StoreContents();
         for (Path file : files.values()) {
             contents.load(file);
+        }
+        if (contents.isWhole(FileStore.FACTS)) {
+            long count =
+                    Long.parseLong(contents.memory.fact(FileStore.CHECKPOINT).orElse("0"));
+            contents.behindCheckpoint =
+                    Checkpoint.isAhead(directory.toAbsolutePath().getParent(), contents.number, count);
+            LeftoverFiles.replaced(directory).forEach(file -> contents.replaced.add(FileStore.groupOf(file)));
         }
         return contents;
     }
@@ -76,5 +85,17 @@ public final class StoreContents {
     /** Returns true if the file of a group, or of {@link FileStore#FACTS}, is in place and shows no damage. */
     public boolean isWhole(long group) {
         return whole.contains(group);
+    }
+
+    /** Returns true if the {@link Checkpoint} beside the directory shows that the facts have lost their end. */
+    public boolean isBehindCheckpoint() {
+        return behindCheckpoint;
+    }
+
+    /** Returns true if the node has replaced the group's log with an intact one that has received no snapshot yet. */
+    public boolean awaitsRefill(long group) {
+        return replaced.contains(group)
+                && isWhole(group)
+                && memory.recover(group).map(Store.Recovered::snapshot).isEmpty();
     }
 }
