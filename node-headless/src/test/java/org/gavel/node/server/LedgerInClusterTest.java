@@ -100,6 +100,20 @@ class LedgerInClusterTest {
     }
 
     @Test
+    void shouldReadTheLatestTitleWithoutWaitingForASale() {
+        sellOneLot();
+        assertThat(await(dora.client.title())).isEmpty();
+        await(setTitle(clara));
+        assertThat(await(dora.client.title())).isEqualTo("Spring fair");
+        await(clara.client.record(new Change.Title("Summer fair"), null));
+        cluster.active(EVENING).host.pause(10_000);
+
+        assertThat(cluster.await("the title", cluster.bidder("late").client.title(), 100))
+                .isEqualTo("Summer fair");
+        assertThat(await(dora.client.title())).isEqualTo("Summer fair");
+    }
+
+    @Test
     void shouldBillASingleAuction() {
         Bidder mika = cluster.bidder("mika");
         cluster.sellLamp(6, 10_000, mika);

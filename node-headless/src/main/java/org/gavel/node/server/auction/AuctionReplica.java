@@ -11,7 +11,6 @@ import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.MalformedException;
 
 /**
  * This node's replica of one auction: the replicated log, the state machine that applies it, and the auction clock. It
@@ -24,10 +23,8 @@ final class AuctionReplica {
     private final AuctionClock clock;
     private final ReplicatedGroup log;
 
-    /** The state after the log that ends with this chained checksum. Every query of a paused auction needs it. */
-    private record Preview(long lastChecksum, AuctionState state) {}
+    private final StatePreview preview = new StatePreview(machine);
 
-    private Preview preview;
     private long endIndex;
     private String pauseReason = "";
 
@@ -88,32 +85,13 @@ final class AuctionReplica {
      * its last entries are committed, and those are the bids that people ask about.
      */
     AuctionState stateWithUncommitted() {
-        if (log.committedIndex() == log.lastIndex()) {
-            return state();
-        }
-        long checksum = log.entry(log.lastIndex()).checksum();
-        if (preview == null || preview.lastChecksum != checksum) {
-            preview = new Preview(checksum, stateWithUncommitted(outcome -> {}));
-        }
-        return preview.state;
+
+        return preview.after(log.committedIndex(), log.lastIndex(), log::entry, outcome -> {});
     }
 
     /** Does the same, and passes the outcome of each uncommitted entry to the consumer. */
     AuctionState stateWithUncommitted(Consumer<byte[]> outcomes) {
-        if (log.committedIndex() == log.lastIndex()) {
-            return state();
-        }
-        AuctionMachine ahead = new AuctionMachine();
-        try {
-            ahead.restore(machine.snapshot());
-        } catch (MalformedException e) {
-            throw new IllegalStateException(
-                    "the state of " + auctionId() + " cannot be read back: " + e.getMessage(), e);
-        }
-        for (long index = log.committedIndex() + 1; index <= log.lastIndex(); index++) {
-            outcomes.accept(ahead.apply(log.entry(index)));
-        }
-        return ahead.state();
+        return new StatePreview(machine).after(log.committedIndex(), log.lastIndex(), log::entry, outcomes);
     }
 
     boolean isOver() {
@@ -151,7 +129,7 @@ final class AuctionReplica {
     }
 
     void unpause() {
-        preview = null;
+        preview.clear();
         pauseReason = "";
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.client.requests.LookupBudget;
 import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
@@ -18,7 +19,7 @@ import org.gavel.protocol.wire.Message;
 final class PendingLookups {
     private static final int CLIENTS_MAX = 1_024;
     /** A client that is still looking repeats its lookup within this time. */
-    private static final long EXPIRY_MS = 1_000;
+    private static final long EXPIRY_MS = LookupBudget.ROUND_MS + 1_000;
 
     private final NodeContext context;
     private final long number;

@@ -30,6 +30,10 @@ final class ClusterFollower {
      */
     private static final long LEDGER_PAUSE_PER_GUEST_MS = 3;
 
+    /** Slow answers lengthen these pauses by up to this factor. */
+    private static final int STRETCH_MAX = 8;
+    /** The directory's answers are small, and they show that the cluster is responding. */
+    private static final int DIRECTORY_STRETCH_MAX = 2;
     /** The cluster counts as lost after so long without an answer, which is longer than a change of manager takes. */
     static final long SILENCE_MS = 4_000;
 
@@ -80,14 +84,15 @@ final class ClusterFollower {
     }
 
     void start() {
-        new RepeatedRequest<>(client, () -> POLL_MS, client.web()::directory, this::onDirectory).start();
+        new RepeatedRequest<>(client, () -> POLL_MS, DIRECTORY_STRETCH_MAX, client.web()::directory, this::onDirectory)
+                .start();
     }
 
     /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
     private void startOtherPolls() {
         started = true;
-        new RepeatedRequest<>(client, () -> POLL_MS, client::recentAuctions, this::onAuctions).start();
-        new RepeatedRequest<>(client, () -> ledgerPauseMs, this::readLedger, this::onLedger).start();
+        new RepeatedRequest<>(client, () -> POLL_MS, STRETCH_MAX, client::recentAuctions, this::onAuctions).start();
+        new RepeatedRequest<>(client, () -> ledgerPauseMs, STRETCH_MAX, this::readLedger, this::onLedger).start();
         host.schedule(LOADING_MS, () -> {
             loaded = true;
             publishSoon();

@@ -8,18 +8,35 @@ import org.gavel.protocol.client.AuctionClient;
 
 /**
  * Repeats a request until the client is closed. A pause follows each answer or failure, so at most one is in flight.
+ * The pause grows while answers are slow, which leaves an overloaded computer's time to the bids.
  *
+ * @param stretchMax the factor by which the pause may grow
  * @param <T> the type of the answer
  */
 record RepeatedRequest<T>(
-        AuctionClient client, LongSupplier pauseMs, Supplier<CompletableFuture<T>> request, Consumer<T> onAnswer) {
+        AuctionClient client,
+        LongSupplier pauseMs,
+        int stretchMax,
+        Supplier<CompletableFuture<T>> request,
+        Consumer<T> onAnswer) {
+    private static final int PAUSE_PER_WAIT = 20;
+
     /** Sends the first request. A failure is not reported, because the next request makes up for it. */
     void start() {
+        send(0);
+    }
+
+    private void send(long previousWaitMs) {
         if (client.isClosed()) {
             return;
         }
+        long sentMs = client.host().readClockMs();
         request.get().whenComplete((answer, failure) -> {
-            client.host().schedule(pauseMs.getAsLong(), this::start);
+            long waitMs = client.host().readClockMs() - sentMs;
+            long usualMs = pauseMs.getAsLong();
+            // A single slow answer may be due to a failover.
+            long wantedMs = PAUSE_PER_WAIT * Math.min(waitMs, previousWaitMs);
+            client.host().schedule(Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)), () -> send(waitMs));
             if (failure == null) {
                 client.host().atEndOfPass(() -> report(answer)); // Here, the future would swallow an exception.
             }

@@ -27,6 +27,7 @@ public final class Lookup {
 
     private final Host host;
     private final Links links;
+    private final LookupBudget budget;
     private final String auctionId;
     private final Supplier<List<NodeRef>> known;
     private final Supplier<NodeRef> awaited;
@@ -41,9 +42,10 @@ public final class Lookup {
      * @param known     servers that were heard of
      * @param awaited   the node that answered last time, or null
      */
-    public Lookup(Host host, Links links, String auctionId, Supplier<List<NodeRef>> known, Supplier<NodeRef> awaited) {
+    public Lookup(Host host, Links links, LookupBudget budget, String auctionId, Supplier<List<NodeRef>> known, Supplier<NodeRef> awaited) {
         this.host = host;
         this.links = links;
+        this.budget = budget;
         this.auctionId = auctionId;
         this.known = known;
         this.awaited = awaited;
@@ -64,7 +66,7 @@ public final class Lookup {
         if (round == 0) {
             start(hurried);
         } else if (next == null) {
-            next = host.schedule(pauseMs(), this::ask);
+            next = budget.schedule(pauseMs(), this::ask);
         }
     }
 
@@ -92,7 +94,7 @@ public final class Lookup {
             known.get().forEach(server -> links.sendUnreliable(server, Links.NODE_GROUP, question));
         }
         round++;
-        next = host.schedule(pauseMs(), this::ask);
+        next = budget.schedule(pauseMs(), this::ask);
     }
 
     /** After the asks so far. */

@@ -1,9 +1,10 @@
 package org.gavel.protocol.client.requests;
 
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
@@ -13,7 +14,10 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
 
-/** Sends one request to every reachable node of the cluster, and collects the replies. */
+/**
+ * Sends one request to every reachable node of the cluster, and collects the replies. Each node gets one request at a
+ * time, so that a slow one does not work on many replies that would all come too late.
+ */
 public final class NodePolls {
     /**
      * The result of a poll.
@@ -27,12 +31,20 @@ public final class NodePolls {
         private final Map<PeerId, NodeInfo> awaited = new LinkedHashMap<>();
         private final Map<NodeInfo, String> bodies = new LinkedHashMap<>();
         private final CompletableFuture<Replies> result = new CompletableFuture<>();
+        private final Set<PeerId> asked = new HashSet<>();
+        private final Message request;
+        private final long deadlineMs;
+
+        Poll(Message request, long deadlineMs) {
+            this.request = request;
+            this.deadlineMs = deadlineMs;
+        }
     }
 
     private final Host host;
     private final Links links;
     private final Uid bidder;
-    private final Map<Long, Poll> polls = new HashMap<>();
+    private final Map<Long, Poll> polls = new LinkedHashMap<>();
 
     public NodePolls(Host host, Links links, Uid bidder) {
         this.host = host;
@@ -43,16 +55,31 @@ public final class NodePolls {
     /** Asks the nodes that the status lists as present. The result is complete after {@code waitMs} at the latest. */
     CompletableFuture<Replies> ask(ClusterStatus status, String kind, String argument, long waitMs) {
         long id = host.random();
-        Poll poll = new Poll();
+        Poll poll = new Poll(new Message.Request(id, bidder, kind, argument), host.nowMs() + waitMs);
         polls.put(id, poll);
         for (NodeInfo node : status.nodes()) {
             if (!node.isMissing()) {
                 poll.awaited.put(node.ref().peer(), node);
-                links.send(node.ref(), Links.NODE_GROUP, new Message.Request(id, bidder, kind, argument));
+                askNext(node);
             }
         }
-        Host.Cancellable timeout = host.schedule(poll.awaited.isEmpty() ? 0 : waitMs, () -> finish(id));
+        Host.Cancellable timeout = host.schedule(poll.awaited.isEmpty() ? 0 : waitMs, () -> {
+            finish(id);
+            poll.awaited.values().forEach(this::askNext);
+        });
         return poll.result.whenComplete((result, failure) -> timeout.cancel());
+    }
+
+    private void askNext(NodeInfo node) {
+        PeerId peer = node.ref().peer();
+        polls.values().stream()
+                .filter(poll -> poll.awaited.containsKey(peer) && host.nowMs() < poll.deadlineMs)
+                .findFirst()
+                .ifPresent(poll -> {
+                    if (poll.asked.add(peer)) {
+                        links.send(node.ref(), Links.NODE_GROUP, poll.request);
+                    }
+                });
     }
 
     public void onReply(PeerId from, Message.Reply reply) {
@@ -60,6 +87,7 @@ public final class NodePolls {
         NodeInfo node = poll == null ? null : poll.awaited.remove(from);
         if (node != null) {
             poll.bodies.put(node, reply.body());
+            askNext(node);
             if (poll.awaited.isEmpty()) {
                 finish(reply.requestId());
             }

@@ -23,6 +23,8 @@ public final class ReplicaCalls {
     private final NodePolls polls;
     private final Uid bidder;
     private final Supplier<CompletableFuture<ClusterStatus>> status;
+    /** The request for the status that all waiting sales share, or null. */
+    private CompletableFuture<ClusterStatus> shared;
 
     public ReplicaCalls(Host host, NodePolls polls, Uid bidder, Supplier<CompletableFuture<ClusterStatus>> status) {
         this.host = host;
@@ -34,7 +36,10 @@ public final class ReplicaCalls {
     /** Returns the most advanced replica's state, or nothing if none has an entry after {@code knownIndex}. */
     CompletableFuture<Optional<SaleInfo>> read(AuctionInfo sale, long knownIndex) {
         String question = new ReplicaState.Question(sale.group(), knownIndex).encode();
-        CompletableFuture<ClusterStatus> cluster = status.get();
+        if (shared == null || shared.isDone()) {
+            shared = status.get();
+        }
+        CompletableFuture<ClusterStatus> cluster = shared.copy();
         long deadlineMs = host.nowMs() + WAIT_MS;
         host.schedule(WAIT_MS, () -> cluster.cancel(false));
         // The directory may be out of date, so the nodes that it does not list for this sale are asked too.

@@ -80,7 +80,7 @@ public final class ServerCalls {
         this.host = host;
         this.links = links;
         this.settings = settings;
-        this.lookup = new Lookup(host, links, null, this::servers, () -> awaitedInm);
+        this.lookup = new Lookup(host, links, new LookupBudget(host), null, this::servers, () -> awaitedInm);
         preference = new QuorumPreference(host, settings);
         warning = new ClusterWarning(host, settings.cluster());
     }

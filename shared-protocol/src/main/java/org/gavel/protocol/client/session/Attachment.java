@@ -22,6 +22,8 @@ import org.gavel.protocol.wire.Message;
 public final class Attachment {
     /** An active that does not answer an attach for this long is looked up again. */
     public static final long ATTACH_MS = 1_000;
+    /** The longest wait for an auctioneer that attaches none of this client's sessions. */
+    private static final long ATTACH_MS_MAX = 8_000;
     /** How long another's word that a suspect is the active counts for nothing: its own word counts at once. */
     static final long SUSPECT_MS = 1_000;
     /**
@@ -103,6 +105,9 @@ public final class Attachment {
     /** The ring that was asked last has no auction of this name, and no majority to say that there is none. */
     private boolean ownRingCannotKnow;
     private long startedAtMs;
+    private long askedAtMs;
+    /** The wait for each session on the link. It doubles whenever the same auctioneer has been asked in vain. */
+    private long patienceMs = ATTACH_MS;
     private long heardAtMs;
     private long beatAtMs;
     private boolean paused;
@@ -116,7 +121,7 @@ public final class Attachment {
         this.auctionId = auctionId;
         this.owner = owner;
         this.onGroup = onGroup;
-        lookup = new Lookup(context.host(), context.links(), auctionId, calls::servers, () -> isAttached() ? active : null);
+        lookup = new Lookup(context.host(), context.links(), context.lookups(), auctionId, calls::servers, () -> isAttached() ? active : null);
         timers = new Timers<>(context.host(), this::onTimer);
         hints = new CrashHints(context.host());
         overdue = new OverdueAnswers(context.host(), () -> isAttached() && owner.isWaiting(), () -> context.links().roundTripMicros(active), this::onOverdue);
@@ -206,7 +211,7 @@ public final class Attachment {
     }
 
     /**
-     * An active's own word counts always, even unasked; another's only while looking, and not on one that has just failed us. One that is paused
+     * An active's own word counts always, even unasked; another's only while looking or overdue, and not on one that has just failed us. One that is paused
      * may have a successor of which it cannot hear.
      */
     private boolean isNews(NodeRef named, boolean ownWord, boolean isPaused) {
@@ -214,7 +219,8 @@ public final class Attachment {
         boolean turnedUsAway = named.peer().equals(turnedAwayBy) && context.host().nowMs() - turnedAwayAtMs < ServerCalls.TURNED_AWAY_MS;
         return !turnedUsAway && switch (state) {
             case LOOKING -> ownWord || !failedUs;
-            case ATTACHING, ATTACHED -> ownWord && !isPaused && !named.sameStart(active);
+            case ATTACHING -> (ownWord && !isPaused || !ownWord && !failedUs && context.host().nowMs() - askedAtMs >= ATTACH_MS) && !named.sameStart(active);
+            case ATTACHED -> ownWord && !isPaused && !named.sameStart(active);
             case ENDED -> false;
         };
     }
@@ -321,6 +327,8 @@ public final class Attachment {
     }
 
     void becomeAttaching(NodeRef to, long itsGroup) {
+        patienceMs = hasAskedLast(to.peer()) ? patienceMs : ATTACH_MS;
+        askedAtMs = context.host().nowMs();
         follow(to, itsGroup);
         state = State.ATTACHING;
         trace(TraceKind.ATTACHING, "asks " + to + " for the stream from " + owner.attachFrom());
@@ -334,6 +342,8 @@ public final class Attachment {
     void becomeAttached(NodeRef by, long itsGroup) {
         hints.onAnswer(by.peer());
         follow(by, itsGroup);
+        context.auctioneers().onAttached(by, context.host().nowMs());
+        patienceMs = ATTACH_MS;
         state = State.ATTACHED;
         standstill = "";
         paused = false;
@@ -382,7 +392,7 @@ public final class Attachment {
 
     private void onTimer(Timer timer) {
         switch (timer) {
-            case ATTACH -> suspect("is not responding", false);
+            case ATTACH -> onAttachOverdue();
             case BEAT -> onBeatDue();
             case DISCOVERY -> {
                 if (!calls.hasHeard()) {
@@ -390,6 +400,22 @@ public final class Attachment {
                 }
             }
             case FIRST_ATTACH -> owner.onFailed(calls.hasHeard() ? new NoAnswerException(noActive()) : calls.noCluster());
+        }
+    }
+
+    /**
+     * A slow auctioneer still has the request, perhaps behind those of other sessions, and each copy would cost it another snapshot.
+     * So the session waits longer, and looks for a successor in the meantime.
+     */
+    private void onAttachOverdue() {
+        long sinceMs = Math.max(askedAtMs, context.auctioneers().attachedMs(active));
+        long leftMs = sinceMs + Math.min(ATTACH_MS_MAX, patienceMs * context.auctioneers().sessions(active)) - context.host().nowMs();
+        if (leftMs > 0) {
+            timers.set(Timer.ATTACH, leftMs);
+            lookup.start(false);
+        } else {
+            patienceMs = Math.min(ATTACH_MS_MAX, 2 * patienceMs);
+            suspect("is not responding", false);
         }
     }
 
@@ -411,7 +437,10 @@ public final class Attachment {
             return;
         }
         long seen = owner.nextIndex() - 1;
-        context.links().sendUnreliable(active, group, new Message.Heartbeat(ViewId.NONE, 0, seen, seen, 0, List.of()));
+        boolean mayBeDropped = now - heardAtMs > periodMs;
+        if (context.auctioneers().claimHeartbeat(active, now, periodMs / 2) || mayBeDropped) {
+            context.links().sendUnreliable(active, group, new Message.Heartbeat(ViewId.NONE, 0, seen, seen, 0, List.of()));
+        }
         timers.set(Timer.BEAT, periodMs / 2);
         owner.onBeat();
     }

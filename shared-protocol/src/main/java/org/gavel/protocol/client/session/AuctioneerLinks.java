@@ -6,27 +6,56 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 
-/** Counts the sessions that use the link to each auctioneer, because one node may lead several auctions. */
+/** Holds what the sessions with the same auctioneer share, because one node may lead several auctions. */
 public final class AuctioneerLinks {
+    private static final class Use {
+        private int sessions;
+        private long attachedMs = Long.MIN_VALUE;
+        private long nextHeartbeatMs = Long.MIN_VALUE;
+    }
+
     private final Links links;
-    private final Map<PeerId, Integer> sessions = new HashMap<>();
+    private final Map<PeerId, Use> uses = new HashMap<>();
 
     AuctioneerLinks(Links links) {
         this.links = links;
     }
 
     void acquire(NodeRef auctioneer) {
-        sessions.merge(auctioneer.peer(), 1, Integer::sum);
+        uses.computeIfAbsent(auctioneer.peer(), peer -> new Use()).sessions++;
         links.watch(auctioneer);
     }
 
     /** Returns true if no other session uses the link. */
     boolean release(NodeRef auctioneer) {
-        boolean wasLast =
-                sessions.computeIfPresent(auctioneer.peer(), (peer, count) -> count == 1 ? null : count - 1) == null;
+        boolean wasLast = --uses.get(auctioneer.peer()).sessions == 0;
         if (wasLast) {
+            uses.remove(auctioneer.peer());
             links.unwatch(auctioneer);
         }
         return wasLast;
+    }
+
+    int sessions(NodeRef auctioneer) {
+        return uses.get(auctioneer.peer()).sessions;
+    }
+
+    void onAttached(NodeRef auctioneer, long nowMs) {
+        uses.get(auctioneer.peer()).attachedMs = nowMs;
+    }
+
+    /** Returns when this node last attached one of the sessions. */
+    long attachedMs(NodeRef auctioneer) {
+        return uses.get(auctioneer.peer()).attachedMs;
+    }
+
+    /** Returns true once in each interval, because one heartbeat shows a node that the whole client is alive. */
+    boolean claimHeartbeat(NodeRef auctioneer, long nowMs, long intervalMs) {
+        Use use = uses.get(auctioneer.peer());
+        boolean isDue = nowMs >= use.nextHeartbeatMs;
+        if (isDue) {
+            use.nextHeartbeatMs = nowMs + intervalMs;
+        }
+        return isDue;
     }
 }
