@@ -45,7 +45,8 @@ final class WebServerLink implements AutoCloseable {
 
     /** Begins to serve. The data folder is null if the node stores nothing. */
     void start(Uid node, Path dataFolder) {
-        web.start(node, dataFolder);
+        // The node replays its logs first. Waiting phones would take most of a slow computer's time from that.
+        host.execute(() -> web.start(node, dataFolder));
         host.execute(this::passOnAddress);
         Runtime.getRuntime().addShutdownHook(new Thread(this::closeInTime, "web-shutdown"));
     }
