@@ -517,4 +517,15 @@ class HostedEventTest {
                 .map(EventSentences::of)
                 .toList();
     }
+
+    @Test
+    void shouldAdviseOnComputersAndNotOnNodes() {
+        Laptop first = host(1);
+        event.add();
+        first.await("Two computers: if either fails, bidding pauses");
+
+        assertThat(first.house.status().join().machineRisks()).hasSize(2).allSatisfy(risk -> assertThat(risk.remedy())
+                .contains("join the event")
+                .doesNotContain("node"));
+    }
 }

@@ -177,7 +177,14 @@ final class ClusterReporter {
         List<NodeRef> idle =
                 state.availableNodes().stream().filter(health::isReachable).toList();
         List<MachineId> lost = lostMachines.find(reachable);
-        return new MachineRisks(context::machineOf, current.view().size(), reachable, idle, lost).find(auctions);
+        return new MachineRisks(
+                        context::machineOf,
+                        context.hasFixedVoters(),
+                        current.view().size(),
+                        reachable,
+                        idle,
+                        lost)
+                .find(auctions);
     }
 
     private List<ClusterStatus.Word> operatorCommands() {

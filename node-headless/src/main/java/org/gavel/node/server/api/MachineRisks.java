@@ -30,6 +30,7 @@ final class MachineRisks {
     record Auction(String id, List<NodeRef> members, List<NodeRef> acceptors, int size) {}
 
     private final Function<NodeRef, MachineId> machineOf;
+    private final boolean inEvent;
     private final int ringSize;
     private final List<NodeRef> reachable;
     private final List<NodeRef> idle;
@@ -45,11 +46,13 @@ final class MachineRisks {
      */
     MachineRisks(
             Function<NodeRef, MachineId> machineOf,
+            boolean inEvent,
             int ringSize,
             List<NodeRef> reachable,
             List<NodeRef> idle,
             List<MachineId> lost) {
         this.machineOf = machineOf;
+        this.inEvent = inEvent;
         this.ringSize = ringSize;
         this.reachable = reachable;
         this.idle = idle;
@@ -149,6 +152,11 @@ final class MachineRisks {
     }
 
     private String remedy(MachineId machine, boolean stopsRing, List<Auction> stopped) {
+        if (inEvent) {
+            return stopsRing
+                    ? "Resume the event on any computer that is off, or let another computer join the event."
+                    : "Keep all computers on until they have caught up.";
+        }
         if (byMachine.size() < AuctionGroup.ACCEPTORS) {
             return thirdMachineRemedy();
         }
