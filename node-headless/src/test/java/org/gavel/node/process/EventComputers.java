@@ -94,12 +94,12 @@ final class EventComputers implements AutoCloseable {
         lan.signal(computer, "CONT");
     }
 
-    /** Returns the proportional set size of all programs on a computer. */
+    /** Adds up the resident sizes of a computer's programs. Their proportional sizes would shrink beside other JVMs. */
     long memoryMb(int computer) throws IOException {
         long kilobytes = 0;
         for (ProcessHandle program : lan.programs(computer)) {
             kilobytes += Files.readAllLines(Path.of("/proc/" + program.pid() + "/smaps_rollup")).stream()
-                    .filter(line -> line.startsWith("Pss:"))
+                    .filter(line -> line.startsWith("Rss:"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                     .sum();
         }
