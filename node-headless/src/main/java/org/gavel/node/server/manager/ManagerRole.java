@@ -100,6 +100,7 @@ public final class ManagerRole {
         serving = true;
         draining = false;
         otherRings.begin();
+        voters.start();
         betterBeats = 0;
         learners.clear();
         ready.clear();
@@ -278,7 +279,7 @@ public final class ManagerRole {
      * detected yet, and a view that needs them could never be replaced.
      */
     private void changeView() {
-        ready.values().removeIf(r -> context.hasFixedVoters() && !context.isSelf(r.node()) && !voters.admits(r.node()));
+        dropUnwantedJoiners();
         if (!isViewOutdated()) {
             return;
         }
@@ -290,6 +291,10 @@ public final class ManagerRole {
         } else {
             timers.set(Timer.VIEW, VIEW_BATCH_MS);
         }
+    }
+
+    private void dropUnwantedJoiners() {
+        ready.values().removeIf(r -> context.hasFixedVoters() && !context.isSelf(r.node()) && !voters.admits(r.node()));
     }
 
     private RingView nextView() {
@@ -309,6 +314,7 @@ public final class ManagerRole {
     /** Proposes the next view; if a config entry is still under way, or too few would stay, tries again soon: none is built on an uninstalled one. */
     private void proposeView(List<Acceptor> called) {
         timers.cancel(Timer.ROLL_CALL);
+        dropUnwantedJoiners();
         RingView proposed = nextView();
         if (!isViewOutdated() || !proposed.acceptors().equals(called)) {
             changeView();

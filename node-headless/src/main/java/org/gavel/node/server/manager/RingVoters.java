@@ -8,8 +8,10 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.WebChange;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Message;
 
@@ -22,10 +24,18 @@ public final class RingVoters {
     private final RingGroup ring;
     private final AuctionDesk desk;
 
+    /** The nodes whose retirement is in the log. Their computers stop them as soon as it is committed. */
+    private final Set<Uid> retiring = BoundedCollections.set(RingView.MEMBERS_MAX);
+
     RingVoters(NodeContext context, RingGroup ring, AuctionDesk desk) {
         this.context = context;
         this.ring = ring;
         this.desk = desk;
+    }
+
+    /** A new epoch has committed or dropped all earlier proposals. */
+    void start() {
+        retiring.clear();
     }
 
     private EventProfile profile() {
@@ -34,7 +44,10 @@ public final class RingVoters {
 
     /** A node that an earlier version has evicted may still lead a sale, and needs the ring to hand that over. */
     boolean admits(NodeRef node) {
-        return profile().isVoter(node.uid()) || profile().retiringNodes().contains(node.uid()) && !haveSalesMoved();
+        return profile().isVoter(node.uid())
+                || profile().retiringNodes().contains(node.uid())
+                        && !retiring.contains(node.uid())
+                        && !haveSalesMoved();
     }
 
     /** Returns the members without a vote, once the sales and the ring can do without them. */
@@ -81,6 +94,7 @@ public final class RingVoters {
                 .filter(node -> !ring.view().contains(node))
                 .toList();
         if (!retired.isEmpty() && haveSalesMoved()) {
+            retiring.addAll(retired);
             propose(new RingCommand.Retire(retired));
         }
         for (NodeRef member : ring.view().nodes()) {

@@ -2,14 +2,17 @@ package org.gavel.node.verification.simulation.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.gavel.node.TestProfile;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,5 +81,35 @@ class EventUpgradeTest {
         evening.await(third, Protection.Kind.PROTECTED);
         evening.desks.get((late + 1) % 3).cutPower();
         evening.assertWorks(third, 5_000);
+    }
+
+    /** The extra nodes keep asking to join, and a paused sale looks as if it needed them. */
+    @Test
+    void shouldNotAdmitNodesWhoseRetirementAwaitsAQuorum() {
+        Evening evening = Evening.beforeUpgrade(2, 1);
+        stopForUpgrade(evening);
+        evening.desks.forEach(SimulatedComputer::switchOn);
+        World world = evening.world;
+        assertThat(world.runUntil(
+                        () -> world.manager() != null
+                                && world.manager().inside().view().size() == 2,
+                        Evening.PATIENCE_MS))
+                .isTrue();
+        SimulatedNode manager = world.manager();
+        ReplicatedGroup ring = manager.inside().ringGroup();
+        assertThat(world.runUntil(
+                        () -> new String(ring.entry(ring.lastIndex()).body(), StandardCharsets.UTF_8)
+                                .contains("retire"),
+                        Evening.PATIENCE_MS))
+                .isTrue();
+        int lost = evening.desks.get(0).node() == manager ? 1 : 0;
+        evening.desks.get(lost).lose();
+        world.run(20_000);
+        assertThat(manager.inside().ringState().web().event().retiringNodes()).isNotEmpty();
+        assertThat(ring.isReconfiguring()).isFalse();
+
+        evening.remove(evening.desks.get(1 - lost), lost);
+
+        evening.await(evening.desks.get(1 - lost), Protection.Kind.ONLY_HERE);
     }
 }
