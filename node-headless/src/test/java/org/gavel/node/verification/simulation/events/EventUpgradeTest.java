@@ -104,6 +104,10 @@ class EventUpgradeTest {
                 .isTrue();
         int lost = evening.desks.get(0).node() == manager ? 1 : 0;
         evening.desks.get(lost).lose();
+        // The sale looks for a new epoch, and so stops reporting its voters.
+        manager.host().execute(() -> manager.inside()
+                .auctionGroup()
+                .outdatedBy(manager.inside().auctionGroup().highestEpoch() + 1));
         world.run(20_000);
         assertThat(manager.inside().ringState().web().event().retiringNodes()).isNotEmpty();
         assertThat(ring.isReconfiguring()).isFalse();
