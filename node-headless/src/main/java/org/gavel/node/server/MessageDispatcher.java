@@ -160,7 +160,7 @@ final class MessageDispatcher {
 
     private void onOverdue(Origin from, Message.Overdue question) {
         if (participant.isKnownServer(from.peer())) {
-            participant.watch().onOverdue(from.node(), question);
+            detector.onQuestion(from.node(), question);
         }
     }
 

@@ -189,7 +189,7 @@ final class RingBorder {
 
     /** Somebody has a later copy: what this node knows of the ring, such as that it has sold nothing and whose copies count, is of the past. */
     private boolean isBehind(RingGroup ring) {
-        NodeRef ahead = ring.ahead();
+        NodeRef ahead = ring.election().ahead();
         return ahead != null && !ring.isKnownEnded(ahead) && ring.view().member(ahead.uid()).filter(ring.lostCopies()::isGone).isEmpty();
     }
 

@@ -15,7 +15,8 @@ import org.gavel.node.server.membership.Verdicts;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.heartbeat.FailureDetector;
+import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
@@ -23,6 +24,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -30,20 +32,12 @@ import org.gavel.protocol.wire.Message;
  * ring, and closes the session when the node leaves. The participant outlives its sessions.
  */
 final class RingParticipant implements CurrentRing {
-    /** Receives the events that concern the rest of the node. */
-    interface Listener {
-        /** A member was restarted, so its older incarnation is dead in the ring and in every auction. */
-        void onIncarnationReplaced(NodeRef older, boolean confirmedDead);
-
-        /** The status that monitors see has changed. */
-        void onStatusChanged();
-    }
 
     private final NodeContext context;
-    private final FailureDetector detector;
+
     private final Auctions auctions;
     private final List<Item> items;
-    private final Listener listener;
+    private final Runnable onStatusChanged;
     private final Membership membership;
     private final RingBorder border;
     private final RingWatch watch;
@@ -56,20 +50,16 @@ final class RingParticipant implements CurrentRing {
     private VerdictWatcher verdictWatcher = VerdictWatcher.NOBODY;
 
     RingParticipant(
-            NodeContext context,
-            FailureDetector detector,
-            Auctions auctions,
-            List<Item> items,
-            NodeControl control,
-            Listener listener) {
+            NodeContext context, Auctions auctions, List<Item> items, NodeControl control, Runnable onStatusChanged) {
+
         this.context = context;
-        this.detector = detector;
+
         this.auctions = auctions;
         this.items = List.copyOf(items);
-        this.listener = listener;
+        this.onStatusChanged = onStatusChanged;
         membership = new Membership(context, new MembershipListener(), control);
         border = new RingBorder(context, this);
-        watch = new RingWatch(context, this, auctions, detector);
+        watch = new RingWatch(context, this, auctions);
         storedRing = new StoredRing(context.host().store());
     }
 
@@ -171,31 +161,15 @@ final class RingParticipant implements CurrentRing {
     void beat() {
         if (session != null) {
             session.manager().beat();
-        }
-        NodeRef manager = leader();
-        if (manager != null && context.watchlist().isDead(manager)) {
-            // Its first append arrived after the verdict, and it has answered no probe since.
-            session.ring().onDead(manager, false, "it was declared dead earlier");
-        }
-        if (isManager() && view() != null) {
-            // A node can be declared dead while the view that admits it is waiting to be committed.
-            view().nodes().stream()
-                    .filter(node ->
-                            context.watchlist().isDead(node) && !session.ring().isDead(node.uid()))
-                    .forEach(node -> onDead(node, false, "it was declared dead earlier"));
+            session.ring().election().beat();
         }
         watch.beat();
     }
 
     /** Verifies another node's failure notice with this node's own detector. */
     void onFailureNotice(Message.Verdict notice) {
-        if (context.isSelf(notice.dead()) || !isKnownServer(notice.dead().peer())) {
-            return;
-        }
-        if (notice.crashed()) {
-            detector.verifyNow(notice.dead(), notice.reason());
-        } else {
-            detector.verifyVerdict(notice.dead(), notice.reason());
+        if (!context.isSelf(notice.dead()) && isKnownServer(notice.dead().peer())) {
+            context.detector().onNotice(notice);
         }
     }
 
@@ -206,18 +180,17 @@ final class RingParticipant implements CurrentRing {
     void announceFailure(Message.Verdict notice) {
         if (isMember(notice.dead().peer()) && context.hasFixedVoters()) {
             view().nodes().stream()
-                    .filter(node ->
-                            !context.isSelf(node) && !context.watchlist().isDead(node))
+                    .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(node -> context.links().sendUnreliable(node, Links.NODE_GROUP, notice));
         } else if (isMember(notice.dead().peer())) {
             session.failureNotices().tell(notice);
         }
     }
 
-    void onDead(NodeRef node, boolean confirmedDead, String reason) {
+    void onDead(Death death) {
         if (session != null) {
-            session.ring().onDead(node, confirmedDead, reason);
-            session.manager().onDead(node);
+            session.ring().onDead(death);
+            session.manager().onDead(death.node());
             watch.monitorPeers();
         }
     }
@@ -226,7 +199,6 @@ final class RingParticipant implements CurrentRing {
         if (session != null) {
             session.failureNotices().revoke(node.peer());
             session.ring().onAlive(node);
-            session.manager().onAlive(node);
         }
     }
 
@@ -271,15 +243,15 @@ final class RingParticipant implements CurrentRing {
         session.ring().awaitedJoiners().stream()
                 .filter(joiner ->
                         joiner.uid().equals(member.uid()) && !joiner.sameStart(member) && context.hasFixedVoters())
-                .forEach(session.ring().group()::forgotten);
+                .forEach(session.ring()::forget);
         session.ring().forget(member);
-        session.manager().onDead(member);
     }
 
     // ---------------------------------------------------------------- events of the session
 
     void onIncarnationReplaced(NodeRef older, boolean confirmedDead) {
-        listener.onIncarnationReplaced(older, confirmedDead);
+        context.detector()
+                .declare(older, confirmedDead ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD, FailureCause.RESTARTED);
         border.onStartGone(older);
     }
 
@@ -298,13 +270,7 @@ final class RingParticipant implements CurrentRing {
     /** Updates the monitored peers and the published status, both of which depend on the nodes' roles. */
     void onRolesChanged() {
         watch.monitorPeers();
-        listener.onStatusChanged();
-    }
-
-    /** A view that includes this node was installed. */
-    void onView(RingView view) {
-        detector.helpers(view.nodes());
-        watch.monitorPeers();
+        onStatusChanged.run();
     }
 
     // ---------------------------------------------------------------- opening and closing sessions
@@ -313,7 +279,7 @@ final class RingParticipant implements CurrentRing {
         closeSession();
         auctions.onFoundation(replica.foundation());
         storedRing.enter(replica);
-        session = new RingSession(context, this, replica, initial, items, verdictWatcher, listener::onStatusChanged);
+        session = new RingSession(context, this, replica, initial, items, verdictWatcher, onStatusChanged);
     }
 
     /** Returns the ring's state as of the last moment at which this node was a member, or null if it never was. */

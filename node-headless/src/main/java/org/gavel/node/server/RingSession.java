@@ -123,15 +123,13 @@ final class RingSession implements RingGroup.Listener {
                 Links.RING_GROUP,
                 view.inm(),
                 "installed view " + view.id() + " with " + view.size() + (view.size() == 1 ? " member" : " members"));
-        if (!resuming
-                && !context
-                        .hasFixedVoters()) { // An earlier process used this view's sequence numbers; they restart with
-            // the next view.
+        // An earlier process used this view's sequence numbers, which restart with the next view.
+        if (!resuming && !context.hasFixedVoters()) {
             failureNotices.install(view);
         }
         closeLinksToFormerMembers(view);
         manager.onView(view);
-        participant.onView(view);
+        participant.watch().monitorPeers();
     }
 
     @Override

@@ -12,7 +12,6 @@ import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.context.Watchlist;
 import org.gavel.node.server.manager.AuctionDesk;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.node.server.membership.Membership;
@@ -22,10 +21,10 @@ import org.gavel.node.server.state.CatalogueItem;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.NodeNameIndex;
+import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
-import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
@@ -38,6 +37,7 @@ import org.gavel.protocol.link.LinkSettings;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message;
 
@@ -58,7 +58,7 @@ public final class ServerNode {
     private final NodeApi api;
     private final MessageDispatcher dispatcher;
     private final NodeControl control;
-    private final EvictedNodes evicted = new EvictedNodes();
+
     private CommandMeter meter = CommandMeter.NONE;
 
     /** Builds the node, which does nothing until {@link #start}. The host delivers datagrams to {@link #receiver}. */
@@ -79,10 +79,10 @@ public final class ServerNode {
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
-        context = new NodeContext(settings, self, host, links, new Watchlist(detector, links, host), database);
+        context = new NodeContext(settings, self, host, links, detector, database);
         auctions = new Auctions(context, new AuctionsListener());
-        participant = new RingParticipant(context, detector, auctions, items, control, new RingListener());
-        api = NodeApi.create(context, participant, auctions, detector, links, control);
+        participant = new RingParticipant(context, auctions, items, control, this::onStatusChanged);
+        api = NodeApi.create(context, participant, auctions, links, control);
         gate = new InboundGate(links, api.health()::listing, context);
         dispatcher = new MessageDispatcher(participant, auctions, detector, api);
     }
@@ -224,25 +224,18 @@ public final class ServerNode {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
             detector.heard(from);
-            NodeRef sender = evicted.find(from);
-            if (sender != null) {
-                detector.heardEvicted(sender);
-            }
+
             dispatcher.dispatch(from, address, group, message);
         }
 
         @Override
         public void onAnswer(PeerId peer) {
             detector.answered(peer);
-            NodeRef returned = evicted.find(peer);
-            if (returned != null) {
-                onNodeAlive(returned);
-            }
         }
 
         @Override
         public void onOverdue(PeerId peer) {
-            detector.hint(peer, HintKind.UNACKNOWLEDGED);
+            detector.hint(peer, FailureCause.UNACKNOWLEDGED);
         }
 
         @Override
@@ -255,7 +248,7 @@ public final class ServerNode {
 
         @Override
         public void onCrashHint(PeerId peer) {
-            detector.hint(peer, HintKind.PORT_UNREACHABLE);
+            detector.hint(peer, FailureCause.PORT_UNREACHABLE);
             if (!participant.isKnownServer(peer)) {
                 dropNonMember(peer);
             }
@@ -303,31 +296,37 @@ public final class ServerNode {
             return participant.watch().witnesses(node);
         }
 
-        /** A slow manager is not worth replacing, because the highest node ID gets that role back. */
+        /**
+         * A slow manager is not worth replacing, because the highest node ID gets that role back. An event's computers
+         * all have the same work.
+         */
         @Override
         public boolean couldReplace(NodeRef node) {
-            return auctions.all().stream().anyMatch(auction -> auction.isLedBy(node));
+            return !context.hasFixedVoters() && auctions.all().stream().anyMatch(auction -> auction.isLedBy(node));
         }
 
         @Override
-        public void onSuspected(NodeRef node, String reason) {
-            api.status().changed();
+        public void onSuspicionChanged(NodeRef node) {
+            onStatusChanged();
         }
 
         @Override
-        public void onCleared(NodeRef node) {
-            onNodeAlive(node);
-            api.status().changed();
+        public void announce(Message.Verdict notice) {
+            participant.announceFailure(notice);
         }
 
         @Override
-        public void onSuspicionWithdrawn(NodeRef node) {
-            api.status().changed();
+        public void onDead(Death death) {
+            auctions.onDead(death);
+            participant.onDead(death);
+            onStatusChanged();
         }
 
         @Override
-        public void onDead(NodeRef node, boolean confirmedDead, String reason) {
-            onNodeDead(new Message.Verdict(node, reason, detector.hasCrashed(node.peer())), confirmedDead);
+        public void onAlive(NodeRef node) {
+            participant.onAlive(node);
+            auctions.onAlive(node);
+            onStatusChanged();
         }
 
         @Override
@@ -344,35 +343,11 @@ public final class ServerNode {
         }
     }
 
-    private void onNodeDead(Message.Verdict verdict, boolean confirmedDead) {
-        NodeRef node = verdict.dead();
-        String reason = verdict.reason();
-        evicted.onDead(node, confirmedDead);
-        participant.announceFailure(verdict);
-        auctions.onDead(node, confirmedDead, reason);
-        participant.onDead(node, confirmedDead, reason);
+    private void onStatusChanged() {
         api.status().changed();
     }
 
-    private void onNodeAlive(NodeRef node) {
-        evicted.remove(node);
-        participant.onAlive(node);
-        auctions.onAlive(node);
-    }
-
-    // ---------------------------------------------------------------- events of the ring and the auctions
-
-    private final class RingListener implements RingParticipant.Listener {
-        @Override
-        public void onIncarnationReplaced(NodeRef older, boolean confirmedDead) {
-            onNodeDead(new Message.Verdict(older, "it was restarted", true), confirmedDead);
-        }
-
-        @Override
-        public void onStatusChanged() {
-            api.status().changed();
-        }
-    }
+    // ---------------------------------------------------------------- events of the auctions
 
     private final class AuctionsListener implements Auctions.Listener {
         @Override

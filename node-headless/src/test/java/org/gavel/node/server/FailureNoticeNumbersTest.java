@@ -13,6 +13,7 @@ import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,8 @@ class FailureNoticeNumbersTest {
         cluster.await("it is a member", () -> isMember(first), 20_000);
         first.host.execute(() -> first.node
                 .participant()
-                .announceFailure(new Message.Verdict(members.get(0).node.self(), "so it seems", false)));
+                .announceFailure(new Message.Verdict(
+                        members.get(0).node.self(), FailureCause.UNACKNOWLEDGED, false, List.of())));
         cluster.run(1);
         first.host.powerOff();
 
@@ -56,7 +58,8 @@ class FailureNoticeNumbersTest {
         cluster.await("it is a member again", () -> isMember(second), 20_000);
         second.host.execute(() -> second.node
                 .participant()
-                .announceFailure(new Message.Verdict(members.get(1).node.self(), "so it seems", false)));
+                .announceFailure(new Message.Verdict(
+                        members.get(1).node.self(), FailureCause.UNACKNOWLEDGED, false, List.of())));
         cluster.start(1).settle();
         cluster.run(1_000);
 
@@ -86,7 +89,8 @@ class FailureNoticeNumbersTest {
                 .next(manager.node.ring().group().epoch(), manager.uid());
         manager.host.execute(() -> manager.node
                 .participant()
-                .announceFailure(new Message.Verdict(idle.get(0).node.self(), "so it seems", false)));
+                .announceFailure(
+                        new Message.Verdict(idle.get(0).node.self(), FailureCause.UNACKNOWLEDGED, false, List.of())));
         cluster.run(1_000);
         manager.host.execute(
                 () -> manager.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
@@ -100,7 +104,8 @@ class FailureNoticeNumbersTest {
         long back = manager.node.ring().view().id().number();
         manager.host.execute(() -> manager.node
                 .participant()
-                .announceFailure(new Message.Verdict(idle.get(1).node.self(), "so it seems", false)));
+                .announceFailure(
+                        new Message.Verdict(idle.get(1).node.self(), FailureCause.UNACKNOWLEDGED, false, List.of())));
         cluster.run(1_000);
 
         assertThat(delivered.values())

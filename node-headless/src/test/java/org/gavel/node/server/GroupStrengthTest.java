@@ -34,7 +34,7 @@ class GroupStrengthTest {
         Running follower = cluster.followers(lamp).get(0);
         NodeRef older = follower.node.self();
         NodeRef later = new NodeRef(older.uid(), older.incarnation() + 1, older.address(), older.name(), older.process());
-        active.host.execute(() -> active.node.context().watchlist().set(List.of(later, older)));
+        active.host.execute(() -> active.node.detector().monitor(List.of(later, older), List.of()));
         cluster.run(2_500);
         follower.host.powerOff();
 

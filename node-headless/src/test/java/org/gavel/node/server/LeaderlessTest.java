@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -109,10 +110,8 @@ class LeaderlessTest {
         cluster.start(5).settle();
         Running mistaken = cluster.idle().get(0);
         Running given = cluster.idle().get(1);
-        mistaken.host.execute(() -> mistaken.node.participant().announceFailure(new Message.Verdict(given.node.self(), "so it seems", false)));
-        cluster.run(3_000); // all have heard that, and it is not told again: no word of the verdict below reaches the one that it is about
         given.host.isolate(1_000);
-        mistaken.host.execute(() -> mistaken.node.detector().verifyNow(given.node.self(), "a test says so"));
+        mistaken.host.execute(() -> mistaken.node.detector().onNotice(new Message.Verdict(given.node.self(), FailureCause.PORT_UNREACHABLE, true, List.of())));
         cluster.await("it holds it for dead", () -> mistaken.node.ring().isDead(given.uid()), 1_000);
 
         cluster.await("it knows better", () -> !mistaken.node.ring().isDead(given.uid()), 5_000);

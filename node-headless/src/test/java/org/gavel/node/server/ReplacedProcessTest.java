@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.context.Watchlist;
 import org.gavel.node.server.state.AuctionStage;
+import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
@@ -206,10 +206,10 @@ class ReplacedProcessTest {
         NodeRef older = cluster.nodes.get(1).node.self();
         NodeRef later =
                 new NodeRef(older.uid(), older.incarnation() + 1, older.address(), older.name(), older.process());
-        Watchlist watchlist = cluster.nodes.get(0).node.context().watchlist();
-        watchlist.set(List.of(later));
-        watchlist.set(List.of(older, later));
+        FailureDetector detector = cluster.nodes.get(0).node.detector();
+        detector.monitor(List.of(later), List.of());
+        detector.monitor(List.of(older, later), List.of());
 
-        assertThat(watchlist.nodes()).containsExactly(older);
+        assertThat(detector.table().monitored()).containsExactly(older);
     }
 }

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.FailureCause;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,7 +110,7 @@ class SilentFailoverTest {
 
         cluster.await("the follower is given up", () -> !verdicts().isEmpty(), 1_000);
         assertThat(verdicts().get(0).subject()).isEqualTo(follower.uid());
-        assertThat(verdicts().get(0).sentence()).contains(HintKind.UNACKNOWLEDGED.sentence());
+        assertThat(verdicts().get(0).sentence()).contains(FailureCause.UNACKNOWLEDGED.sentence());
         assertThat(cluster.active(LAMP)).isSameAs(auctioneer);
     }
 
@@ -123,7 +123,7 @@ class SilentFailoverTest {
         longestWaitOfBids(1);
 
         assertThat(verdicts().get(0).sentence())
-                .contains(HintKind.CLIENT_WAITING.sentence())
+                .contains(FailureCause.CLIENT_WAITING.sentence())
                 .containsPattern("no answer within \\d+ ms; \\d of \\d nodes cannot reach it");
     }
 
@@ -135,7 +135,7 @@ class SilentFailoverTest {
 
         follower.host.isolate(4_000);
         follower.host.execute(
-                () -> follower.node.detector().hint(auctioneer.node.self().peer(), HintKind.UNACKNOWLEDGED));
+                () -> follower.node.detector().hint(auctioneer.node.self().peer(), FailureCause.UNACKNOWLEDGED));
         cluster.run(10_000);
 
         assertThat(events)

@@ -393,7 +393,7 @@ final class SimulatedCluster {
                 .append(group == null ? "" : " " + group.auctionId() + " active " + group.auctioneer() + " members " + group.members() + " living " + group.livingMembers()
                     + " " + group.group().status().role() + " epoch " + group.group().epoch() + " committed " + group.group().committedIndex()
                     + " of " + group.group().lastIndex() + " acceptors " + acceptors(group))
-                .append(" watches ").append(n.node.context().watchlist().nodes())
+                .append(" watches ").append(n.node.context().health().monitored())
                 .append(n.node.isManager() ? " ring's copies " + n.node.ring().group().status().holders() : "").append('\n');
         }
         return text.toString();

@@ -20,6 +20,7 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class VerdictsTest {
         }
 
         void tellOf(Party dead) {
-            host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, "silent", false)));
+            host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, FailureCause.UNACKNOWLEDGED, false, List.of())));
         }
 
         @Override
@@ -75,7 +76,6 @@ class VerdictsTest {
         install(1, a, b, c, d);
         a.tellOf(d);
         network.run(100);
-        b.tellOf(d);
         network.run(3_000);
 
         assertThat(List.of(b.heard, c.heard)).containsOnly(List.of("d"));

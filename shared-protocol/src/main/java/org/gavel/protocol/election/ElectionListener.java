@@ -1,5 +1,6 @@
 package org.gavel.protocol.election;
 
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 
@@ -9,10 +10,10 @@ public interface ElectionListener {
     void onNominated(long epoch);
 
     /** Elected arrived: {@code leader}, another member, was nominated for {@code epoch}. At most once per (view, epoch). */
-    void onElected(long epoch, Uid leader);
+    default void onElected(long epoch, Uid leader) { }
 
     /** {@code epoch} brought no serving leader; the election was restarted with a higher one. */
-    void onNoResult(long epoch);
+    default void onNoResult(long epoch) { }
 
     /**
      * The highest epoch that this member has heard of outside of the election, as by promising it to a candidate of another view: none at or below it can bring a
@@ -20,6 +21,11 @@ public interface ElectionListener {
      */
     default long highestEpoch() {
         return 0;
+    }
+
+    /** Returns the table that says which members the tokens skip. */
+    default PeerHealth health() {
+        return PeerHealth.ALL_ALIVE;
     }
 
     /** Returns how much longer than usual each step may take, because this machine is slow. */

@@ -11,17 +11,18 @@ import org.gavel.protocol.identity.ViewId;
 /** The ring as one member sees it: order of the view, who stands for election, who is believed dead or was skipped. */
 final class ElectionRing {
     private final Uid self;
+    private final ElectionListener listener;
     private ViewId view = ViewId.NONE;
     private List<NodeRef> members = List.of();
     private Set<Uid> candidates = Set.of();
     private int selfAt = -1;
     /** These are subsets of {@link #members}, of these very starts. */
-    private final Set<Uid> dead = new LinkedHashSet<>();
     private final Set<Uid> skipped = new LinkedHashSet<>();
     /** Those of the dead that a token or an announcement has named since their verdict. */
     private final Set<Uid> namedDead = new LinkedHashSet<>();
 
-    ElectionRing(Uid self) {
+    ElectionRing(Uid self, ElectionListener listener) {
+        this.listener = listener;
         this.self = self;
     }
 
@@ -40,9 +41,7 @@ final class ElectionRing {
         if (!isNew && !newView.equals(ViewId.NONE)) {
             return false;
         }
-        // A member that restarted went out of the ring and came in again by this one view: its older start's death is not its own.
-        dead.removeIf(uid -> ringInOrder.stream().noneMatch(m -> m.sameStart(memberOf(uid))));
-        namedDead.retainAll(dead);
+        namedDead.removeIf(uid -> ringInOrder.stream().noneMatch(m -> m.sameStart(memberOf(uid))));
         view = newView;
         members = List.copyOf(ringInOrder);
         selfAt = -1;
@@ -79,30 +78,30 @@ final class ElectionRing {
 
     /** True for a named candidate; for all members once every named candidate is believed dead (protocol.md section 6). */
     boolean selfIsCandidate() {
-        return selfIsMember() && (candidates.contains(self) || dead.containsAll(candidates));
+        return selfIsMember() && (candidates.contains(self) || areCandidatesGone());
     }
 
     /** Who may be elected, as far as this member knows. */
     List<Uid> livingCandidates() {
-        boolean all = dead.containsAll(candidates);
-        return members.stream().map(NodeRef::uid).filter(uid -> !dead.contains(uid) && (all || candidates.contains(uid))).toList();
+        boolean all = areCandidatesGone();
+        return members.stream().map(NodeRef::uid).filter(uid -> !isDead(uid) && (all || candidates.contains(uid))).toList();
     }
 
     /** Returns the living members that are not candidates, and only relay tokens. */
     List<Uid> livingRelays() {
         List<Uid> standing = livingCandidates();
-        return members.stream().map(NodeRef::uid).filter(uid -> !dead.contains(uid) && !standing.contains(uid)).toList();
+        return members.stream().map(NodeRef::uid).filter(uid -> !isDead(uid) && !standing.contains(uid)).toList();
     }
 
     List<Uid> deadMembers() {
-        return List.copyOf(dead);
+        return members.stream().filter(listener.health()::isDead).map(NodeRef::uid).toList();
     }
 
     /** The next member in ring order that is neither dead nor skipped; null when this one is alone. */
     NodeRef successor() {
         for (int step = 1; selfIsMember() && step < members.size(); step++) {
             NodeRef next = members.get((selfAt + step) % members.size());
-            if (!dead.contains(next.uid()) && !skipped.contains(next.uid())) {
+            if (!listener.health().isDead(next) && !skipped.contains(next.uid())) {
                 return next;
             }
         }
@@ -110,21 +109,34 @@ final class ElectionRing {
     }
 
     boolean othersAreDead() {
-        return dead.size() == members.size() - 1; // never this one itself
+        return members.stream().allMatch(m -> m.uid().equals(self) || listener.health().isDead(m));
     }
 
-    /** False if it was no member, is this one, or was dead before. */
-    boolean markDead(Uid uid) {
-        return !uid.equals(self) && contains(uid) && dead.add(uid);
+    boolean isDead(Uid uid) {
+        NodeRef member = memberOf(uid);
+        return member != null && listener.health().isDead(member);
+    }
+
+    private boolean areCandidatesGone() {
+        return members.stream().noneMatch(m -> candidates.contains(m.uid()) && !listener.health().isDead(m));
+    }
+
+    /** Returns true if this member, which has just died, was the successor until then. */
+    boolean wasSuccessor(NodeRef dead) {
+        NodeRef next = successor();
+        return !skipped.contains(dead.uid()) && (next == null || stepsTo(dead) < stepsTo(next));
+    }
+
+    private int stepsTo(NodeRef member) {
+        return Math.floorMod(members.indexOf(member) - selfAt, members.size());
     }
 
     /** Candidate or nominee, and dead by our verdict. True once for each verdict: one that is named once more, in a later epoch, lives, and may take over like any other. */
     boolean isNamedThoughDead(Uid nominee) {
-        return dead.contains(nominee) && namedDead.add(nominee);
+        return isDead(nominee) && namedDead.add(nominee);
     }
 
     void markAlive(Uid uid) {
-        dead.remove(uid);
         namedDead.remove(uid);
         skipped.remove(uid);
     }
@@ -138,7 +150,7 @@ final class ElectionRing {
         skipped.remove(uid);
     }
 
-    private NodeRef memberOf(Uid uid) {
+    NodeRef memberOf(Uid uid) {
         for (NodeRef member : members) {
             if (member.uid().equals(uid)) {
                 return member;

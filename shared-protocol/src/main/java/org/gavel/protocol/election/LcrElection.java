@@ -25,6 +25,9 @@ import org.gavel.protocol.wire.Message;
 public final class LcrElection {
     private enum Deadline { NO_RESULT, RETRY }
 
+    /** Each failed election lengthens the timeouts of the next, up to this many. */
+    private static final int BACKOFFS_MAX = 4;
+
     private final NodeRef self;
     private final Host host;
     private final ElectionListener listener;
@@ -46,13 +49,16 @@ public final class LcrElection {
     private Uid leader = Uid.NOBODY;
     /** Counts entries into an epoch: what was put off to the end of the pass checks that it is still meant. */
     private long round;
+    /** The elections that have timed out since a leader last served, and the round of the latest. */
+    private int failures;
+    private long failedRound;
 
     public LcrElection(long group, NodeRef self, Host host, Links links, ElectionListener listener, ElectionSettings settings) {
         this.self = self;
         this.host = host;
         this.listener = listener;
         this.settings = settings;
-        this.ring = new ElectionRing(self.uid());
+        this.ring = new ElectionRing(self.uid(), listener);
         this.hops = new RingHops(group, host, links, settings, listener::graceMs, this::becomeSkipping);
         this.gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
         this.trace = new ElectionTrace(group, self.uid(), host, ring, () -> epoch);
@@ -81,17 +87,16 @@ public final class LcrElection {
 
     /** This member is believed dead: the ring is repaired at once. If it was the largest candidate, the election starts over. */
     public void dead(Uid uid) {
-        NodeRef before = ring.successor();
-        if (!ring.markDead(uid) || !isRunning()) {
+        if (!ring.isDead(uid) || !isRunning()) {
             return;
         }
         if (uid.equals(leader) || uid.equals(best)) {
             restartAbove(epoch, uid.shortForm() + ", the candidate with the highest ID, died");
         } else if (state == ElectionState.OUTBID && ring.othersAreDead()) {
             restartAbove(epoch, "no other member is left");
-        } else if (before != null && before.uid().equals(uid)) {
+        } else if (ring.wasSuccessor(ring.memberOf(uid))) {
             trace.step(TraceKind.SKIPPED, uid, "successor " + uid.shortForm() + " died");
-            hops.abandonTo(before);
+            hops.abandonTo(ring.memberOf(uid));
             repair();
         }
         standIfCandidateNow();
@@ -113,9 +118,21 @@ public final class LcrElection {
     /** A leader of this epoch serves: an election of it, or of a lower one, is over. */
     public void concluded(long servingEpoch) {
         concludedEpoch = Math.max(concludedEpoch, servingEpoch);
-        if (isRunning() && epoch <= concludedEpoch) {
+        if (!isRunning() || epoch <= concludedEpoch) {
             becomeIdle();
         }
+    }
+
+    /** Starts an election after a while, unless a leader serves or another member starts one before. */
+    public void awaitLeader() {
+        if (!timers.isRunning(Deadline.NO_RESULT) && !timers.isRunning(Deadline.RETRY)) {
+            expectResultIn(settings.takeOverMs());
+        }
+    }
+
+    /** Returns how many elections in a row have produced no leader. */
+    public int failures() {
+        return failures;
     }
 
     /** The group is over, or this member leaves it. */
@@ -286,7 +303,7 @@ public final class LcrElection {
         bestHops = 0;
         leader = Uid.NOBODY;
         trace.begin(why);
-        timers.set(Deadline.NO_RESULT, settings.noResultMs() + listener.graceMs());
+        expectResultIn(settings.noResultMs());
     }
 
     private void becomeParticipant(Uid initiator, int hopCount) {
@@ -306,7 +323,7 @@ public final class LcrElection {
         leader = self.uid();
         hops.abandonToken();
         timers.cancel(Deadline.RETRY);
-        timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
+        expectResultIn(settings.takeOverMs());
         trace.nominated(sender, number);
         sendElected(1, false);
         listener.onNominated(epoch);
@@ -315,11 +332,12 @@ public final class LcrElection {
     private void becomeDecided(Uid sender, long number) {
         state = ElectionState.DECIDED;
         timers.cancel(Deadline.RETRY);
-        timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs());
+        expectResultIn(settings.takeOverMs());
         trace.step(TraceKind.ELECTED, leader, leader.shortForm() + " was elected for epoch " + epoch, sender, number);
     }
 
     private void becomeIdle() {
+        failures = 0;
         state = ElectionState.IDLE;
         timers.cancelAll();
         hops.abandonToken();
@@ -374,8 +392,16 @@ public final class LcrElection {
 
     // ---------------------------------------------------------------- timers
 
+    private void expectResultIn(long ms) {
+        timers.set(Deadline.NO_RESULT, ms + listener.graceMs() + failures * settings.noResultMs() / 2);
+    }
+
     private void onTimer(Deadline deadline) {
         if (deadline == Deadline.NO_RESULT) {
+            if (isRunning() && failedRound != round) {
+                failedRound = round;
+                failures = Math.min(BACKOFFS_MAX, failures + 1);
+            }
             timers.set(Deadline.RETRY, Math.floorMod(host.random(), settings.jitterMs() + 1));
         } else {
             long thisRound = round;
@@ -383,6 +409,8 @@ public final class LcrElection {
             listener.beforeRetry(() -> {
                 if (round == thisRound && isRunning()) {
                     restartAbove(epoch, "epoch " + epoch + " elected no leader");
+                } else if (!isRunning()) {
+                    start(listener.highestEpoch() + 1, "there is still no leader");
                 }
             });
         }

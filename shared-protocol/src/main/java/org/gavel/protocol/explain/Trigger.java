@@ -4,15 +4,15 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.FailureCause;
 
 /** What raised the suspicion against a node that stopped responding. */
 public enum Trigger {
-    CLIENT(HintKind.CLIENT_WAITING.sentence(), "a client's answer was overdue"),
-    ACKNOWLEDGEMENT(HintKind.UNACKNOWLEDGED.sentence(), "an acknowledgement was overdue"),
-    TOKEN(HintKind.TOKEN_UNACKNOWLEDGED.sentence(), "an election token went unacknowledged"),
-    HEARTBEATS("silent for ", "three heartbeats were missed");
+    CLIENT(FailureCause.CLIENT_WAITING.sentence(), "a client's answer was overdue"),
+    ACKNOWLEDGEMENT(FailureCause.UNACKNOWLEDGED.sentence(), "an acknowledgement was overdue"),
+    TOKEN(FailureCause.TOKEN_UNACKNOWLEDGED.sentence(), "an election token went unacknowledged"),
+    HEARTBEATS(FailureCause.HEARTBEATS_MISSED.sentence(), "three heartbeats were missed");
 
     private final String traced;
     private final String clause;

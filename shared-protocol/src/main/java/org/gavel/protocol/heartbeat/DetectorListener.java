@@ -2,13 +2,26 @@ package org.gavel.protocol.heartbeat;
 
 import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.Message;
 
-/** What the detector tells the roles, on the host's thread. */
+/** Connects the failure detector to a node's groups, on the host's thread. */
 public interface DetectorListener {
-    /** Every period: the roles send their heartbeats now. */
+    /** Called once in every period, so that the groups send their heartbeats. */
     void onBeat();
 
-    /** Returns the other nodes that have a say on an overdue peer: those of its group, without this node and the peer. */
+    /** Called when the table has a new verdict, or a firmer one. */
+    void onDead(Death death);
+
+    /** Called when a peer that was suspected or dead has answered. */
+    void onAlive(NodeRef peer);
+
+    /** Called when a suspicion is raised, or withdrawn without an answer. */
+    default void onSuspicionChanged(NodeRef peer) {}
+
+    /** Tells the other members of a verdict that they have not announced themselves. */
+    default void announce(Message.Verdict notice) {}
+
+    /** Returns the members of the group that has a say on this peer. */
     default List<NodeRef> witnesses(NodeRef peer) {
         return List.of();
     }
@@ -17,22 +30,4 @@ public interface DetectorListener {
     default boolean couldReplace(NodeRef peer) {
         return false;
     }
-
-    /** Verification of {@code peer} has begun; {@code why} is a clause such as "silent for 6000 ms". */
-    void onSuspected(NodeRef peer, String why);
-
-    /** {@code peer} answered, or was heard again after it had been declared dead. */
-    void onCleared(NodeRef peer);
-
-    /** This node has stalled, and so no longer suspects {@code peer}. That is no sign of life. */
-    default void onSuspicionWithdrawn(NodeRef peer) {
-        onCleared(peer);
-    }
-
-    /**
-     * The verdict. It stays watched (and silent) until forgotten.
-     *
-     * @param knownEnded its process is gone for good (seen on the same machine, or said by itself); false: merely silent
-     */
-    void onDead(NodeRef peer, boolean knownEnded, String why);
 }

@@ -1,13 +1,14 @@
 package org.gavel.protocol.heartbeat;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import org.gavel.protocol.heartbeat.Suspicion.Evidence;
+import org.gavel.protocol.heartbeat.Suspicion.Source;
 import org.gavel.protocol.host.Host;
-import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -15,606 +16,495 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
-/**
- * Watches peers, verifies suspicions by probes, gives verdicts (protocol.md section 5). Sends no heartbeats: it says when, the roles
- * fill in the content.
- */
+/** Moves peers through the state diagram of protocol.md section 5, whose rules the comments cite. */
 public final class FailureDetector {
-    /** One INM's 100 members and an active's 10,000 sessions, rounded up; beyond, {@link #monitor} answers false. */
-    public static final int WATCHED_MAX = 16_384;
-
     /** Only the first probes of a suspicion are traced, because a partition of a large ring causes thousands. */
     public static final int TRACED_PROBES_MAX = 8;
-    /** After a long pause of this node, at most so many peers are probed at once; the others have their fresh grace. */
-    static final int PROBES_AFTER_LATENESS_MAX = 128;
-    /** Verifications that a late verdict timer may prolong before it counts after all: else a busy node would never decide. */
-    static final int EXTRA_ROUNDS_MAX = 3;
-    /** A verdict timer later than this may have unread answers behind it. */
-    static final long VERDICT_LATENESS_MS = 25;
 
-    private static final int PROBES_SINCE_ANSWER_MAX = 3;
-
-    private static final String ENDED = "; its process has ended";
-    private static final String NO_ANSWER = "; no answer within ";
-    private static final String VERIFYING = "verification requested by another member";
+    private static final int CHECKS_PER_HEARTBEAT = 8;
+    private static final long CHECK_MS_MIN = 20;
+    private static final int PROBES_OF_DEAF_PEER = 3;
 
     private final NodeRef self;
     private final Host host;
     private final Links links;
     private final DetectorListener listener;
     private final HeartbeatSettings settings;
-    private final ProbeResponder responder;
+    private final PeerTable table;
+    private final Patience patience;
+    private final DetectorClock clock;
     private final Prober prober;
-    private final Tardiness tardiness;
-    private final Beat beat;
-    private final Timers<Uid> steps;
-    private final Map<Uid, Watched> watched = new LinkedHashMap<>();
+    private final ProbeResponder responder;
 
-    public FailureDetector(NodeRef self, Host host, Links links, DetectorListener listener, HeartbeatSettings settings) {
+    public FailureDetector(
+            NodeRef self, Host host, Links links, DetectorListener listener, HeartbeatSettings settings) {
         this.self = self;
         this.host = host;
         this.links = links;
         this.listener = listener;
         this.settings = settings;
-        this.responder = new ProbeResponder(self.peer(), host, links);
-        this.prober = new Prober(self.uid(), host, links, this::isDoubtful);
-        this.tardiness = new Tardiness(host);
-        this.beat = new Beat(host, settings, tardiness, this::onBeat, this::checkAll, this::takeAllBack);
-        this.steps = new Timers<>(host, this::onStep);
+        table = new PeerTable(host);
+        patience = new Patience(host, links, settings, listener::couldReplace);
+        clock = new DetectorClock(host, settings, patience, this::withdrawSuspicions);
+        prober = new Prober(self.uid(), host, links, table);
+        responder = new ProbeResponder(self.peer(), host, links);
     }
 
-    // ---------------------------------------------------------------- calls from the roles
+    public PeerTable table() {
+        return table;
+    }
 
-    /** Starts the beat, the first after a random part of a tenth of the period, and the watch for silence. */
+    /** Returns how much longer than usual a step of an election may take, because this node's timers have been late. */
+    public long graceMs() {
+        return patience.graceMs();
+    }
+
+    /** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
     public void start() {
-        beat.start();
+        long checkMs = Math.max(CHECK_MS_MIN, settings.periodMs() / CHECKS_PER_HEARTBEAT);
+        clock.every(Math.floorMod(host.random(), settings.periodMs() / 10 + 1), settings.periodMs(), this::beat);
+        clock.every(checkMs, checkMs, this::suspectSilentPeers);
     }
 
-    /** No beat, no verdict any more; probes are still answered unless {@link #leave} was called. */
-    public void stop() {
-        beat.stop();
-        watched.values().forEach(this::endVerification);
-    }
-
-    /** This process has said Goodbye: from now on it answers no probe, so that the others need not wait for its end. */
+    /** Stops heartbeats and probe replies after this node's {@code Goodbye}, so that nobody waits for its exit. */
     public void leave() {
         responder.leave();
-        stop();
+        clock.stop();
+    }
+
+    private void beat() {
+        // A peer may be restarted unnoticed, and the exit of its former process then says nothing about it.
+        table.rows(this::hasExitedHere).forEach(peer -> peer.runsHere = false);
+        table.prune();
+        listener.onBeat();
     }
 
     /**
-     * Watches this start of a peer, for one reason more. A newer start of the same uid takes the place of the older one, whose
-     * suspicion ends without a verdict.
+     * Sets whose heartbeats this node expects. Of two incarnations it monitors the older, as the later proves nothing.
      *
-     * @return false, and nothing is watched, if a newer start is watched already or {@link #WATCHED_MAX} is reached
+     * @param members all members of this node's groups, which relay probes, and are probed for as long as they are dead
      */
-    public boolean monitor(NodeRef peer, String why) {
-        Watched present = watched.get(peer.uid());
-        if (present == null || present.peer.incarnation() < peer.incarnation()) {
-            if (present == null && watched.size() == WATCHED_MAX || peer.uid().equals(self.uid())) {
-                return false;
+    public void monitor(Collection<NodeRef> wanted, Collection<NodeRef> members) {
+        Map<Uid, NodeRef> oldest = new LinkedHashMap<>();
+        wanted.forEach(node -> oldest.merge(node.uid(), node, (a, b) -> a.incarnation() <= b.incarnation() ? a : b));
+        oldest.remove(self.uid());
+        Map<PeerId, NodeRef> others = new LinkedHashMap<>();
+        members.forEach(node -> others.putIfAbsent(node.peer(), node));
+        others.remove(self.peer());
+        List<Peer> returning = table.rows(peer -> peer.health.isDead()
+                && (!table.isMember(peer) && others.containsKey(peer.node.peer())
+                        || !peer.monitored && isAmong(peer, oldest)));
+        table.setMembers(others);
+        for (Peer peer : table.rows(row -> row.monitored && !isAmong(row, oldest))) {
+            peer.monitored = false;
+            links.unwatch(peer.node);
+        }
+        for (NodeRef node : oldest.values()) {
+            Peer peer = table.findOrAdd(node);
+            if (!peer.monitored) {
+                peer.monitored = true;
+                peer.lastHeardMs = host.nowMs();
+                links.watch(node);
             }
-            remove(present);
-            present = new Watched(peer, host.nowMs());
-            present.runsHere = host.processState(peer.process()) == Host.ProcessState.RUNNING;
-            watched.put(peer.uid(), present);
         }
-        if (!present.peer.sameStart(peer)) {
-            return false;
-        }
-        present.reasons.add(why);
-        return true;
-    }
-
-    /** One reason less to watch this start; with the last one it is forgotten. */
-    public void forget(NodeRef peer, String why) {
-        Watched present = find(peer.peer());
-        if (present != null && present.reasons.remove(why) && present.reasons.isEmpty()) {
-            remove(present);
+        for (Peer peer : returning) {
+            peer.suspicion.hurry();
+            beginRound(peer);
         }
     }
 
-    /** Who may be asked to probe for this one: the other members of the view. */
-    public void helpers(List<NodeRef> members) {
-        prober.helpers(members);
+    private static boolean isAmong(Peer peer, Map<Uid, NodeRef> nodes) {
+        NodeRef listed = nodes.get(peer.node.uid());
+        return listed != null && listed.sameStart(peer.node);
     }
 
-    /**
-     * Handles any message of this start. A message shows only that the peer can send, so it neither clears an overdue peer nor takes back a verdict.
-     * A dead peer is probed instead.
-     */
+    // ---------------------------------------------------------------- causes (rule 1)
+
+    /** Reports a closed port or an overdue answer. It has no effect on a peer that nobody here is waiting for. */
+    public void hint(PeerId id, FailureCause cause) {
+        Peer peer = table.find(id);
+        boolean isCrash = cause == FailureCause.PORT_UNREACHABLE;
+        if (peer != null && (peer.monitored || peer.suspicion != null) && (!isCrash || settings.crashHints())) {
+            suspect(peer, cause, isCrash ? Evidence.CRASH : Evidence.OVERDUE, Source.THIS_NODE);
+        }
+    }
+
+    private void suspectSilentPeers() {
+        long limitMs = host.nowMs() - settings.silenceMs();
+        table.rows(peer -> peer.monitored && peer.lastHeardMs <= limitMs)
+                .forEach(peer -> suspect(peer, FailureCause.HEARTBEATS_MISSED, Evidence.SILENCE, Source.THIS_NODE));
+    }
+
+    /** Silence usually affects a whole machine, so its other nodes are probed before an election has to skip them. */
+    private void suspectNeighbours(NodeRef silent) {
+        Address at = links.current(silent).address();
+        if (!host.staysHere(at)) {
+            table.rows(peer -> links.current(peer.node).address().ipv4() == at.ipv4())
+                    .forEach(peer -> hint(peer.node.peer(), FailureCause.NEIGHBOUR_SILENT));
+        }
+    }
+
+    private void suspect(Peer peer, FailureCause cause, Evidence claimed, Source source) {
+        Suspicion running = peer.suspicion;
+        if (peer.health.isDead() || running != null && running.evidence.compareTo(claimed) >= 0) {
+            return;
+        }
+        boolean exited = claimed != Evidence.OVERDUE
+                && (host.hasEnded(peer.node.process()) || claimed == Evidence.CRASH && hasExitedHere(peer));
+        Evidence evidence = claimed == Evidence.CRASH && !exited && !peer.acceptsCrashHint(host.nowMs())
+                ? Evidence.OVERDUE
+                : claimed;
+        if (running == null) {
+            open(peer, cause, evidence, source);
+        } else if (running.evidence == evidence) {
+            return;
+        } else {
+            running.strengthen(cause, evidence);
+        }
+        if (exited) {
+            declareExited(peer);
+            return;
+        }
+        reportUnlessQuiet(peer);
+        long waitMs = running == null && evidence == Evidence.OVERDUE ? untilNextProbeMs(peer) : 0;
+        if (waitMs > 0) {
+            later(peer, waitMs, lateMs -> beginRound(peer));
+        } else {
+            beginRound(peer);
+        }
+    }
+
+    private void open(Peer peer, FailureCause cause, Evidence evidence, Source source) {
+        Poll poll = new Poll(witness ->
+                links.sendUnreliable(witness, Links.NODE_GROUP, new Message.Overdue(peer.nonce, peer.node, cause)));
+        peer.suspicion = new Suspicion(
+                cause,
+                evidence,
+                source,
+                poll,
+                settings,
+                peer.monitored ? peer.lastHeardMs : host.nowMs(),
+                host.nowMs());
+        peer.health = Health.OVERDUE;
+        peer.nonce = host.random();
+    }
+
+    private void reportUnlessQuiet(Peer peer) {
+        if (peer.health == Health.OVERDUE && !peer.suspicion.isQuiet()) {
+            peer.health = Health.SUSPECTED;
+            trace(TraceKind.SUSPECTED, peer, "suspects " + peer.node + ": " + peer.suspicion.cause.sentence());
+            listener.onSuspicionChanged(peer.node);
+        }
+    }
+
+    // ---------------------------------------------------------------- rounds of probes (rule 2)
+
+    private long untilNextProbeMs(Peer peer) {
+        return peer.lastProbeMs + Suspicion.overdueRoundMs(patience.withPeerMs(peer.node)) - host.nowMs();
+    }
+
+    private void beginRound(Peer peer) {
+        Suspicion suspicion = peer.suspicion;
+        boolean isDead = peer.health.isDead();
+        if (peer.health == Health.CONFIRMED_DEAD || isDead && !table.isMember(peer)) {
+            return;
+        }
+        prober.probe(peer, suspicion.isWaiting(), isDead ? 0 : suspicion.relayedProbes(host.nowMs()));
+        // After a verdict, the manager may still need witnesses for an eviction.
+        if (peer.monitored && (isDead ? !peer.death.crashed() : suspicion.asksWitnesses())) {
+            suspicion.poll.beginRound(table.responsive(witnesses(peer)));
+        }
+        later(
+                peer,
+                suspicion.beginRound(isDead, patience.withPeerMs(peer.node), links.resendTimerMs(peer.node)),
+                lateMs -> endRound(peer, lateMs));
+    }
+
+    private void later(Peer peer, long delayMs, LongConsumer action) {
+        peer.round.cancel();
+        peer.round = clock.after(delayMs, lateMs -> {
+            if (peer.suspicion != null) {
+                action.accept(lateMs);
+            }
+        });
+    }
+
+    private void endRound(Peer peer, long lateMs) {
+        Suspicion suspicion = peer.suspicion;
+        suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
+        reportUnlessQuiet(peer);
+        if (host.hasEnded(peer.node.process())) {
+            declareExited(peer);
+        } else if (peer.health.isDead() || !declareIfAgreed(peer) && !declareIfConclusive(peer)) {
+            beginRound(peer);
+        }
+    }
+
+    // ---------------------------------------------------------------- answers (rule 3)
+
+    /** Handles any message, which shows only that its sender can send. */
     public void heard(PeerId from) {
-        Watched peer = find(from);
-        if (peer != null && peer.dead) {
-            prober.probeAgain(peer.peer);
-        } else if (peer != null && (peer.verification == null || peer.verification.poll == null)) {
-            onHeard(peer);
-        } else if (peer != null && !peer.verification.poll.isSending) {
-            peer.verification.poll.isSending = true;
-            peer.verification.poll.aloneAtMs += settings.silenceMs();
+        Peer peer = table.find(from);
+        if (peer == null || peer.health == Health.CONFIRMED_DEAD) {
+            return;
+        }
+        if (peer.health == Health.ALIVE) {
+            peer.lastHeardMs = host.nowMs();
+            peer.everHeard = true;
+        } else if (peer.health.isDead()) {
+            if (host.nowMs() - peer.lastProbeMs >= Suspicion.CRASH_ROUND_MS_MIN) {
+                prober.probe(peer, false, 0);
+            }
+        } else if (peer.suspicion.saidGoodbye) {
+            awaitSilence(peer);
+        } else {
+            suspect(peer, peer.suspicion.cause, Evidence.OVERDUE, Source.THIS_NODE);
+            peer.suspicion.evidence = Evidence.OVERDUE;
+            peer.suspicion.sending = true;
         }
     }
 
-    /** Probes a node that was declared dead, is no longer watched, and has sent a message. */
-    public void heardEvicted(NodeRef node) {
-        prober.probeAgain(node);
-    }
-
-    private void onHeard(Watched peer) {
-        peer.lastHeardMs = host.nowMs();
-        peer.everHeard = true;
-        if (peer.verification != null || peer.dead) {
-            onSignOfLife(peer, false);
-        }
-    }
-
-    /** Handles an acknowledgement or a probe reply, which shows that this start receives as well as sends. */
+    /** Handles an acknowledgement or a probe reply, which shows that its sender receives as well as sends. */
     public void answered(PeerId from) {
-        Watched peer = find(from);
-        if (peer != null) {
-            peer.probesSinceAnswer = 0;
-            onHeard(peer);
+        Peer peer = table.find(from);
+        if (peer == null || peer.health == Health.CONFIRMED_DEAD) {
+            return;
+        }
+        if (peer.health == Health.SUSPECTED && peer.suspicion.saidGoodbye) {
+            awaitSilence(peer);
+            return;
+        }
+        peer.probesSinceAnswer = 0;
+        peer.everHeard = true;
+        if (acquit(peer)) {
+            trace(TraceKind.CLEARED, peer, peer.node + " is responding again");
+            listener.onAlive(peer.node);
         }
     }
 
-    /** A reason to verify at once; without effect on one who is not watched. */
-    public void hint(PeerId peerId, HintKind kind) {
-        Watched peer = find(peerId);
-        if (peer != null && kind != HintKind.PORT_UNREACHABLE) {
-            suspectOverdue(peer, kind.sentence, true);
-        } else if (peer != null && settings.crashHints()) {
-            takeUp(peer, kind.sentence);
+    /** A node that has stalled has heard nobody, so it accuses nobody. */
+    private void withdrawSuspicions(long stallMs) {
+        for (Peer peer : table.rows(row -> !row.health.isDead())) {
+            if (acquit(peer)) {
+                trace(
+                        TraceKind.CLEARED,
+                        peer,
+                        "does not suspect " + peer.node + ": the local timer fired " + stallMs + " ms late");
+                listener.onSuspicionChanged(peer.node);
+            }
+            prober.probe(peer, false, 0);
         }
     }
 
-    /** At once, or, in the quiet time after another hint, at its end. */
-    private void takeUp(Watched peer, String why) {
-        if (peer.takesUp(why, host.nowMs())) {
-            suspect(peer, why, true);
-        } else if (peer.verification == null) {
-            steps.setIfIdle(peer.peer.uid(), peer.hintsQuietUntilMs - host.nowMs());
+    /** Makes the peer alive, and returns true if anybody was told otherwise. */
+    private boolean acquit(Peer peer) {
+        boolean wasReported = peer.health.compareTo(Health.SUSPECTED) >= 0;
+        peer.lastHeardMs = host.nowMs();
+        if (peer.suspicion != null) {
+            peer.round.cancel();
+            peer.health = Health.ALIVE;
+            peer.suspicion = null;
+            peer.death = null;
         }
+        return wasReported;
     }
 
-    /** Another member saw this start crash: a crash hint, whether it is watched or not. */
-    public void verifyNow(NodeRef accused, String why) {
-        Watched peer = watchAccused(accused);
-        if (peer != null) {
-            takeUp(peer, why);
-        }
-    }
-
-    /** Another member gets no answer from this start, so it is treated as overdue, whether it is watched or not. */
-    public void verifySilence(NodeRef accused, String why) {
-        Watched peer = watchAccused(accused);
-        if (peer != null) {
-            suspectOverdue(peer, why, false);
-        }
-    }
-
-    /** Another member has declared this start dead for its silence. The witnesses are asked at once, because a majority is likely to exist. */
-    public void verifyVerdict(NodeRef accused, String why) {
-        int findings = why.indexOf(NO_ANSWER); // What follows is the other node's finding, and this node makes its own.
-        verifySilence(accused, findings < 0 ? why : why.substring(0, findings));
-        Watched peer = find(accused.peer());
-        if (peer != null && peer.verification != null && peer.verification.poll != null) {
-            prober.ask(listener.witnesses(peer.peer), peer, peer.verification);
-        }
-    }
-
-    /** Returns true if this start is dead, or has left this node's probes unanswered for long enough to say so as a witness. */
-    public boolean isUnreachable(PeerId start) {
-        Watched peer = find(start);
-        return peer != null && (peer.dead || peer.verification != null && peer.verification.poll != null && peer.verification.poll.isExhausted());
-    }
-
-    private Watched watchAccused(NodeRef accused) {
-        if (!watched.containsKey(accused.uid())) {
-            monitor(accused, VERIFYING);
-        }
-        return find(accused.peer());
-    }
-
-    /** Host time at which this party was last heard, in the start that is watched; -1 if it is not watched. */
-    public long lastHeardMs(Uid uid) {
-        Watched peer = watched.get(uid);
-        return peer == null ? -1 : peer.lastHeardMs;
-    }
-
-    /** Something of it has arrived since it is watched. */
-    public boolean hasHeard(Uid uid) {
-        Watched peer = watched.get(uid);
-        return peer != null && peer.everHeard;
-    }
-
-    public boolean isSuspected(Uid uid) {
-        Watched peer = watched.get(uid);
-        return peer != null && peer.isSuspected();
-    }
-
-    /** This start is watched, a verdict was given on it, and nothing of it was heard since. */
-    public boolean isDead(PeerId start) {
-        Watched peer = find(start);
-        return peer != null && peer.dead;
-    }
-
-    /** Returns true if this start is dead, and the verdict rests on more than silence. */
-    public boolean hasCrashed(PeerId start) {
-        return isDead(start) && find(start).crashed;
-    }
-
-    /** Returns the watched start of that node if it is presumed dead for its silence, and the witnesses that agreed are not enough. */
-    public Optional<NodeRef> presumedDeadAlone(Uid uid, Predicate<Set<PeerId>> areEnough) {
-        return Optional.ofNullable(watched.get(uid)).filter(peer -> peer.dead && !peer.crashed && !areEnough.test(peer.witnesses)).map(peer -> peer.peer);
-    }
-
-    /** Probes this start once, whether it is watched or not, and runs {@code onAnswer} if it answers. */
-    public void probe(NodeRef node, Runnable onAnswer) {
-        prober.call(node, onAnswer);
-    }
-
-    /** Returns how much longer than usual this node waits for any other, because its own timers have just been late (Lifeguard). */
-    public long graceMs() {
-        return 2 * beat.slownessMs();
-    }
-
-    public List<Suspicion> suspicions() {
-        return watched.values().stream().filter(Watched::isSuspected)
-            .map(peer -> peer.verification.status(peer.peer)).toList();
-    }
-
-    // ---------------------------------------------------------------- messages
-
-    /** PROBE, PROBE_REPLY, PROBE_REQUEST, UNREACHABLE, GOODBYE; answers for itself from its making on, member or not. */
+    /** Handles probes, their replies, a witness's agreement and {@code Goodbye}. */
     public void onMessage(PeerId from, Address address, Message message) {
         switch (message.type()) {
             case PROBE -> onProbe(from, address, (Message.Probe) message);
             case PROBE_REPLY -> onReply((Message.ProbeReply) message);
             case PROBE_REQUEST -> responder.onRequest(from, address, (Message.ProbeRequest) message);
-            case UNREACHABLE -> onUnreachable(from, (Message.Unreachable) message);
+            case UNREACHABLE -> onAgreement(from, (Message.Unreachable) message);
             case GOODBYE -> onGoodbye(from, (Message.Goodbye) message);
             default -> throw new IllegalArgumentException("not a failure detection message: " + message.type());
         }
     }
 
-    /** A peer that keeps probing may not be receiving the answers. Nothing else reveals that while it is owed no acknowledgement. */
+    /** A peer that keeps probing may not be receiving the replies. Nothing else reveals that on an idle link. */
     private void onProbe(PeerId from, Address address, Message.Probe probe) {
         responder.onProbe(from, address, probe);
-        Watched peer = find(from);
-        if (peer != null && ++peer.probesSinceAnswer >= PROBES_SINCE_ANSWER_MAX) {
-            suspectOverdue(peer, "it does not seem to receive anything", true);
+        Peer peer = table.find(from);
+        if (peer != null && ++peer.probesSinceAnswer >= PROBES_OF_DEAF_PEER) {
+            hint(from, FailureCause.DEAF);
         }
     }
 
     private void onReply(Message.ProbeReply reply) {
-        Watched target = find(reply.target());
-        if (target != null && target.peer.process().isLasting()) {
-            target.saidGoodbye = false; // A process that has said Goodbye answers no probe, so this is its successor.
-        }
-        if (responder.onReply(reply) || prober.onReply(reply)) {
+        if (responder.onReply(reply)) {
             return;
         }
-        Watched peer = prober.asked(reply.nonce());
-        if (peer == null) {
-            onLateReply(reply);
-        } else if (reply.target().equals(peer.peer.peer())) {
-            peer.lastHeardMs = host.nowMs();
-            onSignOfLife(peer, true);
-        } else {
-            suspect(peer, "its address now belongs to " + reply.target(), true);
-        }
-    }
-
-    /** Of a twin check, or of a verification that is over: often it was this very datagram that, being heard, ended it. */
-    private void onLateReply(Message.ProbeReply reply) {
-        Watched peer = find(reply.target());
-        if (peer != null && peer.clearedNonces.contains(reply.nonce())) {
-            peer.unconfirmed = false;
-        }
-    }
-
-    private void onUnreachable(PeerId witness, Message.Unreachable answer) {
-        Watched peer = prober.asked(answer.nonce());
-        if (peer != null && peer.verification.poll != null) {
-            peer.verification.poll.agree(witness);
-            decideByMajority(peer, peer.verification);
+        for (Peer peer : table.rows(row -> row.nonce == reply.nonce() || ~row.nonce == reply.nonce())) {
+            if (!reply.target().equals(peer.node.peer())) {
+                suspect(peer, FailureCause.ADDRESS_REUSED, Evidence.CRASH, Source.THIS_NODE);
+                continue;
+            }
+            if (reply.nonce() != peer.nonce) {
+                patience.onReplyLate(reply.target(), host.nowMs() - peer.firstProbeMs);
+            }
+            if (peer.suspicion != null && peer.node.process().isLasting()) {
+                peer.suspicion.saidGoodbye =
+                        false; // A process that has said so replies to no probe, but its successor does.
+            }
+            answered(reply.target());
         }
     }
 
     private void onGoodbye(PeerId from, Message.Goodbye goodbye) {
-        Watched peer = find(goodbye.leaver());
-        if (peer != null && from.equals(goodbye.leaver())) {
-            peer.saidGoodbye = true;
-            suspect(peer, "it announced its shutdown", true);
+        Peer peer = table.find(from);
+        if (peer != null && peer.monitored && !peer.health.isDead() && from.equals(goodbye.leaver())) {
+            suspect(peer, FailureCause.SHUTDOWN, Evidence.OVERDUE, Source.THIS_NODE);
+            peer.suspicion.saidGoodbye = true;
+            awaitSilence(peer);
+            reportUnlessQuiet(peer);
         }
     }
 
-    // ---------------------------------------------------------------- transitions
+    /** A process that is shutting down still acknowledges messages, and is dead one round after its last. */
+    private void awaitSilence(Peer peer) {
+        peer.suspicion.strengthen(FailureCause.SHUTDOWN, Evidence.CRASH);
+        later(
+                peer,
+                peer.suspicion.beginRound(false, 0, links.resendTimerMs(peer.node)),
+                lateMs -> endRound(peer, lateMs));
+    }
 
-    private void suspect(Watched peer, String why, boolean hinted) {
-        if (peer.dead || peer.verification != null && (peer.verification.hinted || !hinted)) {
-            return;
-        }
-        peer.notedHint = null;
-        if (host.hasEnded(peer.peer.process())) {
-            becomeDead(peer, true, why.endsWith(ENDED) ? why : why + ENDED); // another member may have said so
-            return;
-        }
-        long nowMs = host.nowMs();
-        begin(peer, hinted ? Verification.hinted(why, nowMs, links.resendTimerMs(peer.peer), settings) : Verification.silent(why, nowMs, settings));
-        if (hinted && peer.verification != null && hasExited(peer)) {
-            becomeDead(peer, false, why.endsWith(ENDED) ? why : why + ENDED);
+    // ---------------------------------------------------------------- witnesses and notices (rules 4 and 6)
+
+    private List<NodeRef> witnesses(Peer peer) {
+        return listener.witnesses(peer.node).stream()
+                .filter(node -> !node.sameStart(self)
+                        && !node.sameStart(peer.node)
+                        && !table.of(node.peer()).isGone())
+                .toList();
+    }
+
+    /** Acts as a witness: probes the suspect, and agrees once this node cannot reach it either. */
+    public void onQuestion(NodeRef asker, Message.Overdue question) {
+        Peer peer = table.findOrAdd(question.suspect());
+        if (peer.health.isDead() || peer.suspicion != null && peer.suspicion.isExhausted()) {
+            links.sendUnreliable(asker, Links.NODE_GROUP, new Message.Unreachable(question.nonce()));
+        } else if (table.isMember(peer)) {
+            suspect(peer, question.cause(), Evidence.OVERDUE, Source.QUESTION);
         }
     }
 
-    /** Returns true if a durable peer's process on this machine has exited. No probe can be answered then, but the next process may resume. */
-    private boolean hasExited(Watched peer) {
-        return peer.runsHere && host.processState(peer.peer.process()) == Host.ProcessState.ENDED;
-    }
-
-    /** Takes the place of a verification after missed heartbeats, whose deadline it keeps, but not of one after a crash hint. */
-    private void suspectOverdue(Watched peer, String why, boolean firstHand) {
-        Verification running = peer.verification;
-        long nowMs = host.nowMs();
-        if (peer.dead || nowMs < peer.overdueQuietUntilMs || running != null && (running.hinted || running.poll != null)) {
-            return;
-        }
-        peer.overdueQuietUntilMs = nowMs + Watched.HINTS_QUIET_MS;
-        long aloneAtMs = running != null ? running.verdictDueMs() : Math.max(peer.lastHeardMs + settings.silenceMs(), nowMs + settings.verdictMs() - settings.patienceMs() + basePatienceMs(peer));
-        begin(peer, Verification.overdue(running != null ? running.why : why, nowMs, new Poll(host.random(), firstHand, aloneAtMs),
-            basePatienceMs(peer)));
-    }
-
-    private void begin(Watched peer, Verification v) {
-        v.reported = peer.isSuspected();
-        endVerification(peer);
-        peer.verification = v;
-        if (v.poll == null) {
-            report(peer, v);
-        }
-        runSteps(peer);
-    }
-
-    private void report(Watched peer, Verification v) {
-        if (!v.reported) {
-            v.reported = true;
-            trace(TraceKind.SUSPECTED, peer, "suspects " + peer.peer + ": " + v.why);
-            listener.onSuspected(peer.peer, v.why);
+    private void onAgreement(PeerId witness, Message.Unreachable answer) {
+        for (Peer peer : table.rows(row -> row.suspicion != null && row.nonce == answer.nonce())) {
+            peer.suspicion.poll.onAnswer(witness, true);
+            declareIfAgreed(peer);
         }
     }
 
-    /** An answer or any message: the suspicion, or a verdict that was wrong, is taken back. */
-    private void onSignOfLife(Watched peer, boolean byProbe) {
-        if (peer.knownEnded) {
-            return; // datagrams that were still under way
+    /** Checks another member's verdict. */
+    public void onNotice(Message.Verdict notice) {
+        Peer peer = table.findOrAdd(notice.dead());
+        if (peer.suspicion != null) {
+            peer.suspicion.source = Source.NOTICE;
         }
-        boolean wasReported = peer.dead || peer.isSuspected();
-        if (peer.isSuspected() && peer.verification.poll != null && !peer.verification.poll.isExhausted()) { // A longer silence was an outage.
-            tardiness.onLateAnswer(peer.peer.uid(), peer.verification.poll.unansweredMs());
-        }
-        boolean afterHint = peer.verification != null && peer.verification.hinted;
-        peer.clearedNonces = peer.verification == null ? List.of() : List.copyOf(peer.verification.nonces);
-        endVerification(peer);
-        peer.dead = false;
-        peer.witnesses = Set.of();
-        peer.unconfirmed = afterHint && !byProbe;
-        if (peer.unconfirmed) {
-            host.atEndOfPass(() -> checkOnceMore(peer));
-        }
-        if (wasReported) {
-            trace(TraceKind.CLEARED, peer, peer.peer + (byProbe ? " answered a probe" : " is responding again"));
-            listener.onCleared(peer.peer);
-        }
-        forget(peer.peer, VERIFYING);
+        suspect(peer, notice.cause(), notice.crashed() ? Evidence.CRASH : Evidence.OVERDUE, Source.NOTICE);
+        notice.witnesses().stream()
+                .filter(witness -> !witness.equals(self.peer()))
+                .forEach(witness -> peer.suspicion.poll.onAnswer(witness, true));
+        declareIfAgreed(peer);
     }
 
-    /**
-     * A hint was cleared by a mere message, perhaps one that was under way when the process ended. One more probe costs nothing, and if
-     * the port is dead, the next hint comes at once instead of with the next heartbeat.
-     */
-    private void checkOnceMore(Watched peer) {
-        if (peer.unconfirmed && find(peer.peer.peer()) == peer) {
-            peer.unconfirmed = false;
-            prober.probeOnce(peer);
+    // ---------------------------------------------------------------- verdicts (rules 5 and 10)
+
+    /** The witnesses alone may be the majority, so a slow node does not hold up an election that others have begun. */
+    private boolean declareIfAgreed(Peer peer) {
+        if (peer.health != Health.SUSPECTED || peer.suspicion.evidence != Evidence.OVERDUE) {
+            return false;
+        }
+        List<NodeRef> witnesses = witnesses(peer);
+        long votes = peer.suspicion.votes(witnesses);
+        if (2 * votes > witnesses.size() + 1) {
+            String tally = "; " + votes + " of " + (witnesses.size() + 1) + " nodes cannot reach it";
+            declare(peer, Health.PRESUMED_DEAD, false, unanswered(peer) + (witnesses.isEmpty() ? "" : tally));
+        }
+        return peer.health.isDead();
+    }
+
+    private boolean declareIfConclusive(Peer peer) {
+        if (peer.suspicion.isConclusive(peer.monitored, host.nowMs())) {
+            boolean isProven =
+                    peer.suspicion.saidGoodbye && !peer.node.process().isLasting();
+            declare(
+                    peer,
+                    isProven ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD,
+                    peer.suspicion.evidence == Evidence.CRASH,
+                    unanswered(peer));
+        }
+        return peer.health.isDead();
+    }
+
+    private String unanswered(Peer peer) {
+        return "; no answer within " + (host.nowMs() - peer.suspicion.beganMs) + " ms";
+    }
+
+    private boolean hasExitedHere(Peer peer) {
+        return peer.runsHere && host.processState(peer.node.process()) == Host.ProcessState.ENDED;
+    }
+
+    private void declareExited(Peer peer) {
+        boolean isProven = host.hasEnded(peer.node.process());
+        if (!isProven) {
+            reportUnlessQuiet(peer);
+        }
+        declare(peer, isProven ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD, true, "; its process has ended");
+    }
+
+    /** Records a death that needs no probes: that of a restarted or a forgotten node. */
+    public void declare(NodeRef node, Health health, FailureCause cause) {
+        Peer peer = table.findOrAdd(node);
+        if (!node.sameStart(self) && (peer.health.compareTo(health) < 0 || !peer.death.crashed())) {
+            boolean isNews = cause == FailureCause.RESTARTED && !peer.health.isDead();
+            open(peer, cause, Evidence.CRASH, isNews ? Source.THIS_NODE : Source.NOTICE);
+            declare(peer, health, true, "");
         }
     }
 
-    private void becomeDead(Watched peer, boolean knownEnded, String why) {
-        peer.crashed = knownEnded || peer.verification != null && peer.verification.hinted;
-        endVerification(peer);
-        peer.dead = true;
+    private void declare(Peer peer, Health health, boolean crashed, String findings) {
+        Suspicion suspicion = peer.suspicion;
+        boolean exited = health == Health.CONFIRMED_DEAD
+                || suspicion.saidGoodbye
+                || host.processState(peer.node.process()) == Host.ProcessState.ENDED;
+        Death death = new Death(peer.node, suspicion.cause, crashed, exited, suspicion.cause.sentence() + findings);
+        peer.health = health;
+        peer.death = death;
         peer.runsHere = false;
-        peer.knownEnded = knownEnded;
-        trace(TraceKind.DEAD, peer, peer.peer + " is dead: " + why + (isSeenToEnd(peer) ? TraceEvent.KNOWN_ENDED : ""));
-        listener.onDead(peer.peer, knownEnded, why);
-        if (!peer.crashed) {
-            doubtNeighbours(peer.peer);
+        trace(TraceKind.DEAD, peer, peer.node + " is dead: " + death.reason() + (exited ? TraceEvent.KNOWN_ENDED : ""));
+        if (peer.monitored && suspicion.source != Source.NOTICE) {
+            suspicion.source = Source.NOTICE;
+            List<PeerId> agreeing = Stream.concat(Stream.of(self.peer()), suspicion.poll.agreeing().stream())
+                    .limit(Poll.WINDOW)
+                    .toList();
+            listener.announce(new Message.Verdict(peer.node, death.cause(), crashed, agreeing));
         }
-        forget(peer.peer, VERIFYING);
-    }
-
-    /** Silence usually affects a whole machine, so its other nodes are probed before an election has to skip them. */
-    private void doubtNeighbours(NodeRef silent) {
-        Address at = links.current(silent).address();
-        if (!host.staysHere(at)) {
-            watched.values().stream().filter(peer -> links.current(peer.peer).address().ipv4() == at.ipv4()).toList()
-                .forEach(peer -> hint(peer.peer.peer(), HintKind.NEIGHBOUR_SILENT));
+        suspicion.hurry();
+        later(peer, Suspicion.CRASH_ROUND_MS_MIN, lateMs -> beginRound(peer));
+        listener.onDead(death);
+        if (!crashed) {
+            suspectNeighbours(peer.node);
         }
     }
 
-    /** For people, who ask about the process: the protocols' "known ended" is of its memory, which a disk keeps. */
-    private boolean isSeenToEnd(Watched peer) {
-        return peer.knownEnded || peer.saidGoodbye || host.processState(peer.peer.process()) == Host.ProcessState.ENDED;
-    }
-
-    private void endVerification(Watched peer) {
-        if (peer.verification != null) {
-            prober.forget(peer.verification);
-            peer.verification = null;
-            steps.cancel(peer.peer.uid());
-        }
-    }
-
-    private Watched find(PeerId peerId) {
-        Watched peer = watched.get(peerId.uid());
-        return peer != null && peer.peer.incarnation() == peerId.incarnation() ? peer : null;
-    }
-
-    private boolean isDoubtful(NodeRef member) {
-        Watched peer = watched.get(member.uid());
-        return member.uid().equals(self.uid()) || peer != null && (peer.dead || peer.isSuspected());
-    }
-
-    private void remove(Watched peer) {
-        if (peer != null) {
-            endVerification(peer);
-            watched.remove(peer.peer.uid());
-        }
-    }
-
-    // ---------------------------------------------------------------- verification
-
-    private void onStep(Uid uid) {
-        Watched peer = watched.get(uid);
-        if (peer != null && peer.verification == null && peer.notedHint != null) {
-            takeUp(peer, peer.notedHint);
-        } else if (peer != null && peer.verification != null && !beat.tookBackForLateness(peer.verification.stepDueMs())) {
-            runSteps(peer);
-        }
-    }
-
-    /** Does what is due of a verification and sets its timer for the rest. A listener may have ended it meanwhile. */
-    private void runSteps(Watched peer) {
-        Verification v = peer.verification;
-        while (v != null && v == peer.verification && v.stepDueMs() <= host.nowMs()) {
-            Verification.Kind kind = v.step().kind();
-            if (kind == Verification.Kind.VERDICT && v.poll != null) {
-                endRound(peer, v);
-                return;
-            } else if (kind == Verification.Kind.VERDICT) {
-                verdict(peer, v);
-                return;
-            }
-            v.nextStep++;
-            prober.probe(peer, v, kind);
-        }
-        if (v != null && v == peer.verification) {
-            steps.set(peer.peer.uid(), v.stepDueMs() - host.nowMs());
-        }
-    }
-
-    private void verdict(Watched peer, Verification v) {
-        boolean ended = host.hasEnded(peer.peer.process());
-        boolean late = host.nowMs() - v.verdictDueMs() > VERDICT_LATENESS_MS;
-        if (!ended && late && v.extraRounds < EXTRA_ROUNDS_MAX) {
-            v.beginExtraRound(host.nowMs());
-            trace(TraceKind.PROLONGED, peer, "probes " + peer.peer + " again: the local timer fired late");
-            runSteps(peer);
-            return;
-        }
-        becomeDead(peer, ended || peer.saidGoodbye && !peer.peer.process().isLasting(), v.why + NO_ANSWER + v.lengthMs() + " ms");
-    }
-
-    /** A round of probes to an overdue peer went unanswered. The next one begins, unless there is a verdict. */
-    private void endRound(Watched peer, Verification v) {
-        long nowMs = host.nowMs();
-        v.poll.endRound(v.lengthMs(), patienceMs(peer));
-        if (!v.poll.isQuiet()) {
-            report(peer, v);
-        }
-        if (v != peer.verification) {
-            return;
-        }
-        boolean punctual = nowMs - v.verdictDueMs() <= VERDICT_LATENESS_MS;
-        if (host.hasEnded(peer.peer.process())) {
-            becomeDead(peer, true, v.why.endsWith(ENDED) ? v.why : v.why + ENDED);
-        } else if (nowMs >= v.poll.aloneAtMs && (punctual || v.extraRounds++ >= EXTRA_ROUNDS_MAX)) {
-            becomeDead(peer, false, unanswered(v));
-        } else if (punctual) {
-            decideByMajority(peer, v);
-        }
-        if (v == peer.verification) {
-            if (v.poll.asksWitnesses()) {
-                prober.ask(listener.witnesses(peer.peer), peer, v);
-            }
-            if (nowMs >= v.poll.aloneAtMs - settings.verdictMs()) {
-                prober.probe(peer, v, Verification.Kind.INDIRECT); // Before deciding alone, rule out a single broken link.
-            }
-            v.beginRound(nowMs + v.poll.pauseMs(v.lengthMs()));
-            runSteps(peer);
-        }
-    }
-
-    /** A slow network lengthens the wait. The observer's lateness (Lifeguard) and the peer's estimate the same stall, so the longer one counts. */
-    private long patienceMs(Watched peer) {
-        long patienceMs = Math.max(basePatienceMs(peer), 4 * beat.slownessMs()) + 4 * links.roundTripMicros(peer.peer) / 1_000;
-        // A slow peer that is still sending is probably working off a backlog, so its allowance for slowness counts twice.
-        return peer.verification.poll.isSending ? 2 * patienceMs - settings.patienceMs() : patienceMs;
-    }
-
-    /** A peer that has been slow gets longer, but still less time than one whose heartbeats are missing. */
-    private long basePatienceMs(Watched peer) {
-        Uid uid = peer.peer.uid();
-        long expectedMs = listener.couldReplace(peer.peer) ? tardiness.toleratedAsSuccessorMs(uid) : tardiness.toleratedMs(uid);
-        return Math.max(settings.patienceMs(), Math.min(settings.silenceMs() * 5 / 6, expectedMs));
-    }
-
-    private void decideByMajority(Watched peer, Verification v) {
-        List<NodeRef> witnesses = listener.witnesses(peer.peer);
-        if (v.poll.hasMajority(witnesses)) {
-            String votes = "; " + v.poll.votes(witnesses) + " of " + (witnesses.size() + 1) + " nodes cannot reach it";
-            peer.witnesses = v.poll.agreeing();
-            becomeDead(peer, false, unanswered(v) + (witnesses.isEmpty() ? "" : votes));
-        }
-    }
-
-    private String unanswered(Verification v) {
-        return v.why + NO_ANSWER + (host.nowMs() - v.beganMs) + " ms";
-    }
-
-    // ---------------------------------------------------------------- clocks
-
-    /** A peer may be restarted unnoticed, and the exit of its former process then says nothing about it. */
-    private void onBeat() {
-        watched.values().stream().filter(this::hasExited).forEach(peer -> peer.runsHere = false);
-        listener.onBeat();
-    }
-
-    private void checkAll() {
-        long nowMs = host.nowMs();
-        List<Watched> silent = watched.values().stream().filter(peer -> peer.isDue(nowMs, settings)).toList();
-        for (Watched peer : silent) {
-            if (find(peer.peer.peer()) == peer) { // a listener's reaction to the one before may have forgotten it
-                suspect(peer, "silent for " + (nowMs - peer.lastHeardMs) + " ms", peer.saidGoodbye);
-            }
-        }
-    }
-
-    /** Heard nobody, accuses nobody: suspicions end, everyone gets a fresh grace and is asked first (protocol.md sections 5 and 14). */
-    private void takeAllBack(long latenessMs) {
-        int asked = 0;
-        for (Watched peer : List.copyOf(watched.values())) {
-            if (peer.dead) {
-                continue;
-            }
-            peer.lastHeardMs = host.nowMs();
-            boolean wasReported = peer.isSuspected();
-            endVerification(peer);
-            if (wasReported) {
-                trace(TraceKind.CLEARED, peer, "does not suspect " + peer.peer + ": the local timer fired " + latenessMs + " ms late");
-                listener.onSuspicionWithdrawn(peer.peer);
-            }
-            if (asked++ < PROBES_AFTER_LATENESS_MAX) {
-                prober.probeOnce(peer);
-            }
-        }
-    }
-
-    private void trace(TraceKind kind, Watched peer, String sentence) {
+    private void trace(TraceKind kind, Peer peer, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "heartbeat", kind.word(), Links.NODE_GROUP, peer.peer.uid(), sentence, Uid.NOBODY, 0, peer.peer.name()));
+            host.trace(new TraceEvent(
+                    host.wallClockMs(),
+                    self.uid(),
+                    "heartbeat",
+                    kind.word(),
+                    Links.NODE_GROUP,
+                    peer.node.uid(),
+                    sentence,
+                    Uid.NOBODY,
+                    0,
+                    peer.node.name()));
         }
     }
 }

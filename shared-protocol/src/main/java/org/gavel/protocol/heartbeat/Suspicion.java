@@ -1,13 +1,163 @@
 package org.gavel.protocol.heartbeat;
 
+import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.FailureCause;
 
 /**
- * One verification under way, as a watcher sees it.
- *
- * @param why      clause: what raised it
- * @param hinted   by a hint (short verdict) rather than by silence
- * @param sinceMs  host time at which it began
- * @param answersDueMs host time of the verdict unless an answer comes
+ * The case against one peer, from its cause until it answers. It counts unanswered rounds instead of time, so that a
+ * stall of this node is not held against the peer (protocol.md section 5, rule 5).
  */
-public record Suspicion(NodeRef peer, String why, boolean hinted, long sinceMs, long answersDueMs) { }
+final class Suspicion {
+    /** How strongly the cause points to a failure. Stronger evidence means shorter rounds. */
+    enum Evidence {
+        SILENCE,
+        OVERDUE,
+        CRASH
+    }
+
+    /** Who has raised the suspicion. */
+    enum Source {
+        THIS_NODE,
+        QUESTION,
+        NOTICE
+    }
+
+    static final long CRASH_ROUND_MS_MIN = 50;
+
+    private static final int ROUNDS_PER_PATIENCE = 8;
+    private static final int QUIET_ROUNDS = 2;
+
+    /** A timer that is later than this may have unread answers behind it. */
+    private static final long PUNCTUAL_MS = 25;
+
+    final Poll poll;
+    final long beganMs;
+    FailureCause cause;
+    Evidence evidence;
+    Source source;
+
+    /** Whether the peer's own {@code Goodbye} has arrived. */
+    boolean saidGoodbye;
+
+    /** Whether the peer has sent anything meanwhile. It is then either deaf or overloaded. */
+    boolean sending;
+
+    int probesTraced;
+
+    private final HeartbeatSettings settings;
+    private final long lastHeardMs;
+    private int rounds;
+    private long roundMs;
+    private long unansweredMs;
+    private boolean exhausted;
+
+    Suspicion(
+            FailureCause cause,
+            Evidence evidence,
+            Source source,
+            Poll poll,
+            HeartbeatSettings settings,
+            long lastHeardMs,
+            long nowMs) {
+        this.cause = cause;
+        this.evidence = evidence;
+        this.source = source;
+        this.poll = poll;
+        this.settings = settings;
+        this.lastHeardMs = lastHeardMs;
+        beganMs = nowMs;
+    }
+
+    /** Takes up stronger evidence. Missed heartbeats stay the cause, unless the peer seems to have crashed. */
+    void strengthen(FailureCause newCause, Evidence stronger) {
+        evidence = stronger;
+        if (stronger == Evidence.CRASH) {
+            cause = newCause;
+            unansweredMs = 0;
+        }
+    }
+
+    static long overdueRoundMs(long patienceMs) {
+        return (patienceMs + ROUNDS_PER_PATIENCE - 1) / ROUNDS_PER_PATIENCE;
+    }
+
+    /** Begins a round, and returns its length. */
+    long beginRound(boolean isDead, long patienceMs, long resendMs) {
+        long shortestMs = overdueRoundMs(patienceMs);
+        if (isDead || exhausted && evidence == Evidence.OVERDUE && unansweredMs >= patienceMs + 2 * shortestMs) {
+            roundMs = Math.max(shortestMs, Math.min(2 * roundMs, isDead ? settings.periodMs() : settings.patienceMs()));
+        } else {
+            roundMs = switch (evidence) {
+                case SILENCE -> settings.aloneMs() / 2;
+                case OVERDUE -> shortestMs;
+                case CRASH -> Math.min(settings.aloneMs(), Math.max(CRASH_ROUND_MS_MIN, 2 * resendMs));
+            };
+        }
+        return roundMs;
+    }
+
+    /** Makes the rounds of a dead peer start short again. */
+    void hurry() {
+        roundMs = 0;
+    }
+
+    /** Returns true until the first probe. */
+    boolean isWaiting() {
+        return rounds == 0 && roundMs == 0;
+    }
+
+    void endRound(long timerLateMs, long patienceMs) {
+        rounds++;
+        unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
+        exhausted |= unansweredMs >= patienceMs;
+    }
+
+    /** Most overdue answers are merely late, so the first rounds are not reported. */
+    boolean isQuiet() {
+        return evidence == Evidence.OVERDUE && rounds < QUIET_ROUNDS;
+    }
+
+    /** Returns true if this node's patience has run out. */
+    boolean isExhausted() {
+        return exhausted;
+    }
+
+    /**
+     * The witnesses are asked at the start, so that they probe at the same time, and at the end for their answers. A
+     * second-hand suspicion is not passed on at the start, or two nodes would keep raising it in each other.
+     */
+    boolean asksWitnesses() {
+        return evidence == Evidence.OVERDUE
+                && (exhausted || source == Source.THIS_NODE && rounds > 0 && rounds <= QUIET_ROUNDS);
+    }
+
+    /** Returns how many probes other members should relay in this round, to rule out a single broken link. */
+    int relayedProbes(long nowMs) {
+        if (evidence == Evidence.CRASH) {
+            return 2;
+        }
+        return nowMs >= aloneAtMs() - settings.aloneMs() && (exhausted || evidence == Evidence.SILENCE) ? 1 : 0;
+    }
+
+    /** Returns true if this node needs no witnesses for a verdict. */
+    boolean isConclusive(boolean isMonitored, long nowMs) {
+        return evidence == Evidence.CRASH
+                ? unansweredMs >= roundMs
+                : exhausted && (nowMs >= aloneAtMs() || source == Source.NOTICE && !isMonitored);
+    }
+
+    private long aloneAtMs() {
+        return Math.max(lastHeardMs + settings.silenceMs(), beganMs + settings.aloneMs())
+                + (sending ? settings.silenceMs() : 0);
+    }
+
+    /** Returns how many of this node and the witnesses cannot reach the peer. */
+    long votes(List<NodeRef> witnesses) {
+        return (exhausted ? 1 : 0)
+                + witnesses.stream()
+                        .map(NodeRef::peer)
+                        .filter(poll.agreeing()::contains)
+                        .count();
+    }
+}

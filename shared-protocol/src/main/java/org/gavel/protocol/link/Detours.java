@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.Lateness;
 import org.gavel.protocol.identity.Address;
 
 /**
@@ -29,8 +30,6 @@ final class Detours {
     private static final long SEARCH_MS = 1_000;
 
     private static final long SEARCH_MS_MAX = 5_000;
-    /** A late answer lengthens the wait for that peer for this long, up to the limit below. */
-    private static final long MEMORY_MS = 60_000;
 
     private static final long PATIENCE_MS_MAX = 5_000;
     /** Unanswered questions that are further apart than this do not add up. */
@@ -56,14 +55,15 @@ final class Detours {
         private long nextRoundMs = NEVER;
         /** The rounds since the last answer to a check. */
         private int missed;
-        /** How late the peer has been when it last answered directly after all, and when that was. */
-        private long lateMs;
 
-        private long lateAtMs = NEVER;
+        private int searches;
+
+        /** How late the peer has answered directly. */
+        private final Lateness lateness = new Lateness();
 
         /** An overloaded peer is late again and again, and checks would only add to its load. */
         long patienceMs(long nowMs) {
-            return Math.max(UNANSWERED_MS, nowMs - lateAtMs < MEMORY_MS ? Math.min(PATIENCE_MS_MAX, 4 * lateMs) : 0);
+            return Math.max(UNANSWERED_MS, Math.min(PATIENCE_MS_MAX, 4 * lateness.at(nowMs)));
         }
     }
 
@@ -71,7 +71,6 @@ final class Detours {
     private final Supplier<List<Address>> relays;
     private final BiConsumer<Address, Address> sendCheck;
     private final Map<Address, Path> paths = BoundedCollections.map(PeerAddresses.PEERS_MAX);
-    private int rounds;
 
     /**
      * Creates the detours of one endpoint.
@@ -128,16 +127,15 @@ final class Detours {
         }
         long nowMs = host.nowMs();
         long waitedMs = nowMs - path.askedMs > GAP_MS_MAX ? 0 : nowMs - path.unansweredSinceMs;
-        if (path.relay == null && path.unansweredSinceMs != NEVER && 4 * waitedMs > path.patienceMs(nowMs)) {
-            path.lateMs = waitedMs;
-            path.lateAtMs = nowMs;
+        if (path.relay == null && path.unansweredSinceMs != NEVER) {
+            path.lateness.add(waitedMs, nowMs);
         }
         path.unansweredSinceMs = NEVER;
         if (path.relay == null && path.missed > 1) {
             path.missed = 1; // The peer is back, so a later search starts at full speed.
             path.nextRoundMs = Math.min(path.nextRoundMs, nowMs + SEARCH_MS);
         }
-        if (path.relay == null && nowMs - path.lateAtMs >= MEMORY_MS && nowMs >= path.nextRoundMs) {
+        if (path.relay == null && path.patienceMs(nowMs) == UNANSWERED_MS && nowMs >= path.nextRoundMs) {
             paths.remove(peer);
         }
     }
@@ -175,7 +173,7 @@ final class Detours {
         checked.add(path.relay);
         checked.add(suggested);
         if (suggested == null && (path.relay == null || path.missed > 0)) {
-            List<Address> chosen = candidates(peer);
+            List<Address> chosen = candidates(peer, path.searches++);
             checked.addAll(chosen);
             if (WIDE_ROUNDS.contains(path.missed)) {
                 usable(peer)
@@ -198,20 +196,20 @@ final class Detours {
     }
 
     /** Returns one relay on each of a few machines. Every other round includes the most promising one. */
-    private List<Address> candidates(Address peer) {
+    private List<Address> candidates(Address peer, int round) {
         List<Address> usable = new ArrayList<>(usable(peer).toList());
         if (usable.isEmpty()) {
             return usable;
         }
         Map<Integer, Address> byMachine = new LinkedHashMap<>();
-        if (rounds++ % 2 == 0) {
+        if (round % 2 == 0) {
             // Whatever blocks the peer probably blocks the other nodes of its machine too.
             usable.stream()
                     .filter(relay -> relay.ipv4() != peer.ipv4())
                     .findFirst()
                     .ifPresent(relay -> byMachine.put(relay.ipv4(), relay));
         }
-        Collections.rotate(usable, rounds);
+        Collections.rotate(usable, round + 1);
         usable.forEach(relay -> byMachine.putIfAbsent(relay.ipv4(), relay));
         return byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
     }

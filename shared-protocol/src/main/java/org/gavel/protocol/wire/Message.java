@@ -87,7 +87,7 @@ public sealed interface Message {
     record ProbeRequest(long nonce, NodeRef target) implements Message { }
 
     /** Asks a witness to probe a peer that is overdue. The sender repeats it until the suspicion is settled. */
-    record Overdue(long nonce, NodeRef suspect, String reason) implements Message { }
+    record Overdue(long nonce, NodeRef suspect, FailureCause cause) implements Message { }
 
     /** Answers {@link Overdue} once the witness's own probes have gone unanswered for long enough. */
     record Unreachable(long nonce) implements Message { }
@@ -108,8 +108,8 @@ public sealed interface Message {
     /** Passes an operator's {@code forget} on to the other members, because any of them may be elected. */
     record Forgotten(NodeRef node) implements Message { }
 
-    /** Asks another voter of an event whether it lacks a leader too. The view and the log ID are the sender's. */
-    record PreVote(long nonce, ViewId view, long logId) implements Message {
+    /** Asks another voter whether it lacks a leader too. The view, the highest known epoch and the log ID are the sender's. */
+    record PreVote(long nonce, ViewId view, long epoch, long logId) implements Message {
     }
 
     /** Answers {@link PreVote}. {@code ledEpoch} is the epoch that the sender leads, or 0. */
@@ -117,7 +117,7 @@ public sealed interface Message {
     }
 
     /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
-    record Verdict(NodeRef dead, String reason, boolean crashed) implements Message { }
+    record Verdict(NodeRef dead, FailureCause cause, boolean crashed, List<PeerId> witnesses) implements Message { }
 
     /** Said by a process before it exits by its own will: it is known ended, once silent. */
     record Goodbye(PeerId leaver) implements Message { }

@@ -1,6 +1,7 @@
 package org.gavel.protocol.election;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -25,12 +28,24 @@ final class ElectionCluster {
         final Map<Long, Uid> elected = new LinkedHashMap<>();
         final List<Long> noResult = new ArrayList<>();
         final List<Uid> skipped = new ArrayList<>();
+        private final Set<Uid> dead = new HashSet<>();
         long promised;
 
         Member(VirtualNetwork.Party party, ElectionSettings settings) {
             this.party = party;
             this.election = new LcrElection(5, party.ref(), party, party, this, settings);
             party.receiver((from, address, group, message) -> election.onMessage(from, message));
+        }
+
+        @Override
+        public PeerHealth health() {
+            return peer -> dead.contains(peer.uid()) ? Health.PRESUMED_DEAD : Health.ALIVE;
+        }
+
+        void dead(Uid uid) {
+            if (!uid.equals(uid()) && dead.add(uid)) {
+                election.dead(uid);
+            }
         }
 
         Uid uid() {
@@ -97,7 +112,7 @@ final class ElectionCluster {
 
     /** The living members learn of a death, as a verdict would tell them. */
     void tellDead(Uid uid) {
-        living().forEach(member -> member.party.pass(() -> member.election.dead(uid)));
+        living().forEach(member -> member.party.pass(() -> member.dead(uid)));
     }
 
     List<Member> living() {

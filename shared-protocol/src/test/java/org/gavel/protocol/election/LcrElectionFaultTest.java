@@ -49,9 +49,9 @@ class LcrElectionFaultTest {
         cluster.member(3).party.crash();
         cluster.start(first, 1);
         cluster.network.runFor(0);
-        first.party.pass(() -> first.election.dead(new Uid(3)));
+        first.party.pass(() -> first.dead(new Uid(3)));
         cluster.member(2).party.crash();
-        first.party.pass(() -> first.election.dead(new Uid(2)));
+        first.party.pass(() -> first.dead(new Uid(2)));
         NodeRef second = cluster.member(2).party.ref();
         long before = first.election.status().epoch();
         first.party.pass(() -> first.election.onMessage(second.peer(), new Message.Elected(VIEW, before + 1, second.uid(), 1, 7)));

@@ -304,7 +304,7 @@ class LcrElectionTest {
     void shouldGiveTimeToTakeOverToOneWhoIsNominatedAgainThoughAMemberTakesItForDead() {
         ElectionCluster cluster = ElectionCluster.of(4, 1, 3, 2);
         ElectionCluster.Member mistaken = cluster.member(1);
-        mistaken.party.pass(() -> mistaken.election.dead(new Uid(4)));
+        mistaken.party.pass(() -> mistaken.dead(new Uid(4)));
         cluster.startAll(1);
         cluster.network.runFor(ElectionSettings.DEFAULT.takeOverMs() - 200);
         assertThat(cluster.member(4).nominated).as("in the epoch behind the one in which its token met the verdict").containsExactly(2L);
@@ -319,7 +319,7 @@ class LcrElectionTest {
         NodeRef fourth = cluster.member(4).party.ref();
         first.party.pass(() -> first.election.onMessage(fourth.peer(), new Message.Token(VIEW, 1, fourth.uid(), fourth.uid(), 1, 1)));
         first.party.pass(() -> first.election.onMessage(third.peer(), new Message.Elected(VIEW, 1, third.uid(), 1, 1)));
-        first.party.pass(() -> first.election.dead(fourth.uid()));
+        first.party.pass(() -> first.dead(fourth.uid()));
         assertThat(first.election.status()).satisfies(status -> {
             assertThat(status.epoch()).isEqualTo(1);
             assertThat(status.leader()).isEqualTo(third.uid());
@@ -343,14 +343,14 @@ class LcrElectionTest {
         ElectionCluster cluster = ElectionCluster.of(1, 3, 2);
         ElectionCluster.Member last = cluster.member(1);
         NodeRef second = cluster.member(2).party.ref();
-        last.party.pass(() -> last.election.dead(second.uid()));
+        last.party.pass(() -> last.dead(second.uid()));
         for (int epoch = 1; epoch <= 2; epoch++) {
             Message token = new Message.Token(VIEW, epoch, second.uid(), second.uid(), 1, epoch);
             last.party.pass(() -> last.election.onMessage(second.peer(), token));
         }
         cluster.member(2).party.crash();
         cluster.member(3).party.crash();
-        last.party.pass(() -> last.election.dead(new Uid(3)));
+        last.party.pass(() -> last.dead(new Uid(3)));
         cluster.network.runFor(5);
         assertThat(last.nominated).containsExactly(3L);
     }

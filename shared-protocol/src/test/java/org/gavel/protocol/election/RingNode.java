@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
-import org.gavel.protocol.heartbeat.HintKind;
+import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -51,13 +54,7 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
 
     void join(List<NodeRef> members) {
         ring = members;
-        detector.helpers(members);
-        for (NodeRef member : members) {
-            if (!member.equals(ref)) {
-                detector.monitor(member, "ring");
-                links.watch(member);
-            }
-        }
+        detector.monitor(members, members);
         detector.start();
         election.installRing(VIEW, members, members.stream().map(NodeRef::uid).collect(Collectors.toCollection(TreeSet::new)));
     }
@@ -92,24 +89,28 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
     }
 
     @Override public void onUnacknowledged(PeerId peer) {
-        detector.hint(peer, HintKind.UNACKNOWLEDGED);
+        detector.hint(peer, FailureCause.UNACKNOWLEDGED);
     }
 
     @Override public void onCrashHint(PeerId peer) {
-        detector.hint(peer, HintKind.PORT_UNREACHABLE);
+        detector.hint(peer, FailureCause.PORT_UNREACHABLE);
     }
 
     @Override public void onBeat() {
         announce();
     }
 
-    @Override public void onSuspected(NodeRef peer, String why) { }
+    @Override public PeerHealth health() {
+        return detector.table();
+    }
 
-    @Override public void onCleared(NodeRef peer) {
+    @Override public void onAlive(NodeRef peer) {
         election.alive(peer.uid());
     }
 
-    @Override public void onDead(NodeRef peer, boolean knownEnded, String why) {
+    @Override public void onDead(Death death) {
+        NodeRef peer = death.node();
+        boolean knownEnded = health().of(peer.peer()) == Health.CONFIRMED_DEAD;
         verdicts.add(peer + (knownEnded ? " ended" : " silent"));
         deadAtMs.put(peer.uid(), host.nowMs());
         election.dead(peer.uid());
@@ -129,6 +130,6 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
     @Override public void onNoResult(long epoch) { }
 
     @Override public void onSkipped(NodeRef successor) {
-        detector.hint(successor.peer(), HintKind.UNACKNOWLEDGED);
+        detector.hint(successor.peer(), FailureCause.UNACKNOWLEDGED);
     }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.testing.VirtualNetwork;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
@@ -42,15 +43,17 @@ final class DetectorPair {
             beatsTo.forEach(to -> party.sendUnreliable(to, 1, new Message.Heartbeat(org.gavel.protocol.identity.ViewId.NONE, 0, 0, 0, 0, List.of())));
         }
 
-        @Override public void onSuspected(NodeRef peer, String why) {
-            told.add("suspected " + peer.uid().value());
+        @Override public void onSuspicionChanged(NodeRef peer) {
+            told.add((detector.table().isSuspected(peer) ? "suspected " : "cleared ") + peer.uid().value());
         }
 
-        @Override public void onCleared(NodeRef peer) {
+        @Override public void onAlive(NodeRef peer) {
             told.add("cleared " + peer.uid().value());
         }
 
-        @Override public void onDead(NodeRef peer, boolean knownEnded, String why) {
+        @Override public void onDead(Death death) {
+            NodeRef peer = death.node();
+            boolean knownEnded = detector.table().of(peer.peer()) == Health.CONFIRMED_DEAD;
             told.add((knownEnded ? "ended " : "dead ") + peer.uid().value());
         }
     }
@@ -69,7 +72,7 @@ final class DetectorPair {
         }
         List<NodeRef> all = members.stream().map(Member::ref).toList();
         for (Member member : members) {
-            member.detector.helpers(all);
+            member.detector.monitor(List.of(), all);
             all.stream().filter(ref -> !ref.equals(member.ref())).forEach(member.beatsTo::add);
         }
     }
@@ -80,7 +83,9 @@ final class DetectorPair {
 
     /** Member 1 watches member {@code uid}. */
     void watch(int uid) {
-        member(1).detector.monitor(member(uid).ref(), "test");
+        List<NodeRef> monitored = new ArrayList<>(member(1).detector.table().monitored());
+        monitored.add(member(uid).ref());
+        member(1).detector.monitor(monitored, members.stream().map(Member::ref).toList());
     }
 
     PeerId peer(int uid) {
@@ -88,7 +93,7 @@ final class DetectorPair {
     }
 
     /** Member 1 is hinted at {@code uid}, as one pass. */
-    void hint(int uid, HintKind kind) {
+    void hint(int uid, FailureCause kind) {
         member(1).party.pass(() -> member(1).detector.hint(peer(uid), kind));
     }
 

@@ -2,7 +2,9 @@ package org.gavel.protocol.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 import org.junit.jupiter.api.Test;
@@ -18,7 +20,7 @@ class EndedProcessTest {
         pair.watch(2);
         pair.member(2).party.crash();
         pair.member(1).party.sawEnd(pair.member(2).ref().process());
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         assertThat(pair.member(1).told).containsExactly("ended 2");
         assertThat(pair.count(MessageType.PROBE)).isZero();
     }
@@ -28,7 +30,7 @@ class EndedProcessTest {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
         pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.member(1).party.sawEnd(pair.member(2).ref().process());
         pair.network.runFor(60);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "ended 2");
@@ -48,10 +50,10 @@ class EndedProcessTest {
                 plain.address(),
                 plain.name(),
                 plain.process().at(7));
-        pair.member(1).detector.monitor(durable, "test");
+        pair.member(1).detector.monitor(List.of(durable), List.of());
         pair.member(2).party.crash();
         pair.member(1).party.sawEnd(durable.process());
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(100);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
         assertThat(pair.network.traces.stream()
@@ -87,7 +89,7 @@ class EndedProcessTest {
         pair.watch(2);
         pair.member(2).party.crash();
         pair.member(1).party.sawEnd(pair.member(2).ref().process());
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.member(1).detector.heard(pair.peer(2));
         assertThat(pair.member(1).told).containsExactly("ended 2");
     }

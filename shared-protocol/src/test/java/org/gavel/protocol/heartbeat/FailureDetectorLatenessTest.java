@@ -58,7 +58,7 @@ class FailureDetectorLatenessTest {
     void shouldAskAgainInsteadOfAVerdictFromALateTimer() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.member(1).party.pause();
         pair.network.runFor(300);
         // The timer is looked at first; the answers come only with the second round of probes.
@@ -73,7 +73,7 @@ class FailureDetectorLatenessTest {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
         pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         for (int i = 0; i < 20; i++) {
             pair.member(1).party.pause();
             pair.network.runFor(120);

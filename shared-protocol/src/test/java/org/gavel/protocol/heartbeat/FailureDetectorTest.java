@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.testing.VirtualNetwork;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 import org.junit.jupiter.api.Test;
@@ -32,19 +33,18 @@ class FailureDetectorTest {
         DetectorPair pair = new DetectorPair(4);
         pair.watch(2);
         pair.network.runFor(QUIET);
-        long lastHeardMs = pair.member(1).detector.lastHeardMs(new Uid(2));
+        long lastHeardMs = QUIET - pair.member(1).detector.table().lastHeardAgoMs(new Uid(2));
         pair.member(2).party.crash();
         pair.network.runUntil(lastHeardMs + 5_999);
         assertThat(pair.member(1).told).isEmpty();
         pair.network.runUntil(lastHeardMs + 6_300);
         assertThat(pair.member(1).told).containsExactly("suspected 2");
-        assertThat(pair.member(1).detector.suspicions()).singleElement()
-                .satisfies(suspicion -> assertThat(suspicion.why()).startsWith("silent for 6"));
+        assertThat(pair.member(1).detector.table().suspects().values()).containsExactly(FailureCause.HEARTBEATS_MISSED);
         pair.network.runUntil(lastHeardMs + 7_800);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
         assertThat(pair.count(MessageType.PROBE_REQUEST)).isEqualTo(2);
         assertThat(pair.count(MessageType.PROBE)).isEqualTo(4);
-        assertThat(pair.member(1).detector.isDead(pair.member(2).ref().peer())).isTrue();
+        assertThat(pair.member(1).detector.table().isDead(pair.member(2).ref())).isTrue();
         pair.network.runFor(60_000);
         assertThat(pair.member(1).told).hasSize(2);
     }
@@ -83,7 +83,7 @@ class FailureDetectorTest {
         pair.watch(2);
         pair.network.runFor(100);
         pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         assertThat(pair.member(1).told).containsExactly("suspected 2");
         pair.network.runFor(49);
         assertThat(pair.member(1).told).hasSize(1);
@@ -99,7 +99,7 @@ class FailureDetectorTest {
             pair.member(1).party.resendTimerMs(timerAndVerdict[0]);
             pair.watch(2);
             pair.member(2).party.crash();
-            pair.hint(2, HintKind.PORT_UNREACHABLE);
+            pair.hint(2, FailureCause.PORT_UNREACHABLE);
             pair.network.runFor(timerAndVerdict[1] - 1);
             assertThat(pair.member(1).told).containsExactly("suspected 2");
             pair.network.runFor(1);
@@ -111,7 +111,7 @@ class FailureDetectorTest {
     void shouldClearAFalseHintByAnAnswer() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(5_000);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "cleared 2");
     }
@@ -121,7 +121,7 @@ class FailureDetectorTest {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
         for (int i = 0; i < 10_000; i++) {
-            pair.hint(2, HintKind.PORT_UNREACHABLE);
+            pair.hint(2, FailureCause.PORT_UNREACHABLE);
             pair.network.runFor(1);
         }
         assertThat(pair.member(1).told).doesNotContain("dead 2");
@@ -132,11 +132,11 @@ class FailureDetectorTest {
     void shouldVerifyLaterAHintThatCameInTheQuietTime() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(10);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "cleared 2");
         pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         assertThat(pair.member(1).told).hasSize(2);
         pair.network.runFor(500);
         assertThat(pair.member(1).told).endsWith("suspected 2", "dead 2");
@@ -146,9 +146,9 @@ class FailureDetectorTest {
     void shouldIgnoreUnreachablePortsButNotUnacknowledgedLinksWhenCrashHintsAreOff() {
         DetectorPair pair = new DetectorPair(2, HeartbeatSettings.DEFAULT.withCrashHints(false));
         pair.watch(2);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         assertThat(pair.count(MessageType.PROBE)).isZero();
-        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        pair.hint(2, FailureCause.UNACKNOWLEDGED);
         assertThat(pair.count(MessageType.PROBE)).isOne();
     }
 
@@ -158,12 +158,12 @@ class FailureDetectorTest {
         pair.watch(2);
         pair.network.runFor(100);
         pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         long before = pair.count(MessageType.PROBE);
         pair.member(1).party.pass(() -> pair.member(1).detector.heard(pair.peer(2)));
         assertThat(pair.member(1).told).containsExactly("suspected 2", "cleared 2");
         assertThat(pair.count(MessageType.PROBE)).isEqualTo(before + 1);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(120);
         assertThat(pair.member(1).told).endsWith("suspected 2", "dead 2");
     }
@@ -175,7 +175,7 @@ class FailureDetectorTest {
         pair.member(2).party.crash();
         pair.network.runFor(6_300);
         assertThat(pair.member(1).told).containsExactly("suspected 2");
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(70);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
     }
@@ -221,7 +221,7 @@ class FailureDetectorTest {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
         pair.member(2).party.pause();
-        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        pair.hint(2, FailureCause.UNACKNOWLEDGED);
         pair.network.runFor(1_000);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
         pair.member(2).party.resume();
@@ -253,60 +253,22 @@ class FailureDetectorTest {
         pair.watch(2);
         pair.member(2).party.crash();
         new DetectorPair.Member(pair.network.party(VirtualNetwork.node(77, 1_002)), HeartbeatSettings.DEFAULT);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(100);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
     }
 
     @Test
-    void shouldGiveNoVerdictOnOneThatWasForgottenMeanwhile() {
+    void shouldCheckANoticeAboutAPeerThatItDoesNotMonitor() {
         DetectorPair pair = new DetectorPair(3);
-        pair.watch(2);
-        pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
-        pair.member(1).detector.forget(pair.member(2).ref(), "test");
-        pair.network.runFor(60_000);
-        assertThat(pair.member(1).told).containsExactly("suspected 2");
-        assertThat(pair.member(1).detector.suspicions()).isEmpty();
-    }
-
-    @Test
-    void shouldGiveNoVerdictOnAnOlderStartOnceTheNewerIsWatched() {
-        DetectorPair pair = new DetectorPair(2);
-        pair.watch(2);
-        pair.member(2).party.crash();
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
-        NodeRef newer = VirtualNetwork.node(2, 2, 1_009);
-        DetectorPair.Member restarted = new DetectorPair.Member(pair.network.party(newer), HeartbeatSettings.DEFAULT);
-        restarted.beatsTo.add(pair.member(1).ref());
-        pair.member(1).detector.monitor(newer, "test");
-        pair.network.runFor(60_000);
-        assertThat(pair.member(1).told).containsExactly("suspected 2");
-        assertThat(pair.member(1).detector.monitor(pair.member(2).ref(), "test")).as("the older start").isFalse();
-    }
-
-    @Test
-    void shouldWatchAsLongAsOneReasonIsLeft() {
-        DetectorPair pair = new DetectorPair(2);
         FailureDetector detector = pair.member(1).detector;
-        detector.monitor(pair.member(2).ref(), "ring");
-        detector.monitor(pair.member(2).ref(), "lamp-3");
-        detector.forget(pair.member(2).ref(), "ring");
-        assertThat(detector.lastHeardMs(new Uid(2))).isNotNegative();
-        detector.forget(pair.member(2).ref(), "lamp-3");
-        assertThat(detector.lastHeardMs(new Uid(2))).isEqualTo(-1);
-    }
-
-    @Test
-    void shouldVerifyOneThatIsAccusedThoughNotWatched() {
-        DetectorPair pair = new DetectorPair(3);
         pair.member(2).party.crash();
-        pair.member(1).party.pass(() -> pair.member(1).detector.verifyNow(pair.member(2).ref(), "3 says so"));
-        pair.member(1).party.pass(() -> pair.member(1).detector.verifyNow(pair.member(3).ref(), "2 said so"));
-        pair.network.runFor(100);
+        for (NodeRef accused : List.of(pair.member(2).ref(), pair.member(3).ref())) {
+            pair.member(1).party.pass(() -> detector.onNotice(new Message.Verdict(accused, FailureCause.PORT_UNREACHABLE, true, List.of())));
+        }
+        pair.network.runFor(QUIET);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "suspected 3", "cleared 3", "dead 2");
-        assertThat(pair.member(1).detector.lastHeardMs(new Uid(2))).as("watched only for that").isEqualTo(-1);
-        assertThat(pair.member(1).detector.lastHeardMs(new Uid(3))).isEqualTo(-1);
+        assertThat(detector.table().monitored()).isEmpty();
     }
 
     @Test
@@ -335,11 +297,11 @@ class FailureDetectorTest {
     void shouldTellTheStoryInTraces() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
-        pair.hint(2, HintKind.PORT_UNREACHABLE);
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(5);
         pair.member(2).party.crash();
         pair.network.runFor(60);
-        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        pair.hint(2, FailureCause.UNACKNOWLEDGED);
         pair.network.runFor(600);
         assertThat(pair.network.traces).filteredOn(event -> event.protocol().equals("heartbeat")).extracting(event -> event.kind())
             .containsExactly("suspected", "cleared", "suspected", "dead");
@@ -348,19 +310,20 @@ class FailureDetectorTest {
         assertThat(pair.network.traces.get(0).sentence()).endsWith("its port is unreachable");
     }
 
-    /** Its node joins a ring anew, which knows nothing of the first verdict: without a second one the dead member would stay in the view. */
     @Test
-    void shouldJudgeAnewWhomADutyCameToWatchWhileItWasAccused() {
-        DetectorPair pair = new DetectorPair(3);
-        pair.member(2).party.crash();
-        pair.member(1).party.pass(() -> pair.member(1).detector.verifyNow(pair.member(2).ref(), "3 says so"));
+    void shouldKeepAVerdictOnAFormerMemberAndProbeItOnlyWhenItReturns() {
+        DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
-        pair.network.runFor(100);
-        pair.member(1).detector.forget(pair.member(2).ref(), "test");
-
-        pair.watch(2);
+        pair.member(2).beatsTo.clear();
+        pair.network.fate((from, to, message) -> List.of());
         pair.network.runFor(QUIET);
+        pair.member(1).detector.monitor(List.of(), List.of());
+        pair.network.fate((from, to, message) -> List.of(1L));
+        pair.network.runFor(QUIET);
+        assertThat(pair.member(1).detector.table().of(pair.peer(2))).isEqualTo(Health.PRESUMED_DEAD);
 
-        assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2", "suspected 2", "dead 2");
+        pair.member(1).party.pass(() -> pair.watch(2));
+        pair.network.runFor(10);
+        assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2", "cleared 2");
     }
 }

@@ -2,33 +2,18 @@ package org.gavel.protocol.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gavel.protocol.heartbeat.HeartbeatSettings.Retry;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the timeouts of joining and of elections against the table in protocol.md section 5. */
 class HeartbeatSettingsTest {
     @ParameterizedTest
-    @CsvSource({
-        "  50,   960,  480,  960,  720,  240,  960,  480",
-        "2000,  5000, 1000, 2000, 1500,  500, 2000, 1000",
-        "4000, 10000, 2000, 4000, 3000, 1000, 4000, 2000"
-    })
-    void shouldFollowThePeriodDownToAFloor(
-            long periodMs,
-            long joinMs,
-            long noResultMs,
-            long takeOverMs,
-            long auctioneerMs,
-            long auctioneerJitterMs,
-            long managerMs,
-            long managerJitterMs) {
+    @CsvSource({"50, 960, 480, 960", "2000, 5000, 1000, 2000", "4000, 10000, 2000, 4000"})
+    void shouldFollowThePeriodDownToAFloor(long periodMs, long joinMs, long noResultMs, long takeOverMs) {
         HeartbeatSettings settings = HeartbeatSettings.DEFAULT.withPeriodMs(periodMs);
 
         assertThat(settings.joinPatienceMs()).isEqualTo(joinMs);
         assertThat(settings.noResultMs()).isEqualTo(noResultMs);
         assertThat(settings.takeOverMs()).isEqualTo(takeOverMs);
-        assertThat(settings.auctioneerRetry()).isEqualTo(new Retry(auctioneerMs, auctioneerJitterMs));
-        assertThat(settings.managerRetry()).isEqualTo(new Retry(managerMs, managerJitterMs));
     }
 }

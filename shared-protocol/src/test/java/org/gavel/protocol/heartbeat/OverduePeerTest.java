@@ -34,7 +34,7 @@ class OverduePeerTest {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
         pair.member(2).party.pause();
-        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        pair.hint(2, FailureCause.UNACKNOWLEDGED);
         pair.network.runFor(140);
         pair.member(2).party.resume();
         pair.member(1).party.pause();
@@ -51,7 +51,7 @@ class OverduePeerTest {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
 
-        pair.hint(2, HintKind.CLIENT_WAITING);
+        pair.hint(2, FailureCause.CLIENT_WAITING);
         pair.network.runFor(5_000);
 
         assertThat(pair.member(1).told).isEmpty();
@@ -60,7 +60,7 @@ class OverduePeerTest {
 
     private static long timeToVerdictMs(DetectorPair pair) {
         pair.member(2).party.pause();
-        pair.hint(2, HintKind.UNACKNOWLEDGED);
+        pair.hint(2, FailureCause.UNACKNOWLEDGED);
         long waitedMs = 0;
         while (!pair.member(1).told.contains("dead 2") && waitedMs < 10_000) {
             pair.network.runFor(1);

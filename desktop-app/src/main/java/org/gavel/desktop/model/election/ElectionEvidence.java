@@ -2,11 +2,11 @@ package org.gavel.desktop.model.election;
 
 import java.util.List;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
-import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.FailureCause;
 
 /**
  * What is known of one election, which may still be running.
@@ -37,7 +37,7 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
 
     /** Returns whether a verdict rests on more than silence: the process has ended, or nothing listens on its port. */
     public static boolean showsCrash(TraceEvent verdict) {
-        return verdict.isProofOfEnd() || verdict.sentence().contains(HintKind.PORT_UNREACHABLE.sentence());
+        return verdict.isProofOfEnd() || verdict.sentence().contains(FailureCause.PORT_UNREACHABLE.sentence());
     }
 
     /** Returns what happened to the previous leader. */

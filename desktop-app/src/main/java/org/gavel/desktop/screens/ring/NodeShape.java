@@ -31,7 +31,7 @@ final class NodeShape extends Group {
     private static final double ENLARGEMENT = 1.4;
     private static final double FOCUS_SCALE = 1.16;
     /** The arcs around a silent node: one for each heartbeat that it may miss before it is suspected. */
-    private static final int ARCS = HeartbeatSettings.DEFAULT.missedMax();
+    private static final int ARCS = HeartbeatSettings.MISSED_MAX;
 
     private static final double ARC_RADIUS = 52;
     private static final double ARC_GAP_DEGREES = 14;

@@ -75,8 +75,8 @@ final class ClusterReporter {
                     describe(successor.orElse(member), names.next(), successor.isEmpty() && !health.isPresent(member)));
         }
         current.ring().awaitedJoiners().stream()
-                .filter(joiner -> view.member(joiner.uid()).isEmpty()
-                        && context.watchlist().isDead(joiner))
+                .filter(joiner ->
+                        view.member(joiner.uid()).isEmpty() && context.health().isDead(joiner))
                 .forEach(joiner ->
                         nodes.add(describe(joiner, names(List.of(joiner)).get(0), true)));
         NodeRef manager = current.ring().leader();
@@ -104,7 +104,7 @@ final class ClusterReporter {
                 role(member, auction).word(),
                 auction == null ? null : auction.auctionId(),
                 member.incarnation(),
-                context.isSelf(member) ? 0 : context.watchlist().lastHeardAgoMs(member.uid()),
+                context.isSelf(member) ? 0 : context.health().lastHeardAgoMs(member.uid()),
                 isMissing ? true : null);
     }
 

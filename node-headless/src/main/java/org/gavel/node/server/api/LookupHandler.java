@@ -10,13 +10,13 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Worded;
 
@@ -106,7 +106,8 @@ public final class LookupHandler {
         NodeRef listed = auction.group().activeNode();
         // The directory may still list this node, which knows that it is no longer the auctioneer.
         if (listed != null && !context.isSelf(listed) && health.isReachable(listed)) {
-            context.watchlist().doubt(listed, HintKind.CLIENT_WAITING); // The lookup may not reach its followers.
+            context.detector()
+                    .hint(listed.peer(), FailureCause.CLIENT_WAITING); // The lookup may not reach its followers.
             return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);
         }
         Message.CopyReport paused = replicas.pauseReport(auction);
@@ -122,9 +123,9 @@ public final class LookupHandler {
      * only the third denial in a row, and by then the probes have had their time.
      */
     private boolean seemsCutOff() {
-        List<NodeRef> monitored = context.watchlist().nodes();
-        monitored.forEach(node -> context.watchlist().doubt(node, HintKind.CLIENT_WAITING));
-        return 2 * monitored.stream().filter(context.watchlist()::isDoubted).count() > monitored.size();
+        List<NodeRef> monitored = context.health().monitored();
+        monitored.forEach(node -> context.detector().hint(node.peer(), FailureCause.CLIENT_WAITING));
+        return 2 * monitored.stream().filter(context.health()::isSuspected).count() > monitored.size();
     }
 
     /** Replies along the path that the lookup took, because a client's firewall admits only nodes that it contacted. */
@@ -226,7 +227,7 @@ public final class LookupHandler {
         if (!repeated || manager == null || context.isSelf(manager)) {
             return;
         }
-        context.watchlist().doubt(manager, HintKind.CLIENT_WAITING);
+        context.detector().hint(manager.peer(), FailureCause.CLIENT_WAITING);
         if (budget.take(lookup.requestId(), current.view().size(), nowMs)) {
             context.links()
                     .sendUnreliable(

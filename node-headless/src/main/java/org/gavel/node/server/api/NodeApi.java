@@ -3,7 +3,6 @@ package org.gavel.node.server.api;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
-import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.Watchers;
 
@@ -25,12 +24,8 @@ public record NodeApi(
 
     /** Constructs the services and gives each the collaborators that it needs. */
     public static NodeApi create(
-            NodeContext context,
-            CurrentRing current,
-            Auctions auctions,
-            FailureDetector detector,
-            LinkLayer links,
-            NodeControl control) {
+            NodeContext context, CurrentRing current, Auctions auctions, LinkLayer links, NodeControl control) {
+
         Watchers watchers = new Watchers(context.host(), links, control::onMonitored);
         LeftoverNodes leftovers = new LeftoverNodes(context);
         RingHealth health = new RingHealth(context, current, leftovers);
@@ -39,8 +34,7 @@ public record NodeApi(
         ClusterReporter reporter = new ClusterReporter(context, current, health, replicas, lostMachines);
         DiskEraser eraser = new DiskEraser(context, current, auctions, watchers);
         QueryQueue queries = new QueryQueue(context.host());
-        StatusPublisher status =
-                new StatusPublisher(context, current, auctions, health, watchers, detector, links, control);
+        StatusPublisher status = new StatusPublisher(context, current, auctions, health, watchers, links, control);
         return new NodeApi(
                 new LookupHandler(context, current, auctions, health, replicas),
                 new RequestHandler(context, current, auctions, health, reporter, eraser, queries),

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.context.Watchlist;
 import org.gavel.node.server.membership.MissingNodes;
+import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -111,7 +111,7 @@ public final class RingHealth {
             return true;
         }
         boolean dead = current.ring() != null && current.ring().isDead(member.uid());
-        return !dead && (hasSeenManager() || context.watchlist().hasHeard(member));
+        return !dead && (hasSeenManager() || context.health().hasHeard(member));
     }
 
     /**
@@ -119,7 +119,7 @@ public final class RingHealth {
      * event calls a computer off only if it has crashed or has missed three heartbeats.
      */
     boolean isPresent(NodeRef member) {
-        Watchlist watched = context.watchlist();
+        PeerTable watched = context.health();
         boolean stalls = watched.hasHeard(member)
                 && !watched.hasCrashed(member)
                 && watched.lastHeardAgoMs(member.uid())

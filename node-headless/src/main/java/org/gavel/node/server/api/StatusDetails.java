@@ -6,7 +6,6 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.protocol.election.ElectionStatus;
-import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
@@ -19,7 +18,7 @@ import org.gavel.protocol.ring.RingView;
 final class StatusDetails {
     private StatusDetails() { }
 
-    static NodeStatus.Details of(NodeContext context, CurrentRing current, AuctionGroup auction, List<NodeStatus.OtherAuction> others, FailureDetector detector, LinkCounters counters, FaultHandler faults) {
+    static NodeStatus.Details of(NodeContext context, CurrentRing current, AuctionGroup auction, List<NodeStatus.OtherAuction> others, LinkCounters counters, FaultHandler faults) {
         List<NodeStatus.ElectionReport> elections = new ArrayList<>();
         if (current.ring() != null) {
             elections.add(election(Links.RING_GROUP, current.ring().election().status()));
@@ -27,7 +26,7 @@ final class StatusDetails {
         if (auction != null) {
             elections.add(election(auction.number(), auction.electionStatus()));
         }
-        List<NodeStatus.Doubt> doubts = detector.suspicions().stream().map(s -> new NodeStatus.Doubt(s.peer().uid().toString(), s.why())).toList();
+        List<NodeStatus.Doubt> doubts = context.health().suspects().entrySet().stream().map(s -> new NodeStatus.Doubt(s.getKey().uid().toString(), s.getValue().sentence())).toList();
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
             current.ring() == null ? null : log(current.ring().group().status()), auction == null ? null : log(auction.group().status()),
             participants(auction), doubts,

@@ -11,7 +11,6 @@ import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.GroupStatus;
-import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
@@ -31,7 +30,7 @@ public final class StatusPublisher {
     private final Auctions auctions;
     private final RingHealth health;
     private final Watchers watchers;
-    private final FailureDetector detector;
+
     private final LinkLayer links;
     private final FaultHandler faults;
     private boolean publishScheduled;
@@ -42,7 +41,6 @@ public final class StatusPublisher {
             Auctions auctions,
             RingHealth health,
             Watchers watchers,
-            FailureDetector detector,
             LinkLayer links,
             NodeControl control) {
         this.context = context;
@@ -50,7 +48,7 @@ public final class StatusPublisher {
         this.auctions = auctions;
         this.health = health;
         this.watchers = watchers;
-        this.detector = detector;
+
         this.links = links;
         faults = new FaultHandler(context, current, links, control, this::changed);
     }
@@ -88,14 +86,14 @@ public final class StatusPublisher {
         AuctionGroup auction = auctions.current();
         NodeRef manager = current.leader();
         NodeRef self = context.self();
-        List<String> suspicions = detector.suspicions().stream()
-                .map(s -> s.peer().uid().toString())
+        List<String> suspicions = context.health().suspects().keySet().stream()
+                .map(s -> s.uid().toString())
                 .toList();
         List<NodeStatus.Heard> heard = new ArrayList<>();
-        context.watchlist()
-                .nodes()
+        context.health()
+                .monitored()
                 .forEach(n -> heard.add(new NodeStatus.Heard(
-                        n.uid().toString(), context.watchlist().lastHeardAgoMs(n.uid()))));
+                        n.uid().toString(), context.health().lastHeardAgoMs(n.uid()))));
         return new NodeStatus(
                 self.uid().toString(),
                 self.name(),
@@ -128,8 +126,7 @@ public final class StatusPublisher {
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(
-                        context, current, auction, otherAuctions(auction), detector, links.counters(), faults));
+                StatusDetails.of(context, current, auction, otherAuctions(auction), links.counters(), faults));
     }
 
     private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first) {

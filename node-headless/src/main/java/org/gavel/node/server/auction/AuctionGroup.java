@@ -13,6 +13,8 @@ import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.client.requests.ReplicaSummary;
 import org.gavel.protocol.election.ElectionStatus;
+import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -69,12 +71,12 @@ public final class AuctionGroup {
         this.context = context;
         this.node = node;
         this.joinedLate = joinedLate;
-        roster = new Roster(members);
+        roster = new Roster(members, context.health());
         replica = new AuctionReplica(context, number, terms, logId, base, new LogEvents());
         log = replica.log();
         clock = replica.clock();
         directory = new DirectoryView(() -> node.entry(terms.auctionId()));
-        election = new AuctioneerElection(context, number, log, roster, node::isReplaced);
+        election = new AuctioneerElection(context, number, log, roster, node::isReplaced, this::onAuctioneerLost);
         lostReplicas = new LostReplicas(log, roster);
         reachable = new ReachableReplicas(
                 context,
@@ -84,8 +86,8 @@ public final class AuctionGroup {
                 other -> node.ringState() != null && node.ringState().view().contains(other.peer()));
         heartbeats = new HeartbeatSender(context, replica, roster, election::view);
         results = new ResultReporter(context, replica, directory, node::inm, election::isLedByAnother);
-        retirement = new Retirement(context, replica, directory, election::auctioneer);
-        lookups = new PendingLookups(context, number, terms.auctionId(), election::auctioneer, node::inm);
+        retirement = new Retirement(context, replica, directory, election::leader);
+        lookups = new PendingLookups(context, number, terms.auctionId(), election::leader, node::inm);
         Staffing replacement = context.hasFixedVoters()
                 ? new SaleVoters(context, node, replica, roster, directory, election)
                 : new FollowerReplacement(context, node, replica, roster, directory);
@@ -104,7 +106,7 @@ public final class AuctionGroup {
         log.resume();
         adoptMembers(log.committedConfiguration()); // It may be part of a snapshot, and is then not applied.
         if (election.hasEverElected()) {
-            election.resume();
+            election.awaitLeader();
             onHeartbeatTick();
         }
     }
@@ -175,12 +177,12 @@ public final class AuctionGroup {
 
     /** Returns the auctioneer as far as this node knows, or null if there is none. */
     public NodeRef auctioneer() {
-        return election.auctioneer();
+        return election.leader();
     }
 
     /** Returns true if that node is the auctioneer, as far as this node knows. */
     public boolean isLedBy(NodeRef other) {
-        return auctioneer() != null && auctioneer().sameStart(other);
+        return election.isLedBy(other);
     }
 
     public boolean isOver() {
@@ -265,8 +267,7 @@ public final class AuctionGroup {
                 "continues " + auctionId() + " from its own replica, at an operator's command");
         log.outdatedBy(epoch);
         clock.lose();
-        election.setAuctioneer(null);
-        election.concluded(epoch);
+        election.onLeader(epoch, Uid.NOBODY);
         log.continueAlone(epoch, GroupMembers.payload(List.of(context.self())));
     }
 
@@ -329,22 +330,12 @@ public final class AuctionGroup {
             node.onChanged();
         }
         switch (message.type()) {
-            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE -> election.onMessage(from, message);
-            case PRE_VOTE -> onPreVote(sender, (Message.PreVote) message);
-            case PRE_VOTE_REPLY -> election.onPreVoteReply(sender, (Message.PreVoteReply) message);
+            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE, PRE_VOTE, PRE_VOTE_REPLY ->
+                election.onMessage(sender, message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
             case ATTACH, SUBMIT, DELIVERED_UP_TO, REPLACEMENT -> auctioneer.onMessage(sender, message);
             default -> log.onMessage(from, sender, message);
         }
-    }
-
-    private void onPreVote(NodeRef sender, Message.PreVote question) {
-        if (isLedBy(sender)) {
-            failOver(sender + " is no longer the auctioneer");
-            node.onChanged();
-        }
-        election.catchUpWith(question.view());
-        election.onPreVote(sender, question, auctioneer());
     }
 
     /** Handles a client that is looking for the auctioneer while this node is not it. */
@@ -357,11 +348,10 @@ public final class AuctionGroup {
             auctioneer.onClientHeartbeat(sender);
             return;
         }
-        if (auctioneer() == null) {
-            election.catchUpWith(heartbeat.view());
-        } else if (auctioneer().sameStart(sender)) {
-            onAuctioneerHeartbeat(sender, heartbeat);
+        if (isLedBy(sender) && heartbeat.epoch() >= log.epoch()) {
+            clock.heardBeat(heartbeat.epoch(), heartbeat.timeMs());
         }
+        election.onHeartbeat(sender, heartbeat);
         if (!isMember(sender.peer())) {
             retirement.releaseIfUnneeded(sender);
         } else if (isAuctioneer() && heartbeat.epoch() < log.epoch() && roster.isLiving(sender.peer())) {
@@ -369,25 +359,9 @@ public final class AuctionGroup {
         }
     }
 
-    private void onAuctioneerHeartbeat(NodeRef sender, Message.Heartbeat heartbeat) {
-        if (heartbeat.epoch() >= log.epoch()) {
-            clock.heardBeat(heartbeat.epoch(), heartbeat.timeMs());
-        }
-        if (election.hasLeaderStoppedLeading(heartbeat) && !isLeading()) {
-            failOver(sender + " is no longer the auctioneer");
-            node.onChanged();
-        }
-    }
-
     /** Does the work that is due once per heartbeat period. */
     void onHeartbeatTick() {
-        NodeRef followed = auctioneer();
-        if (followed != null && context.watchlist().isDead(followed)) {
-            // Its first append arrived after the verdict, and it has answered no probe since.
-            election.dead(followed.uid());
-            failOver(followed + " is dead: it was declared dead earlier");
-            node.onChanged();
-        }
+        election.beat();
         if (log.isServing()) {
             auctioneer.onHeartbeatTick();
         } else {
@@ -418,20 +392,12 @@ public final class AuctionGroup {
 
     // ---------------------------------------------------------------- failures of members (protocol.md section 5)
 
-    /**
-     * Handles a failure notice.
-     *
-     * @param confirmedDead whether the process is known to have exited, which often turns out after a first notice
-     */
-    void onDead(NodeRef member, boolean confirmedDead, String reason) {
-        boolean wasAlive = roster.markDead(member.peer());
-        if (confirmedDead) {
-            lostReplicas.onConfirmedDead(member);
+    void onDead(Death death) {
+        NodeRef dead = death.node();
+        if (roster.of(dead.peer()).isGone()) {
+            log.ended(dead);
         }
-        if (wasAlive) {
-            election.dead(member.uid());
-            continueWithout(member, "is dead: " + reason);
-        }
+        continueWithout(dead, "is dead: " + death.reason());
     }
 
     /**
@@ -439,9 +405,7 @@ public final class AuctionGroup {
      * alive, but of no use to the group until it joins again with a new log.
      */
     public void onNoReplica(NodeRef member) {
-        lostReplicas.onNoReplica(member);
-        if (roster.markDead(member.peer())) {
-            election.dead(member.uid());
+        if (lostReplicas.onNoReplica(member)) {
             context.trace(
                     "auction",
                     TraceKind.NO_COPY,
@@ -452,34 +416,28 @@ public final class AuctionGroup {
         }
     }
 
-    /**
-     * Marks a node as alive, even one that the roster has forgotten. The log and the election may still consider it
-     * dead, and it may be about to join again.
-     */
     void onAlive(NodeRef member) {
-        lostReplicas.onAlive(member);
-        roster.markAlive(member.peer());
-        election.alive(member.uid());
+        roster.setHasReplica(member.peer(), true);
+        election.onAlive(member);
         log.peerUp(member);
     }
 
     private void continueWithout(NodeRef member, String whatHappened) {
         log.peerDown(member);
-        NodeRef current = auctioneer();
-        if (current != null && current.sameStart(member)) {
-            failOver(member + " " + whatHappened);
-        } else if (isAuctioneer()) {
-            auctioneer.onFollowerLost(member);
-        } else if (current == null && hasEverElected()) {
-            election.start("there is no auctioneer, and " + member + " " + whatHappened);
+        if (isMember(member.peer())) {
+            if (isAuctioneer()) {
+                auctioneer.onFollowerLost(member);
+            }
+            if (election.isAllowed()) {
+                election.onAbsent(member, whatHappened);
+            }
+            node.onChanged();
         }
-        node.onChanged();
     }
 
-    private void failOver(String reason) {
+    private void onAuctioneerLost() {
         clock.lose();
-        election.setAuctioneer(null);
-        election.startForSuccessor(reason);
+        node.onChanged();
     }
 
     // ---------------------------------------------------------------- events of the replicated log
@@ -487,22 +445,20 @@ public final class AuctionGroup {
     private void adoptMembers(Configuration configuration) {
         // A serving auctioneer owns the member list. An older entry would drop the nodes that are still joining.
         if (!log.isServing() && roster.adopt(configuration, auctioneer())) {
-            if (auctioneer() == null) {
-                // A node that was left out for a while hears from the leader before it knows that the leader is a
-                // member.
-                roster.living().stream()
-                        .filter(m -> m.uid().equals(log.leader()) && !context.isSelf(m))
-                        .findFirst()
-                        .ifPresent(election::setAuctioneer);
-            }
+
             node.onChanged();
         }
     }
 
     private final class LogEvents implements GroupListener {
         @Override
+        public PeerHealth health() {
+            return roster;
+        }
+
+        @Override
         public long graceMs() {
-            return context.watchlist().graceMs();
+            return context.detector().graceMs();
         }
 
         @Override
@@ -517,7 +473,7 @@ public final class AuctionGroup {
             }
             roster.add(context.self()); // A configuration inherited from another auctioneer may leave this node out.
             replica.unpause();
-            election.onElected(epoch, context.self());
+            election.onLeader(epoch, context.self().uid());
             clock.start();
             auctioneer.start();
             node.onChanged();
@@ -526,7 +482,7 @@ public final class AuctionGroup {
         @Override
         public void onLeader(long epoch, Uid leader) {
             replica.unpause();
-            election.onElected(epoch, roster.member(leader));
+            election.onLeader(epoch, leader);
             clock.follow();
             node.onChanged();
         }
@@ -535,10 +491,7 @@ public final class AuctionGroup {
         public void onDeposed(long epoch, long higherEpoch) {
             clock.stop();
             auctioneer.stop();
-            if (context.isSelf(auctioneer())) {
-                election.setAuctioneer(null);
-            }
-            election.scheduleRetryIfIdle();
+            election.onOwnEpochEnded();
             node.onChanged();
         }
 
@@ -551,13 +504,13 @@ public final class AuctionGroup {
                     Uid.NOBODY,
                     "could not take over as auctioneer of " + auctionId() + ": " + reason);
             replica.pause(reason);
-            if (context.isSelf(auctioneer())) { // This node was the auctioneer until it asked for a new epoch.
-                election.setAuctioneer(null);
+            boolean wasAuctioneer = context.isSelf(auctioneer()); // It may have asked for a new epoch.
+            election.onOwnEpochEnded();
+            if (wasAuctioneer) {
                 clock.stop();
                 auctioneer.stop();
                 node.onChanged();
             }
-            election.scheduleRetry();
         }
 
         @Override
@@ -594,7 +547,7 @@ public final class AuctionGroup {
         public void onConfiguration(Configuration configuration, boolean committed) {
             if (committed) {
                 adoptMembers(configuration);
-                election.onConfiguration();
+                election.installRing(); // An evicted node must not win in the old ring.
                 auctioneer.onConfiguration();
             }
         }

@@ -251,7 +251,7 @@ public final class Auctioneer {
     }
 
     private long silentMs(Uid uid) {
-        long agoMs = context.watchlist().lastHeardAgoMs(uid);
+        long agoMs = context.health().lastHeardAgoMs(uid);
         return agoMs < 0 ? Long.MAX_VALUE : agoMs;
     }
 

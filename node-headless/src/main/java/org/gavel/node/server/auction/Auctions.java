@@ -16,11 +16,14 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -418,8 +421,8 @@ public final class Auctions {
         }
     }
 
-    public void onDead(NodeRef node, boolean knownEnded, String why) {
-        List.copyOf(groups.values()).forEach(g -> g.onDead(node, knownEnded, why));
+    public void onDead(Death death) {
+        List.copyOf(groups.values()).forEach(g -> g.onDead(death));
     }
 
     public void onAlive(NodeRef node) {
@@ -445,15 +448,14 @@ public final class Auctions {
     public void beat() {
         takeUpMissedSales();
         onRingChanged();
-        groups.values().forEach(this::remindOfDeaths);
+        all().forEach(this::confirmRestarts);
         List.copyOf(groups.values()).forEach(AuctionGroup::onHeartbeatTick);
         groups.values().stream().filter(g -> g.machine().state().phase() == AuctionPhase.RUNNING).forEach(g -> remembered.storeTime(g.number(), g.logId(), g.clock().heardEpoch(), g.clock().heardMs(), () -> { }));
     }
 
-    /** A configuration may make a member of one that was found dead before, and is watched already for another duty: no second verdict follows. */
-    private void remindOfDeaths(AuctionGroup group) {
-        // Or its next start is a member of the ring already, which is watched in its place.
-        List.copyOf(group.livingMembers()).stream().filter(listener::isKnownEnded).forEach(m -> group.onDead(m, true, "the ring has confirmed it dead"));
-        List.copyOf(group.livingMembers()).stream().filter(m -> context.watchlist().isDead(m)).forEach(m -> group.onDead(m, false, "it was declared dead earlier"));
+    /** A member is confirmed dead if its next incarnation has joined the ring. */
+    private void confirmRestarts(AuctionGroup group) {
+        group.members().stream().filter(m -> listener.isKnownEnded(m) && !context.health().of(m.peer()).isGone())
+            .forEach(m -> context.detector().declare(m, Health.CONFIRMED_DEAD, FailureCause.RESTARTED));
     }
 }

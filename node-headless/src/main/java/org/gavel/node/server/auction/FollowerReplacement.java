@@ -134,7 +134,6 @@ final class FollowerReplacement implements Staffing {
         caughtUp.remove(member.uid());
         lost.remove(member.uid());
         if (roster.add(member)) {
-            log.peerUp(member);
             node.onChanged();
         }
         log.peerUp(member);
@@ -161,6 +160,10 @@ final class FollowerReplacement implements Staffing {
 
     @Override
     public void review() {
+        // A node can be offered after its verdict.
+        roster.dead().stream()
+                .filter(member -> learners.containsKey(member.uid()))
+                .forEach(this::onLost);
         removeReplacedMembers();
         requestNodesIfNeeded();
         reconfigureIfNeeded();

@@ -1,11 +1,8 @@
 package org.gavel.node.server.auction;
 
-import java.util.Set;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
@@ -15,46 +12,21 @@ import org.gavel.protocol.wire.Message;
  * none, or when its node uses another log ID (protocol.md sections 5 and 9).
  */
 final class LostReplicas {
-    /** The number of nodes without a replica that are remembered. Far fewer can be rejoining one group. */
-    private static final int WITHOUT_REPLICA_MAX = 256;
 
     private static final long NO_LOG_ID = 0;
 
     private final ReplicatedGroup log;
     private final Roster roster;
-    /**
-     * The members that reported having no replica and have not shown one since. Such a node may leave the group and
-     * return through a new configuration. Until it is marked alive, the log treats it as dead and promises it nothing.
-     */
-    private final Set<PeerId> withoutReplica = BoundedCollections.set(WITHOUT_REPLICA_MAX);
 
     LostReplicas(ReplicatedGroup log, Roster roster) {
         this.log = log;
         this.roster = roster;
     }
 
-    void onConfirmedDead(NodeRef node) {
-        if (roster.contains(node.peer()) || isAcceptor(node)) {
-            roster.markEnded(node.peer());
-            log.ended(node);
-        }
-    }
-
-    private boolean isAcceptor(NodeRef node) {
-        return log.configurations().stream()
-                .flatMap(c -> c.acceptors().stream())
-                .anyMatch(a -> a.node().sameStart(node));
-    }
-
-    void onNoReplica(NodeRef node) {
+    /** Returns true if the node is a member that was believed to have a replica. */
+    boolean onNoReplica(NodeRef node) {
         markLostExcept(node, NO_LOG_ID);
-        if (roster.contains(node.peer())) {
-            withoutReplica.add(node.peer());
-        }
-    }
-
-    void onAlive(NodeRef node) {
-        withoutReplica.remove(node.peer());
+        return roster.setHasReplica(node.peer(), false);
     }
 
     /**
@@ -93,7 +65,7 @@ final class LostReplicas {
             markLostExcept(node, logId);
             roster.markThere(logId);
         }
-        return withoutReplica.remove(node.peer());
+        return roster.setHasReplica(node.peer(), true);
     }
 
     private void markLostExcept(NodeRef node, long keptLogId) {

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.client.requests.LookupBudget;
-import org.gavel.protocol.heartbeat.HintKind;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -48,7 +48,7 @@ final class PendingLookups {
         askedMs.put(client, context.host().nowMs());
         NodeRef awaited = auctioneer.get();
         if (awaited != null) {
-            context.watchlist().doubt(awaited, HintKind.CLIENT_WAITING);
+            context.detector().hint(awaited.peer(), FailureCause.CLIENT_WAITING);
         }
     }
 

@@ -60,7 +60,7 @@ public final class ReachableReplicas {
     }
 
     private Optional<Configuration> withoutQuorum(Predicate<NodeRef> isReachable) {
-        if (!election.isAllowed() || (log.isServing() ? !replica.isPaused() : election.auctioneer() != null)) {
+        if (!election.isAllowed() || (log.isServing() ? !replica.isPaused() : election.leader() != null)) {
             return Optional.empty();
         }
         // An uncommitted configuration may have been committed elsewhere, so an election needs its quorum too.

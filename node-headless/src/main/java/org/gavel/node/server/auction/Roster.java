@@ -3,7 +3,11 @@ package org.gavel.node.server.auction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.gavel.node.server.replication.Configuration;
+import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -11,112 +15,117 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 
 /**
- * Who belongs to one auction's group, as one of its nodes knows it: its members in ring order, which of them are dead, and which copies of its log are gone. A
- * copy is (uid, incarnation, log id): a node that comes back in the same start without its log is a newcomer, never its old self (protocol.md section 7).
+ * The members of one auction in ring order, and which of them have lost their replicas. It shows the node's table of
+ * health as the auction must see it.
  */
-public final class Roster {
-    /** Ends remembered; those of acceptors count, three at a time, so the oldest may go. */
-    private static final int ENDS_MAX = 256;
+public final class Roster implements PeerHealth {
+    /** Only the acceptors' losses matter, so the oldest may be dropped. */
+    private static final int LOSSES_MAX = 256;
 
-    private final Set<PeerId> dead = BoundedCollections.set(ENDS_MAX);
-    private final Set<PeerId> ended = BoundedCollections.set(ENDS_MAX);
-    private final Set<Long> lostLogs = BoundedCollections.set(ENDS_MAX);
+    private final PeerTable table;
+    private final Set<Long> lostLogs = BoundedCollections.set(LOSSES_MAX);
+
+    /** The members that have reported having no replica, and have not shown one since. */
+    private final Set<PeerId> withoutReplica = BoundedCollections.set(LOSSES_MAX);
+
     private List<NodeRef> members;
 
-    Roster(List<NodeRef> members) {
+    Roster(List<NodeRef> members, PeerTable table) {
         this.members = List.copyOf(members);
+        this.table = table;
     }
 
-    /** In ring order, the active included. */
+    /** A forgotten node counts as confirmed dead, and one without a replica is of no more use than a dead one. */
+    @Override
+    public Health of(PeerId peer) {
+        Health health = table.of(peer);
+        if (health.isGone()) {
+            return Health.CONFIRMED_DEAD;
+        }
+        return withoutReplica.contains(peer) ? Health.PRESUMED_DEAD : health;
+    }
+
+    @Override
+    public Set<PeerId> confirmedDead() {
+        return table.all(Health::isGone);
+    }
+
     List<NodeRef> members() {
         return members;
     }
 
-    /** Those not known to be dead, in ring order. */
     List<NodeRef> living() {
-        return members.stream().filter(m -> !dead.contains(m.peer())).toList();
+        return members.stream().filter(member -> !isDead(member)).toList();
     }
 
-    /** Those known to be dead, in ring order. */
     List<NodeRef> dead() {
-        return members.stream().filter(m -> dead.contains(m.peer())).toList();
+        return members.stream().filter(this::isDead).toList();
     }
 
     boolean contains(PeerId peer) {
-        return members.stream().anyMatch(m -> m.peer().equals(peer));
+        return members.stream().anyMatch(member -> member.peer().equals(peer));
     }
 
-    /** The member of that uid, or null. */
+    /** Returns the member with this node ID, or null. */
     NodeRef member(Uid uid) {
-        return members.stream().filter(m -> m.uid().equals(uid)).findFirst().orElse(null);
+        for (NodeRef member : members) {
+            if (member.uid().equals(uid)) {
+                return member;
+            }
+        }
+        return null;
     }
 
     public boolean isLiving(PeerId peer) {
-        return contains(peer) && !dead.contains(peer);
+        return contains(peer) && !of(peer).isDead();
     }
 
-    /** It is a member from now on, and alive; false if it was one already. */
+    /** Adds a node that has a replica, in place of any other incarnation. Returns false if it was a member. */
     public boolean add(NodeRef node) {
-        dead.remove(node.peer());
-        if (contains(node.peer())) {
-            return false;
-        }
-        List<NodeRef> more = new ArrayList<>(members);
-        more.removeIf(m -> m.uid().equals(node.uid()));
-        more.add(node);
-        replace(more);
-        return true;
+        withoutReplica.remove(node.peer());
+        return !contains(node.peer())
+                && replace(Stream.concat(
+                                members.stream().filter(member -> !member.uid().equals(node.uid())), Stream.of(node))
+                        .toList());
     }
 
-    /** Exactly these from now on; false if that changes nothing. */
+    /** Sets the members, and returns false if that changes nothing. */
     public boolean replace(List<NodeRef> named) {
-        if (named.equals(members)) {
-            return false;
-        }
+        boolean isChanged = !named.equals(members);
         members = List.copyOf(named);
-        dead.removeIf(peer -> !contains(peer));
-        return true;
+        withoutReplica.removeIf(peer -> !contains(peer));
+        return isChanged;
     }
 
-    /** Those that a committed configuration names, and who serves: it may have inherited an entry of before its time. False if that changes nothing. */
-    boolean adopt(Configuration configuration, NodeRef active) {
+    /**
+     * Takes the members of a committed configuration, and keeps the auctioneer, which may have inherited that entry.
+     */
+    boolean adopt(Configuration configuration, NodeRef auctioneer) {
         if (configuration == null || configuration.payload() == null || configuration.index() == 0) {
             return false;
         }
         List<NodeRef> named = new ArrayList<>(GroupMembers.parse(configuration.payload()));
-        if (active != null && named.stream().noneMatch(active::sameStart)) {
-            named.add(active);
+        if (auctioneer != null && named.stream().noneMatch(auctioneer::sameStart)) {
+            named.add(auctioneer);
         }
         return !named.isEmpty() && replace(named);
     }
 
-    /** False if it is no living member. */
-    boolean markDead(PeerId peer) {
-        return contains(peer) && dead.add(peer);
+    /** Records whether a member has any replica, and returns true if that is news. */
+    boolean setHasReplica(PeerId peer, boolean hasReplica) {
+        return hasReplica ? withoutReplica.remove(peer) : contains(peer) && withoutReplica.add(peer);
     }
 
-    boolean markAlive(PeerId peer) {
-        return dead.remove(peer);
+    void markLost(Acceptor replica) {
+        lostLogs.add(replica.logId());
     }
 
-    // ---------------------------------------------------------------- copies
-
-    /** That start is known ended (protocol.md section 5), and with it every copy it held. */
-    void markEnded(PeerId peer) {
-        ended.add(peer);
-    }
-
-    /** Its node said that it has no copy of this group. */
-    void markLost(Acceptor copy) {
-        lostLogs.add(copy.logId());
-    }
-
-    /** Its node has, after all, only now begun that very log: an assignment that came late. */
+    /** Takes a loss back, because a delayed assignment has only now created that log. */
     void markThere(long logId) {
         lostLogs.remove(logId);
     }
 
-    public boolean isLost(Acceptor copy) {
-        return ended.contains(copy.node().peer()) || lostLogs.contains(copy.logId());
+    public boolean isLost(Acceptor replica) {
+        return of(replica.node().peer()).isGone() || lostLogs.contains(replica.logId());
     }
 }

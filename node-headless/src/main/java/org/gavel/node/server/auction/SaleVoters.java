@@ -112,7 +112,7 @@ final class SaleVoters implements Staffing {
                             new Message.NeedMember(replica.auctionId(), log.epoch(), uids(wanted()), List.of()));
         }
         if (!isVoter(context.self()) && log.isDoneWithout(context.self())) {
-            election.handOver("the auctioneer is leaving the event");
+            election.start("the auctioneer is leaving the event");
         }
     }
 
@@ -120,7 +120,7 @@ final class SaleVoters implements Staffing {
         List<Uid> present = uids(wanted());
         return node.ringState().voters().stream()
                 .anyMatch(voter ->
-                        !present.contains(voter.uid()) && !context.watchlist().isDead(voter));
+                        !present.contains(voter.uid()) && !context.health().isDead(voter));
     }
 
     /** Returns the voters that have the log, whether or not they respond. */

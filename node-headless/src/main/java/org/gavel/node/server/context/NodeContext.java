@@ -1,6 +1,8 @@
 package org.gavel.node.server.context;
 
 import org.gavel.node.catalogue.store.StoreExecutor;
+import org.gavel.protocol.heartbeat.FailureDetector;
+import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
@@ -14,7 +16,7 @@ import org.gavel.protocol.monitor.TraceKind;
  *
  * @param database the way to the external catalogue, or null if the node has none
  */
-public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, Watchlist watchlist, StoreExecutor database) {
+public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database) {
     public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
             host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
@@ -39,5 +41,9 @@ public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links 
     /** Returns true if this node belongs to an event, in which only a person changes who votes (protocol.md section 8). */
     public boolean hasFixedVoters() {
         return settings.fixedVoters();
+    }
+
+    public PeerTable health() {
+        return detector.table();
     }
 }

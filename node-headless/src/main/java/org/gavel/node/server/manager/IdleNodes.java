@@ -53,7 +53,7 @@ final class IdleNodes {
 
     /** Returns the nodes that may join an auction. A suspected node may be as lost as the one that it would replace. */
     List<NodeRef> candidatesFor(DirectoryEntry auction) {
-        return free().stream().filter(n -> ring.state().mayJoin(n, auction) && !context.watchlist().isDoubted(n)).toList();
+        return free().stream().filter(n -> ring.state().mayJoin(n, auction) && !context.health().isSuspected(n)).toList();
     }
 
     private boolean hasRefused(NodeRef node) {

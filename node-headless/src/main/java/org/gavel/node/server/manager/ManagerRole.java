@@ -1,9 +1,11 @@
 package org.gavel.node.server.manager;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
@@ -49,7 +51,8 @@ public final class ManagerRole {
     private final Timers<Timer> timers;
     private final Map<Uid, Acceptor> learners = new LinkedHashMap<>();
     private final Map<Uid, Acceptor> ready = new LinkedHashMap<>();
-    private final Map<Uid, Member> gone = new LinkedHashMap<>();
+    /** The members that have lost the log with which the view lists them. */
+    private final Set<Member> withoutLog = new HashSet<>();
     private final Map<Uid, Message.JoinRequest> claims = new LinkedHashMap<>();
     private final TwinCheck twins;
     private final OtherRings otherRings;
@@ -104,16 +107,15 @@ public final class ManagerRole {
         betterBeats = 0;
         learners.clear();
         ready.clear();
-        gone.clear();
+        withoutLog.clear();
         RingView view = ring.view();
         if (view == null) {
             Member self = new Member(context.self(), ring.logId());
             ring.group().reconfigure(List.of(self.acceptor()),
                 RingState.payload(RingView.founding(ring.foundation(), ring.group().epoch(), List.of(self), self.uid())));
         } else {
-            view.members().stream().filter(m -> ring.isDead(m.uid()) && mayEvict(m.node())).forEach(m -> gone.put(m.uid(), m));
             if (!ring.hasThisNode()) { // left out, or counted with a copy that it lost before the others could take it in anew
-                view.member(context.self().uid()).ifPresent(m -> gone.put(m.uid(), m));
+                view.member(context.self().uid()).ifPresent(withoutLog::add);
                 ready.put(context.self().uid(), new Acceptor(context.self(), ring.logId()));
             }
             changeView();
@@ -124,9 +126,11 @@ public final class ManagerRole {
         desk.start();
     }
 
-    /** A silent member of an event keeps its vote. */
-    private boolean mayEvict(NodeRef dead) {
-        return !context.hasFixedVoters() || ring.isKnownEnded(dead);
+    /** A silent member of an event keeps its vote, and a verdict that this node has reached alone evicts nobody (protocol.md section 5, rule 9). */
+    private boolean isEvicted(Member member) {
+        NodeRef node = member.node();
+        boolean isAgreed = context.health().isDead(node) && (context.health().hasCrashed(node) || ring.group().isQuorumWith(context.health().witnesses(node)));
+        return withoutLog.contains(member) || isAgreed && (!context.hasFixedVoters() || ring.isKnownEnded(node));
     }
 
     /** Returns the members that an event lets go. A manager that is one of them leaves this to its successor. */
@@ -164,7 +168,7 @@ public final class ManagerRole {
         }
         NodeRef older = member == null || known ? null : member.node();
         if (known) {
-            gone.put(node.uid(), member); // the same start, but it has dropped its log: its place is free, it joins anew
+            withoutLog.add(member); // the same start, but it has dropped its log: its place is free, it joins anew
         }
         boolean ownTwin = older != null && context.isSelf(older); // who asks itself whether it lives may lose the answer, and would put itself out
         if (ownTwin || older != null && older.incarnation() > node.incarnation()) {
@@ -236,16 +240,11 @@ public final class ManagerRole {
     }
 
     public void onDead(NodeRef node) {
-        learners.remove(node.uid());
-        ready.remove(node.uid());
-        if (serving && ring.isMember(node.peer()) && mayEvict(node)) {
-            gone.put(node.uid(), ring.view().member(node.uid()).orElseThrow());
+        learners.values().removeIf(learner -> learner.node().sameStart(node));
+        ready.values().removeIf(learner -> learner.node().sameStart(node));
+        if (serving) {
             timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
         }
-    }
-
-    public void onAlive(NodeRef node) {
-        gone.remove(node.uid());
     }
 
     /** A learner that died or never answered is forgotten; it will ask again. */
@@ -271,7 +270,7 @@ public final class ManagerRole {
 
     /** Returns true if members have to be added or removed, or if the view is still that of an earlier epoch. */
     private boolean isViewOutdated() {
-        return serving && ring.view() != null && (!ready.isEmpty() || !gone.isEmpty() || !leaving().isEmpty() || ring.view().id().epoch() != ring.group().epoch());
+        return serving && ring.view() != null && (!ready.isEmpty() || ring.view().members().stream().anyMatch(this::isEvicted) || !leaving().isEmpty() || ring.view().id().epoch() != ring.group().epoch());
     }
 
     /**
@@ -281,6 +280,9 @@ public final class ManagerRole {
     private void changeView() {
         dropUnwantedJoiners();
         if (!isViewOutdated()) {
+            if (serving && !context.hasFixedVoters() && ring.view() != null && ring.view().nodes().stream().anyMatch(context.health()::isDead)) {
+                timers.set(Timer.VIEW, VIEW_BATCH_MS); // More witnesses may agree.
+            }
             return;
         }
         List<Acceptor> members = nextView().acceptors();
@@ -302,7 +304,7 @@ public final class ManagerRole {
         List<Member> members = new ArrayList<>();
         List<NodeRef> leaving = leaving();
         for (Member member : view.members()) {
-            if (!member.equals(gone.get(member.uid())) && !leaving.contains(member.node())) {
+            if (!isEvicted(member) && !leaving.contains(member.node())) {
                 members.add(member);
             }
         }
@@ -338,14 +340,12 @@ public final class ManagerRole {
     /** A view was installed: what it settled is no longer to do. */
     public void onView(RingView view) {
         ready.keySet().removeIf(view::contains);
-        gone.values().removeIf(m -> !view.members().contains(m));
+        withoutLog.retainAll(view.members());
         desk.onView();
         if (!serving) {
             return;
         }
-        if (isViewOutdated()) {
-            timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
-        }
+        timers.setIfIdle(Timer.VIEW, VIEW_BATCH_MS);
         if (!ring.state().hasCatalogue()) {
             RingCommand first = context.database() == null ? new RingCommand.Catalogue(items) : new RingCommand.Connect();
             ring.group().propose(first.toBytes(), 0);
@@ -390,7 +390,7 @@ public final class ManagerRole {
     private void watchForBetterOne() {
         boolean busy = ring.state().auctionOf(context.self().uid()).isPresent();
         boolean better = ring.view().nodes().stream().filter(n -> !context.isSelf(n) && !ring.isDead(n.uid()) && ring.state().auctionOf(n.uid()).isEmpty())
-            .filter(n -> !context.watchlist().isDoubted(n))
+            .filter(n -> !context.health().isSuspected(n))
             .anyMatch(n -> busy || n.uid().compareTo(context.self().uid()) > 0);
         betterBeats = better && !ring.isPaused() ? betterBeats + 1 : 0;
         if (betterBeats >= BETTER_BEATS && !draining && context.host().nowMs() - lastYieldMs >= YIELD_PERIOD_MS) {

@@ -1,219 +1,249 @@
 package org.gavel.node.server.membership;
 
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionListener;
 import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
-import org.gavel.protocol.heartbeat.HeartbeatSettings;
-import org.gavel.protocol.heartbeat.HintKind;
-import org.gavel.protocol.host.Timers;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Elects the leader of a replicated group by running LCR around its members (protocol.md section 6). LCR only nominates
- * a candidate; the promises of section 7 make it the leader. The election is repeated until a leader serves.
+ * Knows who leads a replicated group, and elects a leader whenever it has none (protocol.md section 6). A pre-vote
+ * allows the election, LCR nominates a candidate, and the promises of section 7 make it the leader. A subclass says
+ * only who the members and candidates are.
  */
 public abstract class LeaderElection {
-    private enum Timer {
-        RETRY
-    }
-
-    /** A leader that has not acted as one for this many heartbeats is no longer regarded as the leader. */
-    private static final int SILENT_BEATS = 3;
+    /** After this many failed elections in a row, nodes that should rather not lead are candidates too. */
+    private static final int FAILURES_MAX = 2;
 
     private final NodeContext context;
     private final ReplicatedGroup group;
+    private final String office;
+    private final PeerHealth health;
+    private final Runnable onLeaderLost;
     private final LcrElection lcr;
-    private final Timers<Timer> timers;
-    private final HeartbeatSettings.Retry retry;
-    private final QuorumProbe quorum;
-    private final QuorumProbe restartQuorum;
-    private final ElectionConsent consent;
+    private final PreVote preVote;
+    private Uid leader = Uid.NOBODY;
     private long lastLedMs;
-    /** Null unless this node alone has presumed the current leader dead. */
-    private PreVote preVote;
 
-    /**
-     * Creates the election.
-     *
-     * @param number the group's number on the wire
-     * @param retry the wait after which an election that produced no leader is repeated
-     */
+    /** The members of a view in ring order, and those that may win. */
+    public record Ballot(ViewId view, List<NodeRef> members, Predicate<NodeRef> isCandidate) {}
+
+    /** Creates the election of the group that has this number on the wire. */
     @SuppressWarnings("this-escape") // Timers and messages arrive on the same thread, after construction.
     protected LeaderElection(
-            NodeContext context, ReplicatedGroup group, long number, Links links, HeartbeatSettings.Retry retry) {
+            NodeContext context,
+            ReplicatedGroup group,
+            long number,
+            Links links,
+            PeerHealth health,
+            Runnable onLeaderLost) {
         this.context = context;
         this.group = group;
-        this.retry = retry;
-        timers = new Timers<>(context.host(), timer -> onRetryDue());
-        quorum = new QuorumProbe(context, group);
-        restartQuorum = new QuorumProbe(context, group);
-        ElectionSettings settings = ElectionSettings.of(context.settings().timeouts());
-        lcr = new LcrElection(number, context.self(), context.host(), links, new Nominations(), settings);
-        consent = new ElectionConsent(context, group, lcr, (to, message) -> links.sendUnreliable(to, number, message));
+        this.health = health;
+        this.onLeaderLost = onLeaderLost;
+        office = number == Links.RING_GROUP ? "manager" : "auctioneer";
+        lcr = new LcrElection(
+                number,
+                context.self(),
+                context.host(),
+                links,
+                new Nominations(),
+                ElectionSettings.of(context.settings().timeouts()));
+        preVote = new PreVote(context, group, this, (to, message) -> links.sendUnreliable(to, number, message));
     }
 
-    /** Called when no leader has emerged in time. */
-    public abstract void retry();
+    /**
+     * Returns who takes part, or null while this node does not know.
+     *
+     * @param isLastResort whether the preferred candidates have failed to elect a leader
+     */
+    protected abstract Ballot ballot(boolean isLastResort);
 
-    private void onRetryDue() {
-        if (context.hasFixedVoters()) {
-            retry();
-            return;
-        }
-        scheduleRetry();
-        quorum.ifQuorumAnswers(() -> {
-            timers.cancel(Timer.RETRY);
-            retry();
-        });
-    }
+    /** Returns the member with this node ID, or null. */
+    protected abstract NodeRef member(Uid uid);
 
-    public final NodeContext context() {
+    /** Called with the view that another member has named. */
+    protected abstract void onViewSeen(NodeRef sender, ViewId view);
+
+    protected final NodeContext context() {
         return context;
-    }
-
-    public final LcrElection lcr() {
-        return lcr;
     }
 
     public final ElectionStatus status() {
         return lcr.status();
     }
 
+    /** Returns the leader as far as this node knows, or null. */
+    public final NodeRef leader() {
+        return leader.equals(context.self().uid()) ? context.self() : member(leader);
+    }
+
+    public final boolean isLedBy(NodeRef node) {
+        NodeRef current = leader();
+        return current != null && current.sameStart(node);
+    }
+
+    /** Returns true if this node has a quorum of promises. */
+    final boolean isLeading() {
+        return group.leader().equals(context.self().uid());
+    }
+
+    /** Returns true if the leader has acted as one within three heartbeats. */
+    public final boolean hasRecentLeader() {
+        return context.host().nowMs() - lastLedMs
+                <= context.settings().timeouts().silenceMs();
+    }
+
+    // ---------------------------------------------------------------- starting an election
+
+    /** Makes the tokens travel around the current members. */
+    public final void installRing() {
+        Ballot ballot = ballot(lcr.failures() >= FAILURES_MAX);
+        if (ballot != null) {
+            lcr.installRing(
+                    ballot.view(),
+                    ballot.members(),
+                    ballot.members().stream()
+                            .filter(ballot.isCandidate())
+                            .map(NodeRef::uid)
+                            .collect(Collectors.toSet()));
+        }
+    }
+
+    /** Gives the others time to name a leader or to start an election, before this node starts one. */
+    public final void awaitLeader() {
+        installRing();
+        if (leader() == null) {
+            lcr.awaitLeader();
+        }
+    }
+
     /**
-     * Starts an election with an epoch above all known ones. A member may have promised a higher epoch to itself while
-     * it was not an acceptor, and would otherwise depose every leader at its first append.
+     * Gives up the leader, if there is one, and starts an election if this node is a candidate. An election that is
+     * running goes on, because a higher epoch would only depose its winner.
      */
-    public final void begin(String reason) {
-        if (context.hasFixedVoters()) {
-            beginWithConsent(reason);
-        } else if (preVote == null || !preVote.holdsBack(reason)) {
-            lcr.start(group.highestEpoch() + 1, reason);
+    public final void elect(String reason) {
+        boolean hadLeader = !leader.isNobody();
+        leader = Uid.NOBODY;
+        awaitLeader();
+        if (hadLeader) {
+            preVote.onLeaderLost();
+            onLeaderLost.run();
         }
-        scheduleRetry();
-    }
-
-    /** An election that is running repeats itself if it fails. */
-    private void beginWithConsent(String reason) {
-        if (consent.isWaiting()) {
-            consent.startIfGranted();
-        } else if (!lcr.isRunning()) {
-            consent.request(() -> beginUnlessRunning(reason));
+        if (preVote.isWaiting()) {
+            preVote.passIfGranted();
+        } else if (!lcr.isRunning() && status().candidate()) {
+            preVote.request(() -> start(reason));
         }
     }
 
-    /** Starts an election without asking anyone, which a leader may do in order to step down. */
-    public final void beginUnlessRunning(String reason) {
+    /** Starts an election without a pre-vote, which a leader may do in order to step down. */
+    public final void start(String reason) {
+        installRing();
         if (!lcr.isRunning()) {
             lcr.start(group.highestEpoch() + 1, reason);
         }
     }
 
-    /** Answers another voter's request for an election, given the leader that this node believes in, or null. */
-    public final void onPreVote(NodeRef sender, Message.PreVote question, NodeRef leader) {
-        consent.onQuestion(sender, question, leader);
-    }
-
-    public final void onPreVoteReply(NodeRef sender, Message.PreVoteReply reply) {
-        consent.onReply(sender, reply);
-    }
-
-    public final void scheduleRetry() {
-        timers.set(Timer.RETRY, waitMs());
-    }
-
-    public final void scheduleRetryIfIdle() {
-        timers.setIfIdle(Timer.RETRY, waitMs());
-    }
-
-    public final boolean isRetryScheduled() {
-        return timers.isRunning(Timer.RETRY);
-    }
-
-    private long waitMs() {
-        return retry.delayMs()
-                + context.watchlist().graceMs()
-                + Math.floorMod(context.host().random(), retry.jitterMs());
-    }
-
-    /** Ends the election because a leader serves, which may be another node. */
-    public void concluded(long epoch) {
-        timers.cancelAll();
-        cancelProbes();
-        lcr.concluded(epoch);
-        lastLedMs = context.host().nowMs();
-    }
-
-    /**
-     * Handles a heartbeat from the presumed leader, and returns true if that node has stopped leading. After a power
-     * cut a former leader answers every probe although it no longer leads. If its disk lacks the latest configuration,
-     * the others ignore its election tokens too.
-     */
-    public final boolean hasLeaderStoppedLeading(Message.Heartbeat beat) {
-        if (!beat.members().isEmpty()) {
-            lastLedMs = context.host().nowMs();
-        }
-        return !hasRecentLeader(); // Before the timeout, the heartbeat may be a delayed one from before its election.
-    }
-
-    public final boolean hasRecentLeader() {
-        return context.host().nowMs() - lastLedMs
-                <= SILENT_BEATS * context.settings().heartbeatMs();
-    }
-
-    public final void dead(Uid uid) {
-        if (!context.hasFixedVoters() && preVote == null && uid.equals(group.leader())) {
-            context.watchlist()
-                    .presumedDeadAlone(uid, group::isQuorumWith)
-                    .ifPresent(leader -> preVote = new PreVote(context, group, leader, new PreVoteOutcomes()));
-        }
-        lcr.dead(uid);
-    }
-
-    public final void alive(Uid uid) {
-        lcr.alive(uid);
-        consent.onAlive(uid);
-    }
-
     public final void stop() {
-        timers.cancelAll();
-        cancelProbes();
+        preVote.cancel();
         lcr.stop();
     }
 
-    private void cancelProbes() {
-        quorum.cancel();
-        restartQuorum.cancel();
-        consent.cancel();
-        if (preVote != null) {
-            preVote.stop();
-            preVote = null;
+    // ---------------------------------------------------------------- events
+
+    /** Ends the election. A new leader may inherit a view without itself, and counts only once it is a member. */
+    public void onLeader(long epoch, Uid uid) {
+        leader = uid;
+        lastLedMs = context.host().nowMs();
+        preVote.cancel();
+        lcr.concluded(epoch);
+        awaitLeader();
+    }
+
+    /** Handles the end of this node's own epoch, or of its attempt at one. */
+    public final void onOwnEpochEnded() {
+        if (leader.equals(context.self().uid())) {
+            leader = Uid.NOBODY;
+        }
+        awaitLeader();
+    }
+
+    /**
+     * Handles a member that the table now lists as dead.
+     *
+     * @param what the rest of a sentence about that member
+     */
+    public final void onAbsent(NodeRef member, String what) {
+        lcr.dead(member.uid());
+        if (isLedBy(member)) {
+            elect(member + " " + what);
+        } else if (leader.isNobody()) {
+            elect("there is no " + office + ", and " + member + " " + what);
         }
     }
 
-    public void onMessage(PeerId from, Message message) {
-        lcr.onMessage(from, message);
+    public final void onAlive(NodeRef member) {
+        lcr.alive(member.uid());
+        if (preVote.isWaiting() && preVote.voters().stream().anyMatch(member::sameStart)) {
+            preVote.ask(member);
+        }
     }
 
-    /** An election that another member has started in the meantime takes precedence over either outcome. */
-    private final class PreVoteOutcomes implements PreVote.Listener {
-        @Override
-        public void onPassed(String reason) {
-            if (!lcr.isRunning()) {
-                begin(reason);
+    /** Notices a leader whose first append arrived after its verdict, and which has answered no probe since. */
+    public final void beat() {
+        NodeRef current = leader();
+        if (current != null && health.isDead(current)) {
+            elect(current + " is dead: it was declared dead earlier");
+        }
+    }
+
+    /**
+     * After a power cut, a former leader answers every probe, but its heartbeats list no members. One such heartbeat
+     * may be a delayed one from before its election.
+     */
+    public final void onHeartbeat(NodeRef sender, Message.Heartbeat beat) {
+        if (leader() == null) {
+            onViewSeen(sender, beat.view());
+        } else if (isLedBy(sender) && !beat.members().isEmpty()) {
+            lastLedMs = context.host().nowMs();
+        } else if (isLedBy(sender) && !hasRecentLeader()) {
+            elect(sender + " is no longer the " + office);
+        }
+    }
+
+    /** Handles the messages of pre-votes and of LCR. */
+    public final void onMessage(NodeRef sender, Message message) {
+        if (message instanceof Message.PreVote question) {
+            if (isLedBy(sender) && question.epoch() >= group.epoch()) {
+                elect(sender + " is no longer the " + office);
             }
-        }
-
-        @Override
-        public void onLeaderAnswered() {
-            if (!lcr.isRunning()) {
-                group.followAgain();
+            onViewSeen(sender, question.view());
+            preVote.onQuestion(sender, question);
+        } else if (message instanceof Message.PreVoteReply reply) {
+            preVote.onReply(sender, reply);
+        } else {
+            if (message instanceof Message.Token token) {
+                onViewSeen(sender, token.view());
+                installRing();
+            } else if (message instanceof Message.ElectionStale stale) {
+                onViewSeen(sender, stale.view());
+            }
+            boolean wasRunning = lcr.isRunning();
+            lcr.onMessage(sender.peer(), message);
+            if (!wasRunning && lcr.isRunning()) {
+                preVote.cancel();
             }
         }
     }
@@ -225,8 +255,8 @@ public abstract class LeaderElection {
         }
 
         @Override
-        public void onElected(long epoch, Uid elected) {
-            scheduleRetry();
+        public PeerHealth health() {
+            return health;
         }
 
         @Override
@@ -236,26 +266,24 @@ public abstract class LeaderElection {
 
         @Override
         public long graceMs() {
-            return context.watchlist().graceMs();
+            return context.detector().graceMs();
         }
 
         @Override
-        public void beforeRetry(Runnable retryElection) {
-            if (context.hasFixedVoters()) {
-                consent.request(retryElection);
-            } else {
-                restartQuorum.ifQuorumAnswers(retryElection);
+        public void beforeRetry(Runnable retry) {
+            if (group.isServing() || !lcr.isRunning() && leader() != null) {
+                stop();
+            } else if (lcr.isRunning() || !preVote.isWaiting()) {
+                preVote.request(() -> {
+                    installRing();
+                    retry.run();
+                });
             }
         }
 
         @Override
         public void onSkipped(NodeRef successor) {
-            context.watchlist().doubt(successor, HintKind.TOKEN_UNACKNOWLEDGED);
-        }
-
-        @Override
-        public void onNoResult(long epoch) {
-            scheduleRetryIfIdle();
+            context.detector().hint(successor.peer(), FailureCause.TOKEN_UNACKNOWLEDGED);
         }
     }
 }

@@ -1,95 +1,29 @@
 package org.gavel.node.server.membership;
 
-import java.util.LinkedHashSet;
-import java.util.Set;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 
-/** Elects the ring's manager among the members of the view. */
+/** Says who takes part in the election of a ring's manager. */
 public final class ManagerElection extends LeaderElection {
-    /** After this many timeouts without a manager, every member becomes a candidate. */
-    private static final int MAX_TIMEOUTS = 2;
-
     private final RingGroup ring;
-    /** The number of consecutive timeouts without a manager. */
-    private int timeouts;
+    private NodeRef ahead;
+    private ViewId viewAhead = ViewId.NONE;
 
     ManagerElection(NodeContext context, RingGroup ring) {
-        super(
-                context,
-                ring.group(),
-                Links.RING_GROUP,
-                ring.links(),
-                context.settings().timeouts().managerRetry());
+        super(context, ring.group(), Links.RING_GROUP, ring.links(), context.health(), () -> {});
         this.ring = ring;
     }
 
-    /** Starts an election if this node is a candidate. */
-    void start(String reason) {
-        installRing();
-        if (candidates().contains(context().self().uid())) {
-            begin(reason);
-        } else {
-            scheduleRetryIfIdle(); // The candidates might never start the election.
-        }
-    }
-
-    /** Starts an election after a death, unless one is running: a higher epoch would only depose its winner. */
-    void startAfterDeath(String reason) {
-        installRing();
-        if (lcr().isRunning()) {
-            scheduleRetryIfIdle();
-        } else {
-            start(reason);
-        }
-    }
-
-    /**
-     * Starts the election with which the manager steps down, even if it serves an auction and so is not a candidate.
-     */
-    void handOver(String reason) {
-        installRing();
-        if (context().hasFixedVoters()) {
-            beginUnlessRunning(reason);
-        } else {
-            begin(reason);
-        }
-    }
-
+    /** The idle nodes may have bootstrapped another ring during a partition, and then answer probes but no token. */
     @Override
-    public void retry() {
-        if (ring.leader() == null && !ring.isManager() && ring.view() != null) {
-            timeouts++;
-            ring.electAgain("there is still no manager");
-        }
-    }
-
-    @Override
-    public void concluded(long epoch) {
-        timeouts = 0;
-        super.concluded(epoch);
-    }
-
-    /**
-     * Returns the candidates: the idle nodes, including an idle former manager (protocol.md section 6). All members are
-     * candidates if no idle node is alive, or if the idle nodes do not take part. That happens when they bootstrapped
-     * another ring during a partition: they answer every probe but ignore this ring's tokens.
-     */
-    private Set<Uid> candidates() {
-        Set<Uid> all = new LinkedHashSet<>();
-        Set<Uid> idle = new LinkedHashSet<>();
-        for (NodeRef node : ring.view().nodes()) {
-            if (!ring.isDead(node.uid())) {
-                all.add(node.uid());
-                if (isPreferred(node)) {
-                    idle.add(node.uid());
-                }
-            }
-        }
-        return idle.isEmpty() || timeouts >= MAX_TIMEOUTS ? all : idle;
+    protected Ballot ballot(boolean isLastResort) {
+        RingView view = ring.view();
+        return view == null ? null : new Ballot(view.id(), view.nodes(), node -> isLastResort || isPreferred(node));
     }
 
     /** An event has no idle nodes, and prefers those that are not about to lose their votes. */
@@ -99,10 +33,25 @@ public final class ManagerElection extends LeaderElection {
                 : ring.state().auctionOf(node.uid()).isEmpty();
     }
 
-    /** Makes election tokens travel around the installed view, skipping its dead members. */
-    void installRing() {
-        RingView view = ring.view();
-        lcr().installRing(view.id(), view.nodes(), candidates());
-        view.uids().stream().filter(ring::isDead).forEach(this::dead);
+    @Override
+    protected NodeRef member(Uid uid) {
+        return ring.state().view().member(uid).map(Member::node).orElse(null);
+    }
+
+    @Override
+    protected void onViewSeen(NodeRef sender, ViewId view) {
+        if (isAhead(view)) {
+            ahead = sender;
+            viewAhead = view;
+        }
+    }
+
+    /** Returns a member that knows a later view of this ring, or null. */
+    public NodeRef ahead() {
+        return isAhead(viewAhead) ? ahead : null;
+    }
+
+    private boolean isAhead(ViewId view) {
+        return ring.view() != null && view.isNewerThan(ring.view().id());
     }
 }

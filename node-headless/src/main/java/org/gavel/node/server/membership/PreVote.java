@@ -1,107 +1,175 @@
 package org.gavel.node.server.membership;
 
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.election.ElectionStatus;
+import org.gavel.protocol.heartbeat.Poll;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Message;
 
 /**
- * Holds back an election against a leader that only this node has presumed dead, because this node may be the one that
- * is cut off (protocol.md section 5). It probes the leader and the acceptors until the leader or a quorum answers.
+ * Lets a node start an election only if a quorum lacks a leader too (protocol.md section 5, rule 8). A node that wakes,
+ * restarts or is cut off therefore deposes nobody, however slow it is.
  */
 final class PreVote {
-    /** The outcomes of a pre-vote. */
-    interface Listener {
-        /** The election may begin. */
-        void onPassed(String reason);
-
-        /** The leader has answered, so the verdict was wrong. */
-        void onLeaderAnswered();
-    }
-
     private enum Timer {
         ROUND
     }
 
-    private static final int ROUNDS_PER_HEARTBEAT = 16;
-    private static final long MIN_ROUND_MS = 20;
-    /** After this many rounds without a quorum, the group is reported as paused, and the rounds become longer. */
-    private static final int QUICK_ROUNDS = 4;
+    /** The pause between two rounds starts at this fraction of a heartbeat, and doubles up to a whole one. */
+    private static final int FIRST_ROUNDS_PER_HEARTBEAT = 16;
 
     private final NodeContext context;
     private final ReplicatedGroup group;
-    private final NodeRef leader;
-    private final Listener listener;
+    private final LeaderElection election;
+    private final BiConsumer<NodeRef, Message> send;
     private final Timers<Timer> timers;
     private final Set<PeerId> answered = new HashSet<>();
-    private String reason;
-    private int rounds;
-    private boolean hadQuorum;
-    private boolean over;
 
-    PreVote(NodeContext context, ReplicatedGroup group, NodeRef leader, Listener listener) {
+    /** The questions that this node has refused because it had a leader. */
+    private final Map<NodeRef, Message.PreVote> refused = BoundedCollections.map(RingView.MEMBERS_MAX);
+
+    /** Null unless an election is waiting. */
+    private Poll poll;
+
+    private Runnable waiting;
+    private long nonce;
+    private long pauseMs;
+    private boolean reportedPause;
+
+    PreVote(NodeContext context, ReplicatedGroup group, LeaderElection election, BiConsumer<NodeRef, Message> send) {
         this.context = context;
         this.group = group;
-        this.leader = leader;
-        this.listener = listener;
-        timers = new Timers<>(context.host(), timer -> endRound());
+        this.election = election;
+        this.send = send;
+        timers = new Timers<>(context.host(), timer -> beginRound());
     }
 
-    /** Returns true if the election must wait. The first such call starts the probes. */
-    boolean holdsBack(String electionReason) {
-        if (!isNeeded()) {
-            stop();
-        } else if (reason == null) {
-            reason = electionReason;
+    /** Runs the action once a quorum agrees. It takes the place of one that is waiting. */
+    void request(Runnable action) {
+        waiting = action;
+        if (poll == null) {
+            poll = new Poll(this::ask);
+            nonce = context.randomId();
+            reportedPause = false;
+            pauseMs = 0;
+            answered.clear();
             beginRound();
+        } else {
+            passIfGranted();
         }
-        return !over;
     }
 
-    void stop() {
-        over = true;
+    boolean isWaiting() {
+        return poll != null;
+    }
+
+    void cancel() {
+        poll = null;
         timers.cancelAll();
     }
 
-    /** A promise to another candidate ends the leader's epoch here, and a node that is a quorum needs no answers. */
-    private boolean isNeeded() {
-        return !over && group.leader().equals(leader.uid()) && !group.isQuorumWith(Set.of());
+    /** Asks a node at once if an election is waiting. */
+    void ask(NodeRef node) {
+        if (isWaiting()) {
+            send.accept(
+                    node, new Message.PreVote(nonce, election.status().view(), group.highestEpoch(), group.logId()));
+        }
     }
 
     private void beginRound() {
-        context.watchlist().probe(leader, this::onLeaderAnswered);
-        group.configurations().stream()
-                .flatMap(configuration -> configuration.acceptors().stream())
-                .map(acceptor -> acceptor.node())
-                .filter(node -> !context.isSelf(node) && !node.sameStart(leader))
-                .distinct()
-                .forEach(node -> context.watchlist().probe(node, () -> answered.add(node.peer())));
-        long roundMs = Math.max(MIN_ROUND_MS, context.settings().heartbeatMs() / ROUNDS_PER_HEARTBEAT);
-        timers.set(Timer.ROUND, rounds < QUICK_ROUNDS || hadQuorum ? roundMs : QUICK_ROUNDS * roundMs);
-    }
-
-    /** The leader gets one more round after a quorum has answered, because the network may only just have healed. */
-    private void endRound() {
-        if (hadQuorum || !isNeeded()) {
-            stop();
-            listener.onPassed(reason);
+        if (passIfGranted()) {
             return;
         }
-        hadQuorum = group.isQuorumWith(answered);
-        rounds++;
-        beginRound();
-        if (rounds == QUICK_ROUNDS && !hadQuorum) {
+        poll.beginRound(voters());
+        long heartbeatMs = context.settings().heartbeatMs();
+        pauseMs = Math.min(heartbeatMs, Math.max(2 * pauseMs, 1 + heartbeatMs / FIRST_ROUNDS_PER_HEARTBEAT));
+        timers.set(Timer.ROUND, pauseMs + context.detector().graceMs());
+        if (pauseMs > heartbeatMs / 4 && !reportedPause && !election.isLeading() && !group.isQuorumWith(answered)) {
+            reportedPause = true;
             group.declineTakeOver("no majority of the acceptors answers, so no election is started");
         }
     }
 
-    private void onLeaderAnswered() {
-        if (isNeeded()) {
-            stop();
-            listener.onLeaderAnswered();
+    /** Returns the other acceptors and the last leader, which may not be one of them. */
+    List<NodeRef> voters() {
+        Stream<NodeRef> acceptors = group.configurations().stream()
+                .flatMap(configuration -> configuration.acceptors().stream())
+                .map(Acceptor::node);
+        return Stream.concat(Stream.ofNullable(election.member(group.leader())), acceptors)
+                .filter(node -> !context.isSelf(node))
+                .distinct()
+                .toList();
+    }
+
+    /** Runs the waiting action if it has its quorum, which a confirmed death or an operator may have made smaller. */
+    boolean passIfGranted() {
+        if (!isWaiting() || !group.isQuorumWith(poll.agreeing())) {
+            return false;
+        }
+        cancel();
+        waiting.run();
+        return true;
+    }
+
+    /** Tokens do not pass between different views, so a candidate with a newer view refuses, and asks in turn. */
+    void onQuestion(NodeRef asker, Message.PreVote question) {
+        NodeRef leader = election.leader();
+        boolean leads = election.isLeading();
+        boolean follows = leader != null && !context.isSelf(leader);
+        if (leads) {
+            group.peerUp(asker);
+        } else if (follows) {
+            refused.put(asker, question);
+            context.detector().hint(leader.peer(), FailureCause.ELECTION_REQUESTED);
+        }
+        ElectionStatus own = election.status();
+        boolean isAhead = own.candidate() && own.view().isNewerThan(question.view());
+        send.accept(
+                asker,
+                new Message.PreVoteReply(
+                        question.nonce(), !leads && !follows && !isAhead, leads ? group.epoch() : 0, group.logId()));
+        if (isAhead) {
+            ask(asker);
+        }
+    }
+
+    /** Answers the nodes that noticed the leader's failure first, so that they need not wait for their next round. */
+    void onLeaderLost() {
+        Map<NodeRef, Message.PreVote> questions = new LinkedHashMap<>(refused);
+        refused.clear();
+        questions.forEach((asker, question) -> {
+            if (question.epoch() >= group.epoch()) {
+                onQuestion(asker, question);
+            }
+        });
+    }
+
+    void onReply(NodeRef voter, Message.PreVoteReply reply) {
+        if (!isWaiting() || reply.nonce() != nonce) {
+            return;
+        }
+        answered.add(voter.peer());
+        poll.onAnswer(voter.peer(), reply.granted());
+        if (reply.ledEpoch() == group.epoch() && voter.uid().equals(group.leader())) {
+            election.stop();
+            context.detector().answered(voter.peer());
+            group.followAgain();
+        } else {
+            passIfGranted();
         }
     }
 }

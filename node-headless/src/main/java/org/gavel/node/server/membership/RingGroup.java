@@ -1,8 +1,6 @@
 package org.gavel.node.server.membership;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.gavel.node.server.context.NodeContext;
@@ -11,6 +9,9 @@ import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupSettings;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -20,6 +21,7 @@ import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -58,12 +60,7 @@ public final class RingGroup {
     private final ReplicatedGroup group;
     private final ManagerElection election;
     private final LostCopies lostCopies;
-    private final Map<PeerId, NodeRef> dead = new LinkedHashMap<>();
     private ViewId installed = ViewId.NONE;
-    /** A member that spoke of a later view than this one knew, and that view. */
-    private NodeRef ahead;
-    private ViewId viewAhead = ViewId.NONE;
-    private Uid leader = Uid.NOBODY;
     /** Why it stands still; empty while it does not. */
     private String pausedSentence = "";
 
@@ -84,7 +81,7 @@ public final class RingGroup {
     public void resume() {
         group.resume();
         installView(); // that of a snapshot with nothing behind it
-        election.scheduleRetry();
+        election.awaitLeader();
     }
 
     /** The random number of the ring's foundation, its group number on the wire. */
@@ -124,11 +121,7 @@ public final class RingGroup {
 
     /** The INM that this node believes in, or null during an election. */
     public NodeRef leader() {
-        if (leader.equals(context.self().uid())) {
-            return context.self();
-        }
-        RingView view = view();
-        return view == null ? null : view.member(leader).map(Member::node).orElse(null);
+        return election.leader();
     }
 
     public boolean isManager() {
@@ -170,12 +163,12 @@ public final class RingGroup {
 
     /** One that was dead when it left the view, if it is still remembered. */
     public Optional<NodeRef> deadOutside(PeerId peer) {
-        return isMember(peer) ? Optional.empty() : Optional.ofNullable(dead.get(peer));
+        return isMember(peer) ? Optional.empty() : context.health().death(peer).map(Death::node);
     }
 
     public boolean isDead(Uid uid) {
         RingView view = view();
-        return view != null && !dead.isEmpty() && view.member(uid).filter(m -> dead.containsKey(m.node().peer())).isPresent();
+        return view != null && view.member(uid).filter(m -> context.health().isDead(m.node())).isPresent();
     }
 
     /**
@@ -185,7 +178,7 @@ public final class RingGroup {
     public boolean isKnownEnded(NodeRef node) {
         RingView view = view();
         NodeRef later = view == null ? null : view.member(node.uid()).map(Member::node).filter(m -> m.incarnation() > node.incarnation()).orElse(null);
-        return group.isKnownEnded(node) || later != null && (node.isFollowedBy(later) || context.host().hasEnded(node.process()));
+        return context.health().of(node.peer()).isGone() || later != null && (node.isFollowedBy(later) || context.host().hasEnded(node.process()));
     }
 
     public void close() {
@@ -196,40 +189,33 @@ public final class RingGroup {
     // ---------------------------------------------------------------- failures and elections
 
     /** A member is dead. Whoever may become INM starts the election when it was the INM. */
-    public void onDead(NodeRef node, boolean knownEnded, String why) {
-        RingView view = view();
-        if (view == null || !view.contains(node.peer())) {
+    public void onDead(Death death) {
+        NodeRef node = death.node();
+        if (view() == null) {
             return;
         }
-        dead.put(node.peer(), node);
-        election.dead(node.uid());
-        if (knownEnded) {
+        if (context.health().of(node.peer()) == Health.CONFIRMED_DEAD) {
             group.ended(node);
         }
         group.peerDown(node);
-        if (leader.equals(node.uid())) {
-            leader = Uid.NOBODY;
-            election.startAfterDeath(node + " is dead: " + why);
-        } else if (leader.isNobody()) {
-            election.startAfterDeath("there is no manager, and " + node + " is dead");
+        if (isMember(node.peer())) {
+            election.onAbsent(node, "is dead: " + death.reason());
         }
     }
 
     /** A member says that it has no copy of this ring any more, as after it left with another one: it leads nobody here. */
     public void onNoCopy(NodeRef node) {
-        if (leader.equals(node.uid())) {
-            electAgain(node + " has no replica of the ring's log");
+        if (election.isLedBy(node)) {
+            election.elect(node + " has no replica of the ring's log");
         }
     }
 
     /** The operator's word: it leaves every count, and what only it held is given up. */
     public void forget(NodeRef node) {
-        dead.put(node.peer(), node);
-        election.dead(node.uid());
+        context.detector().declare(node, Health.FORGOTTEN, FailureCause.FORGOTTEN);
         group.forgotten(node);
-        group.peerDown(node);
-        if (leader.isNobody() || leader.equals(node.uid())) {
-            electAgain("the operator forgot " + node);
+        if (leader() == null) {
+            election.elect("the operator forgot " + node);
         }
     }
 
@@ -240,69 +226,23 @@ public final class RingGroup {
     }
 
     public void onAlive(NodeRef node) {
-        if (dead.remove(node.peer()) != null) {
-            election.alive(node.uid());
-            group.peerUp(node);
-        }
-    }
-
-    /** Starts an election of the INM if this node may stand in it. */
-    void elect(String because) {
-        election.start(because);
+        election.onAlive(node);
+        group.peerUp(node);
     }
 
     /** The INM yields: it starts the election although, serving an auction too, it may not stand in it. */
     public void handOver(String because) {
-        election.handOver(because);
-    }
-
-    /** Whoever this node believed in does not lead. */
-    void electAgain(String because) {
-        leader = Uid.NOBODY;
-        elect(because);
-    }
-
-    /** Who takes over may inherit, and has to commit, a view without itself; no death of it counts there, so nobody would notice that its own view never comes. */
-    private void awaitViewOfLeader() {
-        if (!leader.isNobody() && view() != null && leader() == null) {
-            election.scheduleRetryIfIdle();
-        }
+        election.start(because);
     }
 
     // ---------------------------------------------------------------- the log
 
     public void onMessage(PeerId from, NodeRef sender, Message message) {
         switch (message.type()) {
-            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE -> {
-                if (view() != null) {
-                    noteWhoIsAhead(sender, message);
-                    election.onMessage(from, message);
-                }
-            }
-            case PRE_VOTE -> onPreVote(sender, (Message.PreVote) message);
-            case PRE_VOTE_REPLY -> election.onPreVoteReply(sender, (Message.PreVoteReply) message);
+            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE, PRE_VOTE, PRE_VOTE_REPLY -> election.onMessage(sender, message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
             default -> group.onMessage(from, sender, message);
         }
-    }
-
-    private void onPreVote(NodeRef sender, Message.PreVote question) {
-        if (view() != null && leader.equals(sender.uid())) {
-            electAgain(sender + " is no longer the manager");
-        }
-        election.onPreVote(sender, question, leader());
-    }
-
-    private void noteWhoIsAhead(NodeRef sender, Message message) {
-        if (message instanceof Message.ElectionStale stale && stale.view().isNewerThan(view().id())) {
-            ahead = sender;
-            viewAhead = stale.view();
-        }
-    }
-
-    /** A member that knows a later view of this ring, as far as was heard; or null. */
-    public NodeRef ahead() {
-        return view() != null && viewAhead.isNewerThan(view().id()) ? ahead : null;
     }
 
     /** A sign of life, noted below already; from a serving INM it also says who leads, should we have missed its appends. */
@@ -310,18 +250,10 @@ public final class RingGroup {
         if (group.isServing() && beat.epoch() < group.epoch() && isMember(sender.peer()) && !isDead(sender.uid())) {
             group.peerUp(sender); // it has been away, and does not know who leads
         }
-        if (leader.isNobody() && beat.epoch() > 0 && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
-            leader = sender.uid();
-            election.concluded(beat.epoch());
-        } else if (leader.equals(sender.uid()) && isMember(sender.peer()) && election.hasLeaderStoppedLeading(beat)) {
-            electAgain(sender + " is no longer the manager");
+        if (leader() == null && !beat.members().isEmpty() && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
+            election.onLeader(beat.epoch(), sender.uid());
         }
-    }
-
-    /** Of those who left the view the newest are kept: one that wakes and speaks again must be sent to again. */
-    private void forgetOldDeaths(RingView view) {
-        List<PeerId> gone = dead.keySet().stream().filter(peer -> !view.contains(peer)).toList();
-        gone.stream().limit(Math.max(0, gone.size() - RingView.MEMBERS_MAX)).forEach(dead::remove);
+        election.onHeartbeat(sender, beat);
     }
 
     private void installView() {
@@ -334,16 +266,19 @@ public final class RingGroup {
             return;
         }
         installed = view.id();
-        forgetOldDeaths(view);
-        election.installRing();
-        awaitViewOfLeader();
+        election.awaitLeader();
         listener.onView(view);
     }
 
     private final class Applied implements GroupListener {
         @Override
+        public PeerHealth health() {
+            return context.health();
+        }
+
+        @Override
         public long graceMs() {
-            return context.watchlist().graceMs();
+            return context.detector().graceMs();
         }
 
         @Override
@@ -353,37 +288,28 @@ public final class RingGroup {
 
         @Override
         public void onServing(long epoch) {
-            leader = context.self().uid();
             pausedSentence = "";
-            election.concluded(epoch);
+            election.onLeader(epoch, context.self().uid());
             listener.onManager(true);
         }
 
         @Override
         public void onLeader(long epoch, Uid uid) {
-            election.concluded(epoch);
             pausedSentence = "";
-            leader = uid;
-            awaitViewOfLeader();
+            election.onLeader(epoch, uid);
         }
 
         @Override
         public void onDeposed(long epoch, long higherEpoch) {
             pausedSentence = "";
-            if (leader.equals(context.self().uid())) {
-                leader = Uid.NOBODY;
-            }
-            election.scheduleRetryIfIdle();
+            election.onOwnEpochEnded();
             listener.onManager(false);
         }
 
         @Override
         public void onTakeOverFailed(long epoch, String reason) {
             pausedSentence = reason;
-            if (leader.equals(context.self().uid())) {
-                leader = Uid.NOBODY; // it may have been the INM until it asked for a fresh epoch: now there is none that it knows
-            }
-            election.scheduleRetry();
+            election.onOwnEpochEnded();
             context.trace("replication", TraceKind.TAKE_OVER_FAILED, Links.RING_GROUP, Uid.NOBODY, "did not become the manager: " + reason);
             listener.onManager(false);
             listener.onPaused(true, reason);

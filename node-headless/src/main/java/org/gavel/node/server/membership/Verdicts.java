@@ -1,13 +1,10 @@
 package org.gavel.node.server.membership;
 
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.multicast.FifoMulticast;
@@ -20,10 +17,9 @@ import org.gavel.protocol.wire.Message;
  * do, even when its sender dies halfway.
  */
 public final class Verdicts {
+    private final PeerId self;
     private final FifoMulticast multicast;
-    /** Deaths of members of the present view that were told, by whomever: bounded by the view. */
-    private final Set<PeerId> known = new LinkedHashSet<>();
-    /** Those of this node that the multicast has not taken: it waits for a view with this node on its disk, or for others to hear what was said before. Bounded like {@link #known}. */
+    /** Those of this node that the multicast has not taken: it waits for a view with this node on its disk, or for others to hear what was said before. Bounded by the view. */
     private final Map<PeerId, Message.Verdict> untold = new LinkedHashMap<>();
     private final Consumer<Message.Verdict> onVerdict;
     private final VerdictWatcher watcher;
@@ -37,6 +33,7 @@ public final class Verdicts {
         this.whenViewIsStored = whenViewIsStored;
         this.onVerdict = onVerdict;
         this.watcher = watcher;
+        self = context.self().peer();
         multicast = new FifoMulticast(Links.RING_GROUP, context.self(), context.host(), links, new Heard());
         watcher.onSeat();
     }
@@ -44,7 +41,7 @@ public final class Verdicts {
     private final class Heard implements MulticastDelivery {
         @Override
         public void onDelivered(PeerId origin, Message message) {
-            if (message instanceof Message.Verdict verdict && known.add(verdict.dead().peer())) {
+            if (message instanceof Message.Verdict verdict && !origin.equals(self)) {
                 onVerdict.accept(verdict);
             }
         }
@@ -58,9 +55,8 @@ public final class Verdicts {
 
     public void install(RingView view) {
         watcher.onView(view);
-        known.removeIf(peer -> !view.contains(peer));
         multicast.installView(view.id(), view.nodes());
-        untold.keySet().retainAll(known);
+        untold.keySet().removeIf(peer -> !view.contains(peer));
         if (firstView == 0) {
             firstView = view.id().number();
             whenViewIsStored.accept(() -> {
@@ -82,27 +78,20 @@ public final class Verdicts {
     public void leave(RingView view) {
         watcher.onSeat();
         firstView = 0;
-        known.clear();
         untold.clear();
         multicast.installView(view.id(), view.nodes());
     }
 
-    /**
-     * Tells all about a dead member, unless another has told already, and passes on what the dead one had not finished telling. Who confirms because of a
-     * verdict must not tell again: each would set all others verifying, and a single death would keep a ring busy for ever.
-     */
+    /** Tells all about a dead member, and passes on what the dead one had not finished telling. */
     public void tell(Message.Verdict verdict) {
-        if (known.add(verdict.dead().peer())) {
-            multicast.flush(List.of(verdict.dead().peer()));
-            if (!send(verdict)) {
-                untold.put(verdict.dead().peer(), verdict);
-            }
+        multicast.flush(List.of(verdict.dead().peer()));
+        if (!send(verdict)) {
+            untold.put(verdict.dead().peer(), verdict);
         }
     }
 
-    /** It is alive after all: its next death is news. */
+    /** Drops a notice that is still waiting, because its node has answered. */
     public void revoke(PeerId peer) {
-        known.remove(peer);
         untold.remove(peer);
     }
 

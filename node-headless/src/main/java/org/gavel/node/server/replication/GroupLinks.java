@@ -12,26 +12,23 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
-/** The group's way out: who is known under which address, who is down, who is known ended. */
+/** The group's way out: who is known under which address, and whose copies are lost. */
 final class GroupLinks {
-    /** Parties remembered by address, starts that are down, starts that have ended, each; the longest known goes first. */
+    /** Parties remembered by address; the longest known goes first. */
     static final int KNOWN_MAX = 1_024;
 
     private final Links links;
     private final long group;
     private final MessageTrace trace;
+    private final GroupListener listener;
     private final Map<Uid, NodeRef> known = BoundedCollections.map(KNOWN_MAX);
-    private final Set<PeerId> down = BoundedCollections.set(KNOWN_MAX);
-    /** Whoever is dropped from here only counts as merely silent, which is the safe side. */
-    private final Set<PeerId> ended = BoundedCollections.set(KNOWN_MAX);
-    /** Starts that the operator told to forget, and that were not heard since. */
-    private final Set<PeerId> forgotten = new HashSet<>();
-    /** Their copies, for ever: such a start may have been asleep, and comes back with a fresh log that counts like any other's. */
+    /** The copies of forgotten nodes, for ever: such a start may have been asleep, and comes back with a fresh log that counts like any other's. */
     private final Set<Long> forgottenLogs = new HashSet<>();
     /** Copies that their nodes have given up, though these may live. */
     private final Set<Long> droppedLogs = BoundedCollections.set(KNOWN_MAX);
 
-    GroupLinks(Links links, long group, MessageTrace trace) {
+    GroupLinks(Links links, long group, MessageTrace trace, GroupListener listener) {
+        this.listener = listener;
         this.links = links;
         this.group = group;
         this.trace = trace;
@@ -87,31 +84,15 @@ final class GroupLinks {
     }
 
     boolean isUp(NodeRef node) {
-        PeerId peer = node.peer();
-        return !down.contains(peer) && !isGone(node);
+        return !listener.health().isDead(node);
     }
 
     /** Known ended, or forgotten by the operator and not heard since. */
     boolean isGone(NodeRef node) {
-        return ended.contains(node.peer()) || forgotten.contains(node.peer());
+        return listener.health().of(node.peer()).isGone();
     }
 
-    void setDown(NodeRef node, boolean isDown) {
-        if (isDown) {
-            down.add(node.peer());
-        } else {
-            down.remove(node.peer());
-            forgotten.remove(node.peer());
-        }
-    }
-
-    void setEnded(NodeRef node) {
-        ended.add(node.peer());
-    }
-
-    /** @param copies log ids of that start, as far as known here */
-    void setForgotten(NodeRef node, Collection<Long> copies) {
-        forgotten.add(node.peer());
+    void setForgotten(Collection<Long> copies) {
         forgottenLogs.addAll(copies);
     }
 
@@ -135,7 +116,7 @@ final class GroupLinks {
 
     /** Known ended (protocol.md section 5). */
     Set<PeerId> ended() {
-        return ended;
+        return listener.health().confirmedDead();
     }
 
     /** Log ids of the copies that count no more by the operator's word; live. */

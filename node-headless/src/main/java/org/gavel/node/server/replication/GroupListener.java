@@ -1,5 +1,6 @@
 package org.gavel.node.server.replication;
 
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -61,5 +62,10 @@ public interface GroupListener {
     /** Returns true if one of two acceptors may continue alone once the other has reported the loss of its log. */
     default boolean survivesLostLog() {
         return false;
+    }
+
+    /** Returns the table that says which peers are dead. */
+    default PeerHealth health() {
+        return PeerHealth.ALL_ALIVE;
     }
 }

@@ -63,7 +63,6 @@ final class GroupPeers {
 
     /** True if the living cannot be enough in this node's own epoch but can in one asked for now. */
     boolean ended(NodeRef node) {
-        links.setEnded(node);
         lost(node, "it is confirmed dead");
         Quorum quorum = quorum();
         return quorum != null
@@ -72,7 +71,7 @@ final class GroupPeers {
 
     /** True if this node leads, or wants to, and those in reach are enough only without the copies that the operator forgot. */
     boolean forgotten(NodeRef node) {
-        links.setForgotten(node, replica.configurations().all().stream().flatMap(c -> c.acceptors().stream())
+        links.setForgotten(replica.configurations().all().stream().flatMap(c -> c.acceptors().stream())
                 .filter(a -> a.node().sameStart(node)).map(Acceptor::logId).toList());
         lost(node, "an operator removed it");
         Set<Long> leftOut = roles.reach().excludedLogIds();
@@ -85,7 +84,6 @@ final class GroupPeers {
     }
 
     void down(NodeRef node) {
-        links.setDown(node, true);
         lost(node, "it is down");
     }
 
@@ -123,7 +121,6 @@ final class GroupPeers {
 
     void up(NodeRef node) {
         links.learn(node);
-        links.setDown(node, false);
         askAgain(node);
     }
 

@@ -33,7 +33,7 @@ public final class ReplicatedGroup implements EntrySource {
     public ReplicatedGroup(long group, NodeRef self, long logId, Configuration base, Host host, Links links, StateMachine machine,
                            GroupListener listener, GroupSettings settings) {
         MessageTrace messages = new MessageTrace(group, self.uid(), host);
-        this.links = new GroupLinks(links, group, messages);
+        this.links = new GroupLinks(links, group, messages, listener);
         this.roles = new GroupRoles(group, self, logId, host, this.links, machine, listener, settings);
         this.replica = roles.replica();
         this.peers = new GroupPeers(host, this.links, roles);
@@ -224,11 +224,6 @@ public final class ReplicatedGroup implements EntrySource {
         peers.removeLearner(uid);
     }
 
-    /** Whether that start was said to be known ended, or forgotten by the operator. */
-    public boolean isKnownEnded(NodeRef node) {
-        return links.isGone(node);
-    }
-
     /** That start of a member is known ended (protocol.md section 5). May start a take-over of its own, see {@link Quorum}. */
     public void ended(NodeRef node) {
         if (peers.ended(node)) {
@@ -268,7 +263,7 @@ public final class ReplicatedGroup implements EntrySource {
         return links.isDropped(logId);
     }
 
-    /** Nothing is sent to it until {@link #peerUp}; its promises and what it holds still count. */
+    /** The table of health lists it as dead now. Its promises and what it holds still count. */
     public void peerDown(NodeRef node) {
         peers.down(node);
     }

@@ -16,11 +16,11 @@ class FetchedSnapshotTest {
     @Test
     void shouldGoOnLeadingWhenTheRestComesFromOneThoughtDead() {
         halfOfTheSnapshotHasCome();
-        candidate.run(() -> candidate.group.peerDown(source.ref));
+        candidate.run(() -> candidate.peerDown(source.ref));
         assertThat(c.network.runUntil(candidate.group::isServing, 1_000)).as("with the log of the other one").isTrue();
 
         c.run(2_000);
-        candidate.run(() -> candidate.group.peerUp(source.ref));
+        candidate.run(() -> candidate.peerUp(source.ref));
         c.run(2_000);
         assertThat(candidate.group.isServing()).isTrue();
         assertThat(c.converged()).isTrue();

@@ -92,7 +92,7 @@ class NewcomerTest {
         c.takeOver(c.node(3), 1);
         c.run(50);
         c.wires.isolate(c.node(1), c.nodes);
-        c.node(3).run(() -> c.node(3).group.peerDown(c.node(1).ref));
+        c.node(3).run(() -> c.node(3).peerDown(c.node(1).ref));
         submitted(c, c.node(3), 1, 1_000);
         c.takeOver(c.node(2), 2);
         c.wires.mend();

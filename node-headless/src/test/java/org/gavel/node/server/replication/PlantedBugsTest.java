@@ -177,7 +177,7 @@ class PlantedBugsTest extends ScenarioLab {
         c.run(15);
         c.submit(n(1), Y, 1);
         c.wires.only(c.nodes, n(1), n(4));
-        n(1).run(() -> n(1).group.peerUp(n(4).ref));
+        n(1).run(() -> n(1).peerUp(n(4).ref));
         c.run(100);
         assertThat(c.commandsCommitted()).as("by the new ones").containsExactly("902.1");
         only(n(2), n(3));
@@ -369,7 +369,7 @@ class PlantedBugsTest extends ScenarioLab {
         assertThat(held).allMatch(h -> h.index() <= 1);
         assertThat(n(1).group.committedIndex()).isEqualTo(1);
         c.wires.lost = m -> false;
-        n(1).run(() -> n(1).group.peerUp(n(2).ref));
+        n(1).run(() -> n(1).peerUp(n(2).ref));
         c.run(50);
         assertThat(c.commandsCommitted()).containsExactly("901.1", "901.2");
     }

@@ -34,7 +34,7 @@ class PutOutAcceptorTest extends ScenarioLab {
         threeOfFive(41);
         serve(5, 1);
         c.run(50);
-        n(5).run(() -> n(5).group.peerDown(n(1).ref));
+        n(5).run(() -> n(5).peerDown(n(1).ref));
         configure(5, 2, 3, 4);
         changedAndCutOff(5);
         assertThat(n(2).group.committedConfiguration().index()).isZero();
@@ -56,13 +56,13 @@ class PutOutAcceptorTest extends ScenarioLab {
         c.run(50);
         n(5).host.crash();
         only(n(1), n(2), n(4));
-        n(2).run(() -> n(2).group.peerDown(n(3).ref));
+        n(2).run(() -> n(2).peerDown(n(3).ref));
         n(2).run(() -> n(2).group.takeOver(2));
         assertThat(c.network.runUntil(() -> n(2).group.status().role() == GroupStatus.Role.LEADER, 1_000)).isTrue();
         c.wires.slow(n(1), n(2), 200);
         c.run(100);
         n(4).host.crash();
-        n(2).run(() -> n(2).group.peerDown(n(4).ref));
+        n(2).run(() -> n(2).peerDown(n(4).ref));
         c.run(500);
 
         assertThat(n(2).group.isServing()).isTrue();

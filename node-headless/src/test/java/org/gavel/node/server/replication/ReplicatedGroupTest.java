@@ -208,14 +208,14 @@ class ReplicatedGroupTest {
         TestCluster c = TestCluster.of(10, SETTINGS, 4, 1, 2, 3);
         TestNode leader = c.node(4);
         c.takeOver(leader, 1);
-        leader.run(() -> leader.group.peerDown(c.node(1).ref));
+        leader.run(() -> leader.peerDown(c.node(1).ref));
         assertThat(leader.paused).isEmpty();
-        leader.run(() -> leader.group.peerDown(c.node(2).ref));
+        leader.run(() -> leader.peerDown(c.node(2).ref));
         assertThat(leader.paused).isEqualTo("paused: 1 of 3 acceptors");
         c.submit(leader, 100, 1);
         c.run(100);
         assertThat(c.commandsCommitted()).isEmpty();
-        leader.run(() -> leader.group.peerUp(c.node(1).ref));
+        leader.run(() -> leader.peerUp(c.node(1).ref));
         c.run(50);
         assertThat(leader.paused).isEmpty();
         assertThat(c.commandsCommitted()).containsExactly("100.1");
@@ -227,13 +227,13 @@ class ReplicatedGroupTest {
         TestCluster c = TestCluster.of(10, SETTINGS, 4, 1, 2, 3);
         TestNode leader = c.node(4);
         c.takeOver(leader, 1);
-        leader.run(() -> leader.group.peerDown(c.node(1).ref));
+        leader.run(() -> leader.peerDown(c.node(1).ref));
         NodeRef former = c.node(2).ref;
         c.node(2).host.crash();
         TestNode anew = c.restart(c.node(2), false);
         leader.run(() -> {
-            leader.group.peerDown(former);
-            leader.group.peerUp(anew.ref);
+            leader.peerDown(former);
+            leader.peerUp(anew.ref);
         });
 
         assertThat(leader.paused).isEqualTo("paused: 1 of 3 acceptors");
@@ -249,8 +249,8 @@ class ReplicatedGroupTest {
         c.submit(leader, 100, 1);
         c.run(50);
         assertThat(c.commandsCommitted()).isEmpty();
-        leader.run(() -> leader.group.ended(c.node(1).ref));
-        leader.run(() -> leader.group.ended(c.node(2).ref));
+        leader.run(() -> leader.ended(c.node(1).ref));
+        leader.run(() -> leader.ended(c.node(2).ref));
         c.run(100);
         assertThat(leader.group.isServing()).isTrue();
         assertThat(leader.group.epoch()).isEqualTo(2);
@@ -266,12 +266,12 @@ class ReplicatedGroupTest {
         c.node(1).host.crash();
         c.node(2).host.crash();
         c.submit(leader, 100, 1);
-        leader.run(() -> leader.group.ended(c.node(1).ref));
-        leader.run(() -> leader.group.ended(c.node(2).ref));
+        leader.run(() -> leader.ended(c.node(1).ref));
+        leader.run(() -> leader.ended(c.node(2).ref));
         c.run(50);
         assertThat(c.commandsCommitted()).isEmpty();
-        leader.run(() -> leader.group.forgotten(c.node(1).ref));
-        leader.run(() -> leader.group.forgotten(c.node(2).ref));
+        leader.run(() -> leader.forgotten(c.node(1).ref));
+        leader.run(() -> leader.forgotten(c.node(2).ref));
         c.run(50);
         assertThat(c.commandsCommitted()).containsExactly("100.1");
     }
@@ -285,7 +285,7 @@ class ReplicatedGroupTest {
         c.run(50);
         for (long asleep : new long[] {4, 5}) {
             c.node(asleep).host.crash();
-            first.run(() -> first.group.forgotten(c.node(asleep).ref));
+            first.run(() -> first.forgotten(c.node(asleep).ref));
         }
         assertThat(c.takeOver(c.node(2), 2)).isTrue();
         for (long back : new long[] {4, 5}) {
@@ -309,10 +309,10 @@ class ReplicatedGroupTest {
         c.takeOver(leader, 1);
         c.run(50);
         c.node(4).host.crash();
-        leader.run(() -> leader.group.forgotten(c.node(4).ref));
+        leader.run(() -> leader.forgotten(c.node(4).ref));
         TestNode fresh = c.reset(c.node(4));
         leader.run(() -> {
-            leader.group.peerUp(fresh.ref);
+            leader.peerUp(fresh.ref);
             leader.group.addLearner(fresh.ref, fresh.group.logId());
         });
         c.run(200);
@@ -326,8 +326,8 @@ class ReplicatedGroupTest {
         TestCluster c = TestCluster.of(15, SETTINGS, 3, 1, 2, 3);
         NodeRef amber = c.node(3).ref;
         NodeRef twin = new NodeRef(amber.uid(), amber.incarnation() + 1, new Address(0x7f000001, 9), "twin", ProcessIdentity.UNKNOWN);
-        c.node(1).run(() -> c.node(1).group.peerUp(twin));
-        c.node(2).run(() -> c.node(2).group.peerUp(twin));
+        c.node(1).run(() -> c.node(1).peerUp(twin));
+        c.node(2).run(() -> c.node(2).peerUp(twin));
 
         assertThat(c.takeOver(c.node(3), 1)).isTrue();
     }

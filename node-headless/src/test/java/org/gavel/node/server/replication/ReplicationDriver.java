@@ -305,7 +305,7 @@ final class ReplicationDriver {
             return;
         }
         NodeRef gone = ended.get(random.nextInt(ended.size()));
-        node.run(() -> node.group.ended(gone));
+        node.run(() -> node.ended(gone));
     }
 
     // ---------------------------------------------------------------- afterwards
@@ -314,7 +314,7 @@ final class ReplicationDriver {
     void calm() {
         cluster.wires.mend();
         for (NodeRef gone : ended) {
-            cluster.nodes.stream().filter(TestNode::alive).forEach(n -> n.run(() -> n.group.ended(gone)));
+            cluster.nodes.stream().filter(TestNode::alive).forEach(n -> n.run(() -> n.ended(gone)));
         }
         for (int i = 0; i < 6; i++) {
             nominate();

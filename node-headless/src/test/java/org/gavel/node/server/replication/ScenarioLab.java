@@ -34,7 +34,7 @@ abstract class ScenarioLab {
         for (TestNode a : together) {
             for (TestNode b : together) {
                 if (a != b && a.alive()) {
-                    a.run(() -> a.group.peerUp(b.ref));
+                    a.run(() -> a.peerUp(b.ref));
                 }
             }
         }

@@ -107,7 +107,7 @@ final class TestCluster {
             if (n.alive() && !List.of(untold).contains(n)) {
                 n.host.execute(() -> {
                     n.group.setMembers(all);
-                    n.group.peerUp(started.ref);
+                    n.peerUp(started.ref);
                 });
             }
         }

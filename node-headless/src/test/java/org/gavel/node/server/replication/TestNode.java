@@ -2,7 +2,13 @@ package org.gavel.node.server.replication;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -19,7 +25,7 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /** One start of one node with one group, and a state machine that shows every difference. */
-final class TestNode implements StateMachine, GroupListener {
+final class TestNode implements StateMachine, GroupListener, PeerHealth {
     final TestCluster cluster;
     final SimulatedHost host;
     final NodeRef ref;
@@ -33,6 +39,7 @@ final class TestNode implements StateMachine, GroupListener {
     long timeMs;
     /** Taken of its state. */
     int snapshots;
+    private final Map<PeerId, Health> health = new HashMap<>();
     private long count;
     private long hash;
 
@@ -190,5 +197,43 @@ final class TestNode implements StateMachine, GroupListener {
     @Override
     public String toString() {
         return ref.name();
+    }
+
+    // ---------------------------------------------------------------- in place of a failure detector
+
+    @Override
+    public PeerHealth health() {
+        return this;
+    }
+
+    @Override
+    public Health of(PeerId peer) {
+        return health.getOrDefault(peer, Health.ALIVE);
+    }
+
+    @Override
+    public Set<PeerId> confirmedDead() {
+        return health.keySet().stream().filter(peer -> of(peer) == Health.CONFIRMED_DEAD).collect(Collectors.toSet());
+    }
+
+    private NodeRef set(NodeRef node, Health state) {
+        health.merge(node.peer(), state, (before, after) -> before == Health.CONFIRMED_DEAD ? before : after);
+        return node;
+    }
+
+    void peerUp(NodeRef node) {
+        group.peerUp(set(node, Health.ALIVE));
+    }
+
+    void peerDown(NodeRef node) {
+        group.peerDown(set(node, Health.PRESUMED_DEAD));
+    }
+
+    void ended(NodeRef node) {
+        group.ended(set(node, Health.CONFIRMED_DEAD));
+    }
+
+    void forgotten(NodeRef node) {
+        group.forgotten(set(node, Health.FORGOTTEN));
     }
 }

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
@@ -116,9 +117,9 @@ final class Traffic {
         ViewId view = new ViewId(1, 1, 2);
         byte[] entry = LogEntry.create(0, 1, 5, 10, LogEntry.Kind.COMMAND, one, 7, 1, 1, "{\"type\":\"leave\"}".getBytes(StandardCharsets.UTF_8)).bytes();
         MessageCodec codec = new MessageCodec();
-        for (Message message : List.of(new Message.Refused("version", "no"), new Message.ProbeReply(7, node.peer()), new Message.Verdict(node, "gone", false),
+        for (Message message : List.of(new Message.Refused("version", "no"), new Message.ProbeReply(7, node.peer()), new Message.Verdict(node, FailureCause.UNACKNOWLEDGED, false, List.of()),
             new Message.Goodbye(node.peer()), new Message.Forgotten(node), new Message.Promise(2, 7, 1, 5, 5, 0, 0, entry), new Message.PromiseRefused(2, 3, entry), new Message.Fetch(2, 4),
-            new Message.PreVote(7, view, 7), new Message.PreVoteReply(7, true, 0, 7),
+            new Message.PreVote(7, view, 1, 7), new Message.PreVoteReply(7, true, 0, 7),
             new Message.Fetched(2, 4, true, entry), new Message.Fenced(1, 2), new Message.ElectionStale(view, 2), new Message.Mismatch(2, 4, 5), new Message.PromiseRefused(1, 2, entry),
             new Message.CopyReport("lamp-1", 3, List.of(node, node), 7_000, "mika", 1, 60_000, ""), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
             new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true), new Message.Status(1, "{}"), new Message.Traces(0, "[]"),

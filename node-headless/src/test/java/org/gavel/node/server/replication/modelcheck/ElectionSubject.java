@@ -2,6 +2,7 @@ package org.gavel.node.server.replication.modelcheck;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -10,6 +11,8 @@ import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
+import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -49,6 +52,7 @@ final class ElectionSubject implements Subject, ElectionListener {
 
     private static final ViewId VIEW = new ViewId(7, 1, 1);
 
+    private final Set<Uid> dead = new HashSet<>();
     private final SmallHost host;
     private final LcrElection election;
     private final List<NodeRef> ring;
@@ -103,7 +107,7 @@ final class ElectionSubject implements Subject, ElectionListener {
             host.pass(() -> {
                 if (call.what().equals("start")) {
                     election.start(call.first(), "");
-                } else {
+                } else if (dead.add(new Uid(call.first()))) {
                     election.dead(new Uid(call.first()));
                 }
             });
@@ -143,6 +147,7 @@ final class ElectionSubject implements Subject, ElectionListener {
     @Override
     public void describe(Fingerprint out) {
         out.any(election);
+        out.any(dead);
         out.any(host.timers());
     }
 
@@ -175,5 +180,10 @@ final class ElectionSubject implements Subject, ElectionListener {
     @Override
     public void onNoResult(long epoch) {
         seen.add(new NoResult(epoch));
+    }
+
+    @Override
+    public PeerHealth health() {
+        return peer -> dead.contains(peer.uid()) ? Health.PRESUMED_DEAD : Health.ALIVE;
     }
 }

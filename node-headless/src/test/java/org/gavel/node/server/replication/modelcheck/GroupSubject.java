@@ -3,13 +3,17 @@ package org.gavel.node.server.replication.modelcheck;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.node.server.replication.SubmitResult;
+import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
@@ -23,6 +27,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
 
     private final GroupCast cast;
     private final NodeRef self;
+    private final Set<Uid> dead = new HashSet<>();
     private final SmallHost host;
     private final ReplicatedGroup group;
     private List<Object> seen = new ArrayList<>();
@@ -74,7 +79,10 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
                 next.add(GroupCast.SPARE);
                 prepareChange(next);
             }
-            case GroupWorld.DOWN -> group.peerDown(cast.refs().get((int) call.first()));
+            case GroupWorld.DOWN -> {
+                dead.add(cast.refs().get((int) call.first()).uid());
+                group.peerDown(cast.refs().get((int) call.first()));
+            }
             case GroupWorld.RESIZE -> prepareChange(cast.resized());
             default -> throw new IllegalArgumentException("no call: " + call);
         }
@@ -127,6 +135,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
     @Override
     public void describe(Fingerprint out) {
         out.any(group);
+        out.any(dead);
         out.any(host.timers());
         out.any(host.writes());
         out.number(applied);
@@ -227,4 +236,9 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
 
     @Override
     public void onReconfigurationFailed(String reason) { }
+
+    @Override
+    public PeerHealth health() {
+        return peer -> dead.contains(peer.uid()) ? Health.PRESUMED_DEAD : Health.ALIVE;
+    }
 }

@@ -1,0 +1,50 @@
+package org.gavel.protocol.heartbeat;
+
+import java.util.function.LongConsumer;
+import org.gavel.protocol.host.Host;
+
+/** Runs the failure detector's timers, and measures how late they fire. */
+final class DetectorClock {
+    private final Host host;
+    private final HeartbeatSettings settings;
+    private final Patience patience;
+    private final LongConsumer onStall;
+    private long lastStallMs = Long.MIN_VALUE / 2;
+    private boolean stopped;
+
+    /** Creates the clock. {@code onStall} gets the length of each stall of this node, before any action runs. */
+    DetectorClock(Host host, HeartbeatSettings settings, Patience patience, LongConsumer onStall) {
+        this.host = host;
+        this.settings = settings;
+        this.patience = patience;
+        this.onStall = onStall;
+    }
+
+    /** Runs the action later, and gives it the timer's lateness in ms. */
+    Host.Cancellable after(long delayMs, LongConsumer action) {
+        long dueMs = host.nowMs() + delayMs;
+        return host.schedule(delayMs, () -> {
+            if (stopped) {
+                return;
+            }
+            long lateMs = Math.max(host.nowMs() - dueMs, host.lastTimerLatenessMs());
+            patience.onTimerLate(lateMs);
+            if (lateMs > settings.stallMs() && host.nowMs() - lastStallMs > settings.stallMs()) {
+                lastStallMs = host.nowMs();
+                onStall.accept(lateMs);
+            }
+            action.accept(lateMs);
+        });
+    }
+
+    void every(long firstMs, long periodMs, Runnable action) {
+        after(firstMs, lateMs -> {
+            every(periodMs - lateMs % periodMs, periodMs, action);
+            action.run();
+        });
+    }
+
+    void stop() {
+        stopped = true;
+    }
+}

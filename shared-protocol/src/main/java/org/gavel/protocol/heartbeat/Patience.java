@@ -1,0 +1,62 @@
+package org.gavel.protocol.heartbeat;
+
+import java.util.Map;
+import java.util.function.Predicate;
+import org.gavel.protocol.host.BoundedCollections;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.Lateness;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.link.Links;
+
+/** The adaptive timeout: how long this node waits for a peer's answer (protocol.md section 5, rule 7). */
+final class Patience {
+    /** The next stall may be this much longer than those that were seen. */
+    private static final int FACTOR = 5;
+
+    private static final int ROUND_TRIPS = 4;
+    private static final int PEERS_MAX = 256;
+
+    private final Host host;
+    private final Links links;
+    private final HeartbeatSettings settings;
+    private final Predicate<NodeRef> couldReplace;
+    private final Lateness own = new Lateness();
+    private final Map<PeerId, Lateness> peers = BoundedCollections.map(PEERS_MAX);
+
+    Patience(Host host, Links links, HeartbeatSettings settings, Predicate<NodeRef> couldReplace) {
+        this.host = host;
+        this.links = links;
+        this.settings = settings;
+        this.couldReplace = couldReplace;
+    }
+
+    void onTimerLate(long ms) {
+        add(own, ms);
+    }
+
+    void onReplyLate(PeerId peer, long ms) {
+        add(peers.computeIfAbsent(peer, any -> new Lateness()), ms);
+    }
+
+    /** A delay of three heartbeats was a sleep or a freeze, and says nothing about a machine's speed. */
+    private void add(Lateness lateness, long ms) {
+        if (ms < settings.silenceMs()) {
+            lateness.add(Math.min(ms, settings.stallMs()), host.nowMs());
+        }
+    }
+
+    long graceMs() {
+        return 2 * own.at(host.nowMs());
+    }
+
+    long withPeerMs(NodeRef peer) {
+        long ownMs = own.at(host.nowMs());
+        Lateness known = peers.get(peer.peer());
+        long peerMs = known == null ? 0 : known.at(host.nowMs());
+        // A follower has less work than its leader, so it stalls less on an equally slow machine.
+        long creditedMs = couldReplace.test(peer) ? Math.min(peerMs, 2 * ownMs) : peerMs;
+        return Math.max(settings.patienceMs(), FACTOR * Math.max(ownMs, creditedMs))
+                + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+    }
+}
