@@ -2,7 +2,6 @@ package org.gavel.node.server;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
@@ -92,22 +91,13 @@ final class RingWatch {
         if (isMember()) {
             members.stream().filter(this::isMonitoredInRing).forEach(monitored::add);
             monitored.addAll(participant.ring().awaitedJoiners());
-        }
+        } else if (participant.leader() != null) {
+monitored.add(participant.leader()); // A view may count this node already, and then needs it for a pre-vote.
+}
         monitored.addAll(auctions.monitored());
         // An auction may run on nodes that a ring without a quorum cannot admit again.
-        List<NodeRef> outsiders = auctions.all().stream()
-                .flatMap(auction -> auction.members().stream())
-                .filter(node ->
-                        participant.view() == null || !participant.view().contains(node.peer()))
-                .distinct()
-                .toList();
-        if (participant.view() != null) {
-            context.links()
-                    .relays(Stream.concat(members.stream(), outsiders.stream().filter(node -> !context.health()
-                                    .isDead(node)))
-                            .toList());
-        }
-        members.addAll(outsiders);
+        auctions.all().stream().flatMap(auction -> auction.livingMembers().stream()).filter(node -> participant.view() == null || !participant.view().contains(node.peer())).distinct().forEach(members::add);
+if (participant.view() != null) { context.links().relays(members); }
         context.detector().monitor(monitored, members);
     }
 

@@ -12,11 +12,13 @@ import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -184,9 +186,8 @@ class GroupStrengthTest {
         cluster.run(5_000);
         active.host.execute(() -> cluster.group(active, lamp).roster().add(follower.node.self()));
         cluster.run(1);
-        assertThat(cluster.group(active, lamp).livingMembers()).contains(follower.node.self());
-
-        cluster.await("not counted on", () -> !cluster.group(active, lamp).livingMembers().contains(follower.node.self()), 20_000);
+        assertThat(cluster.group(active, lamp).members()).contains(follower.node.self());
+        assertThat(cluster.group(active, lamp).livingMembers()).doesNotContain(follower.node.self());
     }
 
     /** Its predecessor thought it dead, wrote that down, and ended before anybody knew the entry committed. */
@@ -305,7 +306,7 @@ class GroupStrengthTest {
         cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
         Running active = cluster.active(lamp);
         List<Running> lost = cluster.followers(lamp).subList(0, 2);
-        lost.forEach(f -> active.host.execute(() -> active.node.auctions().onDead(f.node.self(), false, "a test says so")));
+        lost.forEach(f -> active.host.execute(() -> active.node.detector().declare(f.node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED)));
 
         cluster.await("two others, before any heartbeat", () -> named(lamp).size() == 4 && lost.stream().noneMatch(f -> named(lamp).contains(f.uid())), 500);
     }
@@ -319,8 +320,8 @@ class GroupStrengthTest {
         Running active = cluster.active(lamp);
         List<NodeRef> named = cluster.inm().node.ring().state().auction(lamp).orElseThrow().group().members();
         List<Running> followers = cluster.followers(lamp).stream().sorted(Comparator.comparing(f -> named.indexOf(f.node.self()))).toList();
-        active.host.execute(() -> active.node.auctions().onDead(followers.get(0).node.self(), false, "a test says so"));
-        active.host.execute(() -> active.node.auctions().onAlive(followers.get(0).node.self()));
+        active.host.execute(() -> active.node.detector().declare(followers.get(0).node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED));
+        active.host.execute(() -> active.node.detector().answered(followers.get(0).node.self().peer()));
         Running reset = followers.get(1);
         reset.host.execute(() -> reset.node.auctions().closeAll("a test says so"));
         cluster.run(1);

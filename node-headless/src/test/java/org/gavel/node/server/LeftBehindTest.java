@@ -14,9 +14,11 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.Assignment;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -395,6 +397,6 @@ class LeftBehindTest {
     }
 
     private static void isThoughtDead(Running node, List<Running> by) {
-        by.forEach(n -> n.host.execute(() -> n.node.auctions().onDead(node.node.self(), false, "a test says so")));
+        by.forEach(n -> n.host.execute(() -> n.node.detector().declare(node.node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED)));
     }
 }

@@ -189,7 +189,7 @@ public final class FailureDetector {
                 peer.monitored ? peer.lastHeardMs : host.nowMs(),
                 host.nowMs());
         peer.health = Health.OVERDUE;
-        peer.nonce = host.random();
+        peer.nonce = host.random(); peer.unansweredMs = 0;
     }
 
     private void reportUnlessQuiet(Peer peer) {
@@ -234,7 +234,7 @@ public final class FailureDetector {
 
     private void endRound(Peer peer, long lateMs) {
         Suspicion suspicion = peer.suspicion;
-        suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
+        peer.unansweredMs = suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
         reportUnlessQuiet(peer);
         if (host.hasEnded(peer.node.process())) {
             declareExited(peer);
@@ -343,7 +343,7 @@ public final class FailureDetector {
                 continue;
             }
             if (reply.nonce() != peer.nonce) {
-                patience.onReplyLate(reply.target(), host.nowMs() - peer.firstProbeMs);
+                patience.onReplyLate(reply.target(), peer.unansweredMs);
             }
             if (peer.suspicion != null && peer.node.process().isLasting()) {
                 peer.suspicion.saidGoodbye =
@@ -477,7 +477,7 @@ public final class FailureDetector {
         peer.death = death;
         peer.runsHere = false;
         trace(TraceKind.DEAD, peer, peer.node + " is dead: " + death.reason() + (exited ? TraceEvent.KNOWN_ENDED : ""));
-        if (peer.monitored && suspicion.source != Source.NOTICE) {
+        if ((peer.monitored || death.cause() == FailureCause.RESTARTED) && suspicion.source != Source.NOTICE) {
             suspicion.source = Source.NOTICE;
             List<PeerId> agreeing = Stream.concat(Stream.of(self.peer()), suspicion.poll.agreeing().stream())
                     .limit(Poll.WINDOW)

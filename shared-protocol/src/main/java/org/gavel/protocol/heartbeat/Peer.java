@@ -36,7 +36,9 @@ final class Peer {
     /** Identifies the replies of the latest suspicion. The first probe uses its complement, so that it can be timed. */
     long nonce;
 
-    long firstProbeMs;
+    /** The length of the rounds that the first probe has gone unanswered. */
+long unansweredMs;
+
     long lastProbeMs = NEVER;
 
     private long hintPauseMs;

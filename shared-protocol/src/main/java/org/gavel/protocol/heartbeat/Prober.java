@@ -1,6 +1,5 @@
 package org.gavel.protocol.heartbeat;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
@@ -28,7 +27,7 @@ final class Prober {
     /** Probes the peer directly, and through this many other members. */
     void probe(Peer peer, boolean isFirst, int relayed) {
         peer.lastProbeMs = host.nowMs();
-        peer.firstProbeMs = isFirst ? host.nowMs() : peer.firstProbeMs;
+        
         for (int i = 0; i < Math.max(1, relayed); i++) {
             // Whichever node has that address now may reply.
             links.sendUnreliable(
@@ -38,9 +37,9 @@ final class Prober {
                     new Message.Probe(isFirst ? ~peer.nonce : peer.nonce, peer.node.peer()));
             trace(TraceKind.PROBED, peer, null);
         }
-        List<NodeRef> helpers = relayed == 0 ? List.of() : new ArrayList<>(table.responsive(table.members()));
-        for (int i = 0; i < relayed && !helpers.isEmpty(); i++) {
-            NodeRef helper = helpers.remove(Math.floorMod(host.random(), helpers.size()));
+        List<NodeRef> helpers = relayed == 0 ? List.of() : table.responsive(table.members());
+        for (int i = 0; i < Math.min(relayed, helpers.size()); i++) {
+            NodeRef helper = helpers.get(Math.floorMod(peer.nonce + peer.suspicion.probesRelayed++, helpers.size()));
             links.sendUnreliable(helper, Links.NODE_GROUP, new Message.ProbeRequest(peer.nonce, peer.node));
             trace(TraceKind.PROBE_REQUESTED, peer, helper);
         }

@@ -44,6 +44,7 @@ final class Suspicion {
     boolean sending;
 
     int probesTraced;
+int probesRelayed;
 
     private final HeartbeatSettings settings;
     private final long lastHeardMs;
@@ -107,10 +108,11 @@ final class Suspicion {
         return rounds == 0 && roundMs == 0;
     }
 
-    void endRound(long timerLateMs, long patienceMs) {
+    /** Ends a round without an answer, and returns the total of such rounds in ms. */
+long endRound(long timerLateMs, long patienceMs) {
         rounds++;
         unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
-        exhausted |= unansweredMs >= patienceMs;
+        exhausted |= unansweredMs >= patienceMs; return unansweredMs;
     }
 
     /** Most overdue answers are merely late, so the first rounds are not reported. */

@@ -14,7 +14,7 @@ class BootstrapRingTest {
     private final NodeRef low = VirtualNetwork.node(1, 1, 1_001);
     private final NodeRef middle = VirtualNetwork.node(2, 1, 1_002);
     private final NodeRef high = VirtualNetwork.node(3, 1, 1_003);
-    private final ElectionRing ring = new ElectionRing(middle.uid());
+    private final ElectionRing ring = new ElectionRing(middle.uid(), epoch -> {});
 
     @Test
     void shouldPassTokensToANodeThatWasFoundAfterTheFirstAttempt() {

@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.testing.VirtualNetwork;
@@ -28,7 +29,7 @@ final class ElectionCluster {
         final Map<Long, Uid> elected = new LinkedHashMap<>();
         final List<Long> noResult = new ArrayList<>();
         final List<Uid> skipped = new ArrayList<>();
-        private final Set<Uid> dead = new HashSet<>();
+        private final Set<PeerId> dead = new HashSet<>();
         long promised;
 
         Member(VirtualNetwork.Party party, ElectionSettings settings) {
@@ -39,11 +40,11 @@ final class ElectionCluster {
 
         @Override
         public PeerHealth health() {
-            return peer -> dead.contains(peer.uid()) ? Health.PRESUMED_DEAD : Health.ALIVE;
+            return peer -> dead.contains(peer) ? Health.PRESUMED_DEAD : Health.ALIVE;
         }
 
         void dead(Uid uid) {
-            if (!uid.equals(uid()) && dead.add(uid)) {
+            if (!uid.equals(uid()) && dead.add(VirtualNetwork.node(uid.value(), 1).peer())) {
                 election.dead(uid);
             }
         }

@@ -33,7 +33,7 @@ class FailureDetectorTest {
         DetectorPair pair = new DetectorPair(4);
         pair.watch(2);
         pair.network.runFor(QUIET);
-        long lastHeardMs = QUIET - pair.member(1).detector.table().lastHeardAgoMs(new Uid(2));
+        long lastHeardMs = pair.member(1).party.nowMs() - pair.member(1).detector.table().lastHeardAgoMs(new Uid(2));
         pair.member(2).party.crash();
         pair.network.runUntil(lastHeardMs + 5_999);
         assertThat(pair.member(1).told).isEmpty();
@@ -43,7 +43,7 @@ class FailureDetectorTest {
         pair.network.runUntil(lastHeardMs + 7_800);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
         assertThat(pair.count(MessageType.PROBE_REQUEST)).isEqualTo(2);
-        assertThat(pair.count(MessageType.PROBE)).isEqualTo(4);
+        assertThat(pair.count(MessageType.PROBE)).as("four before the verdict, and one after it").isEqualTo(5);
         assertThat(pair.member(1).detector.table().isDead(pair.member(2).ref())).isTrue();
         pair.network.runFor(60_000);
         assertThat(pair.member(1).told).hasSize(2);
@@ -138,7 +138,7 @@ class FailureDetectorTest {
         pair.member(2).party.crash();
         pair.hint(2, FailureCause.PORT_UNREACHABLE);
         assertThat(pair.member(1).told).hasSize(2);
-        pair.network.runFor(500);
+        pair.network.runFor(600); // It counts as an overdue answer.
         assertThat(pair.member(1).told).endsWith("suspected 2", "dead 2");
     }
 
@@ -153,7 +153,7 @@ class FailureDetectorTest {
     }
 
     @Test
-    void shouldProbeAgainWhenMereTrafficClearedAHint() {
+    void shouldProbeAgainWhenMereTrafficContradictsAHint() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
         pair.network.runFor(100);
@@ -161,7 +161,8 @@ class FailureDetectorTest {
         pair.hint(2, FailureCause.PORT_UNREACHABLE);
         long before = pair.count(MessageType.PROBE);
         pair.member(1).party.pass(() -> pair.member(1).detector.heard(pair.peer(2)));
-        assertThat(pair.member(1).told).containsExactly("suspected 2", "cleared 2");
+        pair.network.runFor(70);
+        assertThat(pair.member(1).told).containsExactly("suspected 2");
         assertThat(pair.count(MessageType.PROBE)).isEqualTo(before + 1);
         pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(120);

@@ -2,6 +2,7 @@ package org.gavel.protocol.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.protocol.wire.FailureCause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -287,7 +287,7 @@ final class FollowerReplacement implements Staffing {
     private void requestNodesIfNeeded() {
         NodeRef manager = node.inm();
         List<Uid> working = roster.living().stream()
-                .filter(this::isWorking)
+                .filter(member -> isWorking(member) && !isSuperseded(member))
                 .map(NodeRef::uid)
                 .toList();
         boolean learnerBehind = learners.values().stream()
@@ -307,4 +307,7 @@ final class FollowerReplacement implements Staffing {
                 || learners.containsKey(member.uid())
                 || log.configurations().stream().anyMatch(c -> c.contains(member.uid()));
     }
+
+/** The manager is told node IDs, and must not take a follower for another incarnation that it has assigned. */
+private boolean isSuperseded(NodeRef member) { return !context.isSelf(member) && directory.assignedNodes().stream().anyMatch(n -> n.uid().equals(member.uid()) && n.incarnation() > member.incarnation()); }
 }
