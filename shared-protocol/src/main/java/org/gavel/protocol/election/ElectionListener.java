@@ -3,6 +3,7 @@ package org.gavel.protocol.election;
 import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.ElectionCause;
 
 /** What an election tells the role above it. Called on the host's thread, never from within {@link LcrElection#start}. */
 public interface ElectionListener {
@@ -21,6 +22,11 @@ public interface ElectionListener {
      */
     default long highestEpoch() {
         return 0;
+    }
+
+    /** Returns why this member thinks that an election is held, or null if no record is to be kept. */
+    default ElectionCause cause() {
+        return ElectionCause.NONE;
     }
 
     /** Returns the table that says which members the tokens skip. */

@@ -1,12 +1,15 @@
 package org.gavel.protocol.election;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 
 /** The ring as one member sees it: order of the view, who stands for election, who is believed dead or was skipped. */
 final class ElectionRing {
@@ -17,7 +20,7 @@ final class ElectionRing {
     private Set<Uid> candidates = Set.of();
     private int selfAt = -1;
     /** These are subsets of {@link #members}, of these very starts. */
-    private final Set<Uid> skipped = new LinkedHashSet<>();
+    private final Map<Uid, Part> skipped = new LinkedHashMap<>();
     /** Those of the dead that a token or an announcement has named since their verdict. */
     private final Set<Uid> namedDead = new LinkedHashSet<>();
 
@@ -97,11 +100,26 @@ final class ElectionRing {
         return members.stream().filter(listener.health()::isDead).map(NodeRef::uid).toList();
     }
 
+    List<NodeRef> members() {
+        return members;
+    }
+
+    /** Returns the members between this one and its successor, with the reason why each gets no token. */
+    Map<Uid, Part> passedOver() {
+        Map<Uid, Part> passed = new LinkedHashMap<>();
+        NodeRef next = successor();
+        for (int step = 1; step < (next == null ? members.size() : stepsTo(next)); step++) {
+            NodeRef member = members.get((selfAt + step) % members.size());
+            passed.put(member.uid(), listener.health().isDead(member) ? Part.DEAD : skipped.getOrDefault(member.uid(), Part.SILENT));
+        }
+        return passed;
+    }
+
     /** The next member in ring order that is neither dead nor skipped; null when this one is alone. */
     NodeRef successor() {
         for (int step = 1; selfIsMember() && step < members.size(); step++) {
             NodeRef next = members.get((selfAt + step) % members.size());
-            if (!listener.health().isDead(next) && !skipped.contains(next.uid())) {
+            if (!listener.health().isDead(next) && !skipped.containsKey(next.uid())) {
                 return next;
             }
         }
@@ -124,7 +142,7 @@ final class ElectionRing {
     /** Returns true if this member, which has just died, was the successor until then. */
     boolean wasSuccessor(NodeRef dead) {
         NodeRef next = successor();
-        return !skipped.contains(dead.uid()) && (next == null || stepsTo(dead) < stepsTo(next));
+        return !skipped.containsKey(dead.uid()) && (next == null || stepsTo(dead) < stepsTo(next));
     }
 
     private int stepsTo(NodeRef member) {
@@ -141,8 +159,8 @@ final class ElectionRing {
         skipped.remove(uid);
     }
 
-    void skip(Uid uid) {
-        skipped.add(uid);
+    void skip(Uid uid, Part why) {
+        skipped.put(uid, why);
     }
 
     /** A sign of life from one that was skipped: it gets tokens again. */

@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
@@ -25,7 +26,7 @@ import org.gavel.protocol.wire.Message;
 public final class LcrElection {
     private enum Deadline { NO_RESULT, RETRY }
 
-    /** Each failed election lengthens the timeouts of the next, up to this many. */
+    /** Each failed election doubles the backoff of the next, up to this many. */
     private static final int BACKOFFS_MAX = 4;
 
     private final NodeRef self;
@@ -36,6 +37,7 @@ public final class LcrElection {
     private final RingHops hops;
     private final HopGate gate;
     private final ElectionTrace trace;
+    private final ElectionRecorder recorder;
     private final Timers<Deadline> timers;
 
     private ElectionState state = ElectionState.IDLE;
@@ -59,7 +61,9 @@ public final class LcrElection {
         this.listener = listener;
         this.settings = settings;
         this.ring = new ElectionRing(self.uid(), listener);
-        this.hops = new RingHops(group, host, links, settings, listener::graceMs, this::becomeSkipping);
+        this.hops = new RingHops(group, host, links, settings, () -> listener.graceMs() + backoffMs() / 4,
+                (successor, why) -> becomeSkipping(successor, Part.SILENT, why));
+        this.recorder = new ElectionRecorder(self.uid(), host, ring, listener);
         this.gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
         this.trace = new ElectionTrace(group, self.uid(), host, ring, () -> epoch);
         this.timers = new Timers<>(host, this::onTimer);
@@ -183,6 +187,9 @@ public final class LcrElection {
         }
         Uid candidate = token.candidate();
         ring.unskip(candidate);
+        if (leader.isNobody()) {
+            recorder.learn(token.trail());
+        }
         if (state == ElectionState.NOMINATED || state == ElectionState.DECIDED) {
             trace.discard(sender, token, leader.shortForm() + " is already elected");
         } else if (candidate.equals(self.uid())) {
@@ -203,6 +210,7 @@ public final class LcrElection {
 
     private void onOwnToken(NodeRef sender, Message.Token token) {
         if (state == ElectionState.PARTICIPANT) {
+            recorder.follow(token.trail());
             becomeNominated(sender.uid(), token.number());
         } else {
             trace.discard(sender, token, "own token, but " + (best == null ? "this node is not a candidate" : best.shortForm() + " is higher"));
@@ -213,6 +221,7 @@ public final class LcrElection {
         best = token.candidate();
         bestInitiator = token.initiator();
         bestHops = token.hops();
+        recorder.follow(token.trail());
         becomeOutbid();
         trace.forward(sender, token);
         sendBest(false);
@@ -233,6 +242,7 @@ public final class LcrElection {
         epoch = elected.epoch();
         hops.abandonToken();
         leader = elected.leader();
+        recorder.adopt(elected.trail());
         best = leader; // a larger one that was seen has ended, or never came round: its end need not begin this anew
         if (isRunning()) {
             becomeDecided(sender.uid(), elected.number());
@@ -254,9 +264,9 @@ public final class LcrElection {
             return;
         }
         if (stale.view().isNewerThan(ring.view())) {
-            becomeSkipping(sender, "it has a newer view, " + stale.view());
+            becomeSkipping(sender, Part.AHEAD, "it has a newer view, " + stale.view());
         } else if (EpochGeneration.isHigher(stale.epoch(), epoch)) {
-            becomeSkipping(sender, "it was resumed by an operator's command");
+            becomeSkipping(sender, Part.AHEAD, "it was resumed by an operator's command");
         } else if (stale.view().equals(ring.view()) && stale.epoch() >= epoch) {
             hops.abandonTo(sender);
             if (stale.epoch() > epoch) {
@@ -303,6 +313,7 @@ public final class LcrElection {
         bestHops = 0;
         leader = Uid.NOBODY;
         trace.begin(why);
+        recorder.begin();
         expectResultIn(settings.noResultMs());
     }
 
@@ -344,8 +355,8 @@ public final class LcrElection {
     }
 
     /** The successor does not take the token: the next one gets the best candidate seen. */
-    private void becomeSkipping(NodeRef successor, String why) {
-        ring.skip(successor.uid());
+    private void becomeSkipping(NodeRef successor, Part part, String why) {
+        ring.skip(successor.uid(), part);
         hops.abandonTo(successor);
         trace.step(TraceKind.SKIPPED, successor.uid(), "skipped successor " + successor.uid().shortForm() + ": " + why);
         repair();
@@ -366,7 +377,8 @@ public final class LcrElection {
     private void sendBest(boolean repair) {
         NodeRef next = ring.successor();
         if (next != null) {
-            Message.Token token = new Message.Token(ring.view(), epoch, best, bestInitiator, bestHops + 1, hops.nextNumber());
+            boolean stands = state != ElectionState.RELAY && self.uid().compareTo(best) <= 0;
+            Message.Token token = new Message.Token(ring.view(), epoch, best, bestInitiator, bestHops + 1, hops.nextNumber(), recorder.extended(stands));
             String sentence = "sent the token of " + ElectionRing.nameOf(best) + " to " + next.uid().shortForm();
             hops.sendToken(next, token, repair);
             trace.step(repair ? TraceKind.TOKEN_REPAIRED : TraceKind.TOKEN_SENT, best, sentence, next.uid(), token.number());
@@ -377,6 +389,7 @@ public final class LcrElection {
 
     private void nominateIfAlone() {
         if (state == ElectionState.PARTICIPANT && ring.successor() == null) {
+            recorder.follow(recorder.extended(true));
             becomeNominated(Uid.NOBODY, 0);
         }
     }
@@ -384,7 +397,7 @@ public final class LcrElection {
     private void sendElected(int hopCount, boolean repair) {
         NodeRef next = ring.successor();
         if (next != null) {
-            Message.Elected elected = new Message.Elected(ring.view(), epoch, leader, hopCount, hops.nextNumber());
+            Message.Elected elected = new Message.Elected(ring.view(), epoch, leader, hopCount, hops.nextNumber(), recorder.trail());
             hops.sendElected(next, elected, repair);
             trace.step(TraceKind.ELECTED_SENT, leader, "announced " + leader.shortForm() + " to " + next.uid().shortForm(), next.uid(), elected.number());
         }
@@ -393,7 +406,11 @@ public final class LcrElection {
     // ---------------------------------------------------------------- timers
 
     private void expectResultIn(long ms) {
-        timers.set(Deadline.NO_RESULT, ms + listener.graceMs() + failures * settings.noResultMs() / 2);
+        timers.set(Deadline.NO_RESULT, ms + listener.graceMs() + backoffMs());
+    }
+
+    private long backoffMs() {
+        return ((1L << failures) - 1) * settings.noResultMs() / 2;
     }
 
     private void onTimer(Deadline deadline) {

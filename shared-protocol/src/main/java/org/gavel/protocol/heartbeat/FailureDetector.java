@@ -17,6 +17,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.Message;
 
 /** Moves peers through the state diagram of protocol.md section 5, whose rules the comments cite. */
@@ -472,7 +473,7 @@ public final class FailureDetector {
         boolean exited = health == Health.CONFIRMED_DEAD
                 || suspicion.saidGoodbye
                 || host.processState(peer.node.process()) == Host.ProcessState.ENDED;
-        Death death = new Death(peer.node, suspicion.cause, crashed, exited, suspicion.cause.sentence() + findings);
+        Death death = new Death(peer.node, suspicion.cause, crashed, exited, suspicion.cause.sentence() + findings, suspicion.beganMs);
         peer.health = health;
         peer.death = death;
         peer.runsHere = false;
@@ -504,7 +505,15 @@ public final class FailureDetector {
                     sentence,
                     Uid.NOBODY,
                     0,
-                    peer.node.name()));
+                    peer.node.name()).with(finding(peer)));
         }
+    }
+
+    private static Finding finding(Peer peer) {
+        if (peer.death != null) {
+            return new Finding(peer.death.cause(), peer.death.crashed(), peer.death.exited());
+        }
+        Suspicion suspicion = peer.suspicion;
+        return suspicion == null ? null : new Finding(suspicion.cause, suspicion.evidence == Evidence.CRASH, false);
     }
 }

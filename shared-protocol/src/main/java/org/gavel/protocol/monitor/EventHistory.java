@@ -90,7 +90,8 @@ public final class EventHistory {
                         event.message(),
                         event.peerName(),
                         event.facts(),
-                        event.entry());
+                        event.entry(),
+                        event.finding());
     }
 
     /** Returns the number of the newest event. Numbers start at 1. */

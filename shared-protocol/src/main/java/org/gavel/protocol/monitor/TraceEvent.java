@@ -7,6 +7,7 @@ import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Finding;
 
 /**
  * One thing that happened inside a node, told for people and for the window.
@@ -23,9 +24,10 @@ import org.gavel.protocol.link.Links;
  * @param peerName name of a client at the other end, which tells nobody what it does, or of the subject of a verdict, which may never tell anything again; else empty
  * @param facts    what the sentence says, for programs that explain; null where nobody needs it
  * @param entry    the log entry that this step of a command concerns; null for other events
+ * @param finding  the grounds of a suspicion or a verdict; null for other events
  */
 public record TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message,
-                         String peerName, Facts facts, Entry entry) {
+                         String peerName, Facts facts, Entry entry, Finding finding) {
     /** How the sentence of a heartbeat's verdict ends that is more than silence. */
     public static final String KNOWN_ENDED = " (confirmed dead)";
     /** The same suffix in recordings of the released builds. */
@@ -80,10 +82,16 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         peerName = peerName == null ? "" : peerName;
     }
 
+    /** Creates an event that is no suspicion or verdict. */
+    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
+                      Facts facts, Entry entry) {
+        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, null);
+    }
+
     /** Creates an event that concerns no log entry. */
     public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
                       Facts facts) {
-        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, null);
+        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, null, null);
     }
 
     /** The sending or the receipt of a message between two nodes. */
@@ -122,12 +130,17 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** Returns this event with these facts. */
     public TraceEvent with(Facts newFacts) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, newFacts, entry);
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, newFacts, entry, finding);
+    }
+
+    /** Returns this suspicion or verdict with its grounds. */
+    public TraceEvent with(Finding grounds) {
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, grounds);
     }
 
     /** Returns this event as a step of the command in this entry. */
     public TraceEvent about(Entry concerned) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, concerned);
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, concerned, finding);
     }
 
     /** Returns this event as a step of the command at this index of the log. */
@@ -142,7 +155,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** The same by another clock: machines' own may be hours apart. */
     public TraceEvent at(long ms) {
-        return ms == atMs ? this : new TraceEvent(ms, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry);
+        return ms == atMs ? this : new TraceEvent(ms, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, finding);
     }
 
     /**

@@ -125,10 +125,21 @@ public sealed interface Message {
     // ---------------------------------------------------------------- election (LCR; hop by hop along the ring)
 
     /** Chang and Roberts' token. {@code epoch} is the one to be promised. {@code number} names this hop's copy for its acknowledgement. */
-    record Token(ViewId view, long epoch, Uid candidate, Uid initiator, int hops, long number) implements Message { }
+    record Token(ViewId view, long epoch, Uid candidate, Uid initiator, int hops, long number, @OrNull Trail trail) implements Message {
+        public Token(ViewId view, long epoch, Uid candidate, Uid initiator, int hops, long number) {
+            this(view, epoch, candidate, initiator, hops, number, null);
+        }
+    }
 
     /** Goes round once behind a winning token. */
-    record Elected(ViewId view, long epoch, Uid leader, int hops, long number) implements Message { }
+    record Elected(ViewId view, long epoch, Uid leader, int hops, long number, @OrNull Trail trail) implements Message {
+        public Elected(ViewId view, long epoch, Uid leader, int hops, long number) {
+            this(view, epoch, leader, hops, number, null);
+        }
+    }
+
+    /** The record that a token has collected so far. {@code ElectionRecorder} writes and reads the members' marks. */
+    record Trail(ElectionCause cause, String marks) { }
 
     record TokenAck(long number) implements Message { }
 

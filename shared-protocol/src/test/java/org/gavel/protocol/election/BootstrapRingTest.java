@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.testing.VirtualNetwork;
 import org.junit.jupiter.api.Test;
 
@@ -39,7 +40,7 @@ class BootstrapRingTest {
     @Test
     void shouldTryASkippedNodeAgainInTheNextAttempt() {
         install(low, middle, high);
-        ring.skip(high.uid());
+        ring.skip(high.uid(), Part.SILENT);
 
         install(low, middle, high);
 

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
@@ -35,6 +36,7 @@ public abstract class LeaderElection {
     private final PreVote preVote;
     private Uid leader = Uid.NOBODY;
     private long lastLedMs;
+    private LastLeader last;
 
     /** The members of a view in ring order, and those that may win. */
     public record Ballot(ViewId view, List<NodeRef> members, Predicate<NodeRef> isCandidate) {}
@@ -52,6 +54,7 @@ public abstract class LeaderElection {
         this.group = group;
         this.health = health;
         this.onLeaderLost = onLeaderLost;
+        last = new LastLeader(context, Uid.NOBODY, 0);
         office = number == Links.RING_GROUP ? "manager" : "auctioneer";
         lcr = new LcrElection(
                 number,
@@ -135,6 +138,9 @@ public abstract class LeaderElection {
      */
     public final void elect(String reason) {
         boolean hadLeader = !leader.isNobody();
+        if (hadLeader) {
+            last.onLost(leader());
+        }
         leader = Uid.NOBODY;
         awaitLeader();
         if (hadLeader) {
@@ -144,12 +150,19 @@ public abstract class LeaderElection {
         if (preVote.isWaiting()) {
             preVote.passIfGranted();
         } else if (!lcr.isRunning() && status().candidate()) {
-            preVote.request(() -> start(reason));
+            preVote.request(() -> begin(reason));
         }
     }
 
     /** Starts an election without a pre-vote, which a leader may do in order to step down. */
     public final void start(String reason) {
+        if (!lcr.isRunning()) {
+            last.onSteppingDown();
+        }
+        begin(reason);
+    }
+
+    private void begin(String reason) {
         installRing();
         if (!lcr.isRunning()) {
             lcr.start(group.highestEpoch() + 1, reason);
@@ -166,6 +179,7 @@ public abstract class LeaderElection {
     /** Ends the election. A new leader may inherit a view without itself, and counts only once it is a member. */
     public void onLeader(long epoch, Uid uid) {
         leader = uid;
+        last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
         preVote.cancel();
         lcr.concluded(epoch);
@@ -252,6 +266,11 @@ public abstract class LeaderElection {
         @Override
         public void onNominated(long epoch) {
             group.takeOver(epoch);
+        }
+
+        @Override
+        public ElectionCause cause() {
+            return last.cause(lastLedMs);
         }
 
         @Override

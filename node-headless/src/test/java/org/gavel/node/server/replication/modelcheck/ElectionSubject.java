@@ -16,6 +16,7 @@ import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.Message;
 
 /** The production election of one member. */
@@ -77,7 +78,7 @@ final class ElectionSubject implements Subject, ElectionListener {
         NodeRef self = ring.get(place);
         host = new SmallHost(self, false);
         election = new LcrElection(5, self, host, host, this, new ElectionSettings(50, resendsMax, 1_000, 2_000, 100));
-        numbers = new HopNumbers(election);
+        numbers = new HopNumbers(election, dead);
         Set<Uid> all = ring.stream().map(NodeRef::uid).collect(Collectors.toSet());
         host.pass(() -> election.installRing(VIEW, ring, all));
     }
@@ -180,6 +181,11 @@ final class ElectionSubject implements Subject, ElectionListener {
     @Override
     public void onNoResult(long epoch) {
         seen.add(new NoResult(epoch));
+    }
+
+    @Override
+    public ElectionCause cause() {
+        return null; // The record decides nothing, and would multiply the states.
     }
 
     @Override

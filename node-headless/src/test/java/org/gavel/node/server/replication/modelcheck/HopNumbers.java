@@ -1,6 +1,7 @@
 package org.gavel.node.server.replication.modelcheck;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
@@ -21,11 +22,11 @@ final class HopNumbers {
     private final boolean[] wereUnderWay = new boolean[2];
 
     @SuppressWarnings("unchecked")
-    HopNumbers(Object election) {
+    HopNumbers(Object election, Set<Uid> dead) {
         hops = Reflected.field(election, "hops");
         Object ring = Reflected.field(election, "ring");
-        dead = (Set<Uid>) Reflected.field(ring, "dead");
-        skipped = (Set<Uid>) Reflected.field(ring, "skipped");
+        this.dead = dead;
+        skipped = ((Map<Uid, ?>) Reflected.field(ring, "skipped")).keySet();
     }
 
     /** Before a pass. */

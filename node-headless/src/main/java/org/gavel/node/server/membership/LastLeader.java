@@ -1,0 +1,47 @@
+package org.gavel.node.server.membership;
+
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.ElectionCause.Kind;
+import org.gavel.protocol.wire.Finding;
+
+/** Remembers how this node lost a group's last leader, for the record of the next election. It makes no decisions. */
+final class LastLeader {
+    private final NodeContext context;
+    private final Uid uid;
+    private final long epoch;
+    private Kind kind = Kind.NONE;
+    private long lostMs;
+    private Finding finding;
+
+    LastLeader(NodeContext context, Uid uid, long epoch) {
+        this.context = context;
+        this.uid = uid;
+        this.epoch = epoch;
+    }
+
+    /** Notes that this node gives up the leader, which is null if it is no member. */
+    void onLost(NodeRef leader) {
+        Death death =
+                leader == null ? null : context.health().death(leader.peer()).orElse(null);
+        kind = death == null ? Kind.NOT_LEADING : Kind.FAILED;
+        lostMs = death == null ? context.host().nowMs() : death.suspectedMs();
+        finding = death == null ? null : new Finding(death.cause(), death.crashed(), death.exited());
+    }
+
+    void onSteppingDown() {
+        kind = Kind.STEPPED_DOWN;
+        lostMs = context.host().nowMs();
+    }
+
+    ElectionCause cause(long lastLedMs) {
+        long nowMs = context.host().nowMs();
+        long ageMs = kind == Kind.NONE ? 0 : nowMs - lostMs;
+        return uid.isNobody()
+                ? ElectionCause.NONE
+                : new ElectionCause(kind, uid, epoch, context.self().uid(), finding, ageMs, nowMs - lastLedMs);
+    }
+}

@@ -1,0 +1,112 @@
+package org.gavel.protocol.election;
+
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.ElectionRecord;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.Message.Trail;
+
+/**
+ * Writes one member's share of an election's record into the tokens that it sends. It makes no decisions.
+ *
+ * <p>A member's mark is four characters of a hash of its ID and one digit for its part, so that 100 marks fit into one
+ * datagram. Positions would be shorter, but the members of one view may know different spares.
+ */
+final class ElectionRecorder {
+    private static final int TAG_CHARS = 4;
+    private static final int MARK_CHARS = TAG_CHARS + 1;
+    private static final int MARKS_MAX = 100;
+    private static final int LARGEST_24_BIT_PRIME = 16_777_213;
+
+    private final Uid self;
+    private final Host host;
+    private final ElectionRing ring;
+    private final ElectionListener listener;
+    private ElectionCause cause;
+    private long causeAtMs;
+
+    /** The marks with which the highest token, or the announcement, arrived. */
+    private String marks = "";
+
+    ElectionRecorder(Uid self, Host host, ElectionRing ring, ElectionListener listener) {
+        this.self = self;
+        this.host = host;
+        this.ring = ring;
+        this.listener = listener;
+    }
+
+    /** Forgets the previous attempt. */
+    void begin() {
+        cause = null;
+        marks = "";
+    }
+
+    /** Learns the cause of a token, even of one that is discarded. */
+    void learn(Trail trail) {
+        merge(trail == null ? null : trail.cause());
+    }
+
+    /** Continues the marks of a token. */
+    void follow(Trail trail) {
+        marks = trail == null ? "" : trail.marks();
+    }
+
+    /** Takes the finished record as it is. */
+    void adopt(Trail trail) {
+        begin();
+        learn(trail);
+        follow(trail);
+    }
+
+    private void merge(ElectionCause other) {
+        if (other != null) {
+            cause = cause == null ? other : trail().cause().merge(other);
+            causeAtMs = host.nowMs();
+        }
+    }
+
+    /** Returns the trail with this member, and with those that it skips on the way to its successor. */
+    Trail extended(boolean isCandidate) {
+        merge(listener.cause());
+        if (cause == null) {
+            return null;
+        }
+        StringBuilder all = new StringBuilder(marks);
+        all.append(tag(self)).append((isCandidate ? Part.CANDIDATE : Part.RELAY).ordinal());
+        ring.passedOver().forEach((uid, part) -> all.append(tag(uid)).append(part.ordinal()));
+        return new Trail(trail().cause(), all.substring(0, Math.min(all.length(), MARKS_MAX * MARK_CHARS)));
+    }
+
+    /** Returns the trail as it stands, or null if no record is kept. */
+    Trail trail() {
+        return cause == null ? null : new Trail(cause.after(host.nowMs() - causeAtMs), marks);
+    }
+
+    /** Returns the record, or null if none is kept. */
+    ElectionRecord read() {
+        Map<String, Part> byTag = new HashMap<>();
+        for (int at = 0; at + MARK_CHARS <= marks.length(); at += MARK_CHARS) {
+            int ordinal = Character.digit(marks.charAt(at + TAG_CHARS), Part.values().length);
+            byTag.putIfAbsent(marks.substring(at, at + TAG_CHARS), ordinal < 0 ? null : Part.values()[ordinal]);
+        }
+        Map<Uid, Part> parts = new LinkedHashMap<>();
+        for (NodeRef member : ring.members()) {
+            parts.computeIfAbsent(member.uid(), uid -> byTag.get(tag(uid)));
+        }
+        return cause == null ? null : new ElectionRecord(trail().cause(), parts);
+    }
+
+    private static String tag(Uid uid) {
+        int hash = Math.floorMod(uid.value(), LARGEST_24_BIT_PRIME);
+        byte[] bytes =
+                ByteBuffer.allocate(Integer.BYTES).putInt(hash << Byte.SIZE).array();
+        return Base64.getEncoder().encodeToString(bytes).substring(0, TAG_CHARS);
+    }
+}

@@ -1,0 +1,30 @@
+package org.gavel.protocol.monitor;
+
+import java.util.List;
+import java.util.Map;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.ElectionCause;
+
+/**
+ * What the winning token of an election has collected (protocol.md section 6).
+ *
+ * @param cause its ages count back from the event that holds this record
+ */
+public record ElectionRecord(ElectionCause cause, Map<Uid, Part> parts) {
+    /** A member's part in an election. The token has skipped all but the first two. Tokens carry the ordinals. */
+    public enum Part {
+        CANDIDATE,
+        RELAY,
+        /** Its predecessor had declared it dead. */
+        DEAD,
+        /** It did not acknowledge a token. */
+        SILENT,
+        /** It refused a token, because it had a newer view or had been resumed. */
+        AHEAD
+    }
+
+    /** Returns the members that had this part. */
+    public List<Uid> members(Part part) {
+        return parts.keySet().stream().filter(uid -> parts.get(uid) == part).toList();
+    }
+}
