@@ -63,7 +63,10 @@ public final class FailureDetector {
         return patience.graceMs();
     }
 
-    /** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
+    /** Returns how long this node would wait for an answer from that one. */
+public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
+
+/** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
     public void start() {
         long checkMs = Math.max(CHECK_MS_MIN, settings.periodMs() / CHECKS_PER_HEARTBEAT);
         clock.every(Math.floorMod(host.random(), settings.periodMs() / 10 + 1), settings.periodMs(), this::beat);
@@ -190,7 +193,7 @@ public final class FailureDetector {
                 peer.monitored ? peer.lastHeardMs : host.nowMs(),
                 host.nowMs());
         peer.health = Health.OVERDUE;
-        peer.nonce = host.random(); peer.unansweredMs = 0;
+        peer.nonce = host.random(); 
     }
 
     private void reportUnlessQuiet(Peer peer) {
@@ -226,7 +229,7 @@ public final class FailureDetector {
 
     private void later(Peer peer, long delayMs, LongConsumer action) {
         peer.round.cancel();
-        peer.round = clock.after(delayMs, lateMs -> {
+        peer.roundEndsMs = host.nowMs() + delayMs; peer.round = clock.after(delayMs, lateMs -> {
             if (peer.suspicion != null) {
                 action.accept(lateMs);
             }
@@ -235,7 +238,7 @@ public final class FailureDetector {
 
     private void endRound(Peer peer, long lateMs) {
         Suspicion suspicion = peer.suspicion;
-        peer.unansweredMs = suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
+        peer.firstProbeMs += lateMs; suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
         reportUnlessQuiet(peer);
         if (host.hasEnded(peer.node.process())) {
             declareExited(peer);
@@ -344,7 +347,7 @@ public final class FailureDetector {
                 continue;
             }
             if (reply.nonce() != peer.nonce) {
-                patience.onReplyLate(reply.target(), peer.unansweredMs);
+                patience.onReplyLate(reply.target(), Math.min(host.nowMs(), peer.roundEndsMs) - peer.firstProbeMs);
             }
             if (peer.suspicion != null && peer.node.process().isLasting()) {
                 peer.suspicion.saidGoodbye =

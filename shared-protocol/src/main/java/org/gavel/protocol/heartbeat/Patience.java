@@ -16,12 +16,16 @@ final class Patience {
 
     private static final int ROUND_TRIPS = 4;
     private static final int PEERS_MAX = 256;
+private static final long OWN_HALF_LIFE_MS = 15_000;
+
+/** A peer's delays show only when somebody waits for it, so they are remembered for longer. */
+private static final long PEER_HALF_LIFE_MS = 120_000;
 
     private final Host host;
     private final Links links;
     private final HeartbeatSettings settings;
     private final Predicate<NodeRef> couldReplace;
-    private final Lateness own = new Lateness();
+    private final Lateness own = new Lateness(OWN_HALF_LIFE_MS);
     private final Map<PeerId, Lateness> peers = BoundedCollections.map(PEERS_MAX);
 
     Patience(Host host, Links links, HeartbeatSettings settings, Predicate<NodeRef> couldReplace) {
@@ -36,7 +40,7 @@ final class Patience {
     }
 
     void onReplyLate(PeerId peer, long ms) {
-        add(peers.computeIfAbsent(peer, any -> new Lateness()), ms);
+        add(peers.computeIfAbsent(peer, any -> new Lateness(PEER_HALF_LIFE_MS)), ms);
     }
 
     /** A delay of three heartbeats was a sleep or a freeze, and says nothing about a machine's speed. */

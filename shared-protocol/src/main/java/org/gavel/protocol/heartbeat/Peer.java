@@ -21,7 +21,9 @@ final class Peer {
     /** The timer of the current round. */
     Host.Cancellable round = () -> {};
 
-    boolean monitored;
+    long roundEndsMs;
+
+boolean monitored;
     boolean everHeard;
 
     /** Before the first message, this is when the monitoring began. */
@@ -36,8 +38,8 @@ final class Peer {
     /** Identifies the replies of the latest suspicion. The first probe uses its complement, so that it can be timed. */
     long nonce;
 
-    /** The length of the rounds that the first probe has gone unanswered. */
-long unansweredMs;
+    /** When the first probe left, moved on by the time for which this node has stalled since. */
+long firstProbeMs;
 
     long lastProbeMs = NEVER;
 

@@ -108,12 +108,10 @@ int probesRelayed;
         return rounds == 0 && roundMs == 0;
     }
 
-    /** Ends a round without an answer, and returns the total of such rounds in ms. */
-long endRound(long timerLateMs, long patienceMs) {
+    void endRound(long timerLateMs, long patienceMs) {
         rounds++;
         unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
-        exhausted |= unansweredMs >= patienceMs; return unansweredMs;
-    }
+        exhausted |= unansweredMs >= patienceMs; }
 
     /** Most overdue answers are merely late, so the first rounds are not reported. */
     boolean isQuiet() {

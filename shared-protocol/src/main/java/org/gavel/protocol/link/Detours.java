@@ -32,6 +32,7 @@ final class Detours {
     private static final long SEARCH_MS_MAX = 5_000;
 
     private static final long PATIENCE_MS_MAX = 5_000;
+private static final long LATENESS_HALF_LIFE_MS = 30_000;
     /** Unanswered questions that are further apart than this do not add up. */
     private static final long GAP_MS_MAX = 2_000;
     /** A detour is given up after this many unanswered checks. */
@@ -59,7 +60,7 @@ final class Detours {
         private int searches;
 
         /** How late the peer has answered directly. */
-        private final Lateness lateness = new Lateness();
+        private final Lateness lateness = new Lateness(LATENESS_HALF_LIFE_MS);
 
         /** An overloaded peer is late again and again, and checks would only add to its load. */
         long patienceMs(long nowMs) {

@@ -3,6 +3,7 @@ package org.gavel.protocol.client.requests;
 import java.util.List;
 import java.util.function.Supplier;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.Lateness;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
@@ -24,6 +25,7 @@ public final class Lookup {
 
     /** A slow node is not asked again before it can have answered: pauses last at least this many of its round trips. */
     private static final int ROUND_TRIPS_PER_PAUSE = 4;
+    private static final long LATENESS_HALF_LIFE_MS = 15_000;
 
     private final Host host;
     private final Links links;
@@ -31,6 +33,7 @@ public final class Lookup {
     private final String auctionId;
     private final Supplier<List<NodeRef>> known;
     private final Supplier<NodeRef> awaited;
+    private final Lateness lateness = new Lateness(LATENESS_HALF_LIFE_MS);
     private Host.Cancellable next;
     private long requestId;
     private long[] pausesMs;
@@ -49,6 +52,15 @@ public final class Lookup {
         this.auctionId = auctionId;
         this.known = known;
         this.awaited = awaited;
+    }
+
+    /** Records how long the awaited node has needed for an answer. A link measures no round trip while it retransmits. */
+    void onAnswerAfter(long ms) {
+        lateness.add(Math.min(ms, PAUSES_MS[PAUSES_MS.length - 1]), host.nowMs());
+    }
+
+    long latenessMs() {
+        return lateness.at(host.nowMs());
     }
 
     /** Asks at once and goes on asking; asking already, it does nothing. */
@@ -101,6 +113,6 @@ public final class Lookup {
     private long pauseMs() {
         NodeRef node = awaited.get();
         long leastMs = node == null ? 0 : Math.min(pausesMs[pausesMs.length - 1], ROUND_TRIPS_PER_PAUSE * links.roundTripMicros(node) / 1_000);
-        return Math.max(leastMs, pausesMs[Math.min(round, pausesMs.length) - 1]);
+        return Math.max(Math.max(leastMs, latenessMs()), pausesMs[Math.min(round, pausesMs.length) - 1]);
     }
 }

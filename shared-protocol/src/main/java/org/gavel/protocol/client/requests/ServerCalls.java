@@ -34,7 +34,7 @@ public final class ServerCalls {
     static final long REPEAT_MS = 1_000;
     /** A read is sent to the same manager again after pauses that double up to this, because a slow manager still has the first copy. */
     public static final long REREAD_MS_MAX = 4_000;
-    /** For this long after a lookup has named the manager, polls go straight to it. */
+    /** For this long after a lookup has named the manager, polls go straight to it. A slow one is looked up less often. */
     static final long MANAGER_KNOWN_MS = 1_500;
     /** An INM that ends has a successor by then; if not, the house lacks a majority, and only people can tell how long. */
     static final long READ_ONLY_MS = 5_000;
@@ -96,6 +96,8 @@ public final class ServerCalls {
         /** The manager that it was last sent to, and until when it is not sent there again. */
         PeerId heldBy = PeerId.UNKNOWN;
         long heldUntilMs;
+        /** The manager that was known when the call began, or null. */
+        NodeRef expected;
         long holdMs = REPEAT_MS;
         /** Whether a node has turned it away, so that it pauses before it is repeated. */
         boolean turnedAway;
@@ -139,12 +141,13 @@ public final class ServerCalls {
             return call.answer;
         }
         calls.put(call.id, call);
-        call.repeat = host.schedule(REPEAT_MS, () -> onSilence(call));
+        call.expected = lastInm;
+        call.repeat = host.schedule(REPEAT_MS + lookup.latenessMs(), () -> onSilence(call));
         call.discovery = host.schedule(settings.discoveryMs(), () -> onDiscoveryOver(call));
         if (timeoutMs > 0) {
             call.deadline = host.schedule(timeoutMs, () -> onDeadline(call));
         }
-        if (POLLS.contains(kind) && foundation != 0 && lastInm != null && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS) {
+        if (POLLS.contains(kind) && foundation != 0 && lastInm != null && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS + 4 * lookup.latenessMs()) {
             place(call, lastInm, List.of(lastInm), foundation);
         }
         if (!call.placed) {
@@ -284,6 +287,9 @@ public final class ServerCalls {
         if (call == null) {
             return;
         }
+        if (POLLS.contains(call.kind) && call.expected != null && call.expected.peer().equals(from)) {
+            lookup.onAnswerAfter(host.nowMs() - call.sinceMs);
+        }
         call.formingReason = reply.code().equals("forming") ? reply.body() : null;
         switch (reply.code()) {
             case "ok" -> finish(call, reply.body(), null);
@@ -405,7 +411,7 @@ public final class ServerCalls {
     private void onSilence(Call call) {
         call.placed = false;
         lookup.start(false);
-        call.repeat = host.schedule(REPEAT_MS, () -> onSilence(call));
+        call.repeat = host.schedule(REPEAT_MS + lookup.latenessMs(), () -> onSilence(call));
     }
 
     private void onDiscoveryOver(Call call) {
