@@ -92,12 +92,20 @@ final class RingWatch {
             members.stream().filter(this::isMonitoredInRing).forEach(monitored::add);
             monitored.addAll(participant.ring().awaitedJoiners());
         } else if (participant.leader() != null) {
-monitored.add(participant.leader()); // A view may count this node already, and then needs it for a pre-vote.
-}
+            monitored.add(
+                    participant.leader()); // A view may count this node already, and then needs it for a pre-vote.
+        }
         monitored.addAll(auctions.monitored());
         // An auction may run on nodes that a ring without a quorum cannot admit again.
-        auctions.all().stream().flatMap(auction -> auction.livingMembers().stream()).filter(node -> participant.view() == null || !participant.view().contains(node.peer())).distinct().forEach(members::add);
-if (participant.view() != null) { context.links().relays(members); }
+        auctions.all().stream()
+                .flatMap(auction -> auction.livingMembers().stream())
+                .filter(node ->
+                        participant.view() == null || !participant.view().contains(node.peer()))
+                .distinct()
+                .forEach(members::add);
+        if (participant.view() != null) {
+            context.links().relays(members);
+        }
         context.detector().monitor(monitored, members);
     }
 

@@ -64,9 +64,11 @@ public final class FailureDetector {
     }
 
     /** Returns how long this node would wait for an answer from that one. */
-public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
+    public long patienceMs(NodeRef peer) {
+        return patience.withPeerMs(peer);
+    }
 
-/** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
+    /** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
     public void start() {
         long checkMs = Math.max(CHECK_MS_MIN, settings.periodMs() / CHECKS_PER_HEARTBEAT);
         clock.every(Math.floorMod(host.random(), settings.periodMs() / 10 + 1), settings.periodMs(), this::beat);
@@ -89,7 +91,7 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
     /**
      * Sets whose heartbeats this node expects. Of two incarnations it monitors the older, as the later proves nothing.
      *
-     * @param members all members of this node's groups, which relay probes, and are probed for as long as they are dead
+     * @param members the nodes that relay probes, and are probed for as long as they are dead
      */
     public void monitor(Collection<NodeRef> wanted, Collection<NodeRef> members) {
         Map<Uid, NodeRef> oldest = new LinkedHashMap<>();
@@ -193,7 +195,7 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
                 peer.monitored ? peer.lastHeardMs : host.nowMs(),
                 host.nowMs());
         peer.health = Health.OVERDUE;
-        peer.nonce = host.random(); 
+        peer.nonce = host.random();
     }
 
     private void reportUnlessQuiet(Peer peer) {
@@ -229,7 +231,8 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
 
     private void later(Peer peer, long delayMs, LongConsumer action) {
         peer.round.cancel();
-        peer.roundEndsMs = host.nowMs() + delayMs; peer.round = clock.after(delayMs, lateMs -> {
+        peer.roundEndsMs = host.nowMs() + delayMs;
+        peer.round = clock.after(delayMs, lateMs -> {
             if (peer.suspicion != null) {
                 action.accept(lateMs);
             }
@@ -238,7 +241,8 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
 
     private void endRound(Peer peer, long lateMs) {
         Suspicion suspicion = peer.suspicion;
-        peer.firstProbeMs += lateMs; suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
+        peer.firstProbeMs += lateMs;
+        suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
         reportUnlessQuiet(peer);
         if (host.hasEnded(peer.node.process())) {
             declareExited(peer);
@@ -403,16 +407,16 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
         }
     }
 
-    /** Checks another member's verdict. */
+    /** Checks another member's verdict. It may be old, so its witnesses count only against a peer that is suspected. */
     public void onNotice(Message.Verdict notice) {
         Peer peer = table.findOrAdd(notice.dead());
         if (peer.suspicion != null) {
             peer.suspicion.source = Source.NOTICE;
         }
+        if (peer.health == Health.SUSPECTED) {
+            notice.witnesses().forEach(witness -> peer.suspicion.poll.onAnswer(witness, true));
+        }
         suspect(peer, notice.cause(), notice.crashed() ? Evidence.CRASH : Evidence.OVERDUE, Source.NOTICE);
-        notice.witnesses().stream()
-                .filter(witness -> !witness.equals(self.peer()))
-                .forEach(witness -> peer.suspicion.poll.onAnswer(witness, true));
         declareIfAgreed(peer);
     }
 
@@ -476,7 +480,8 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
         boolean exited = health == Health.CONFIRMED_DEAD
                 || suspicion.saidGoodbye
                 || host.processState(peer.node.process()) == Host.ProcessState.ENDED;
-        Death death = new Death(peer.node, suspicion.cause, crashed, exited, suspicion.cause.sentence() + findings, suspicion.beganMs);
+        Death death = new Death(
+                peer.node, suspicion.cause, crashed, exited, suspicion.cause.sentence() + findings, suspicion.beganMs);
         peer.health = health;
         peer.death = death;
         peer.runsHere = false;
@@ -499,16 +504,17 @@ public long patienceMs(NodeRef peer) { return patience.withPeerMs(peer); }
     private void trace(TraceKind kind, Peer peer, String sentence) {
         if (host.tracing()) {
             host.trace(new TraceEvent(
-                    host.wallClockMs(),
-                    self.uid(),
-                    "heartbeat",
-                    kind.word(),
-                    Links.NODE_GROUP,
-                    peer.node.uid(),
-                    sentence,
-                    Uid.NOBODY,
-                    0,
-                    peer.node.name()).with(finding(peer)));
+                            host.wallClockMs(),
+                            self.uid(),
+                            "heartbeat",
+                            kind.word(),
+                            Links.NODE_GROUP,
+                            peer.node.uid(),
+                            sentence,
+                            Uid.NOBODY,
+                            0,
+                            peer.node.name())
+                    .with(finding(peer)));
         }
     }
 

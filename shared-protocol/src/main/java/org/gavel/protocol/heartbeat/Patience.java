@@ -14,12 +14,15 @@ final class Patience {
     /** The next stall may be this much longer than those that were seen. */
     private static final int FACTOR = 4;
 
+    /** Slightly late timers are the only warning of the first long stall on busy machines. */
+    private static final int BUSY_FACTOR = 16;
+
     private static final int ROUND_TRIPS = 4;
     private static final int PEERS_MAX = 256;
-private static final long OWN_HALF_LIFE_MS = 15_000;
+    private static final long OWN_HALF_LIFE_MS = 10_000;
 
-/** A peer's delays show only when somebody waits for it, so they are remembered for longer. */
-private static final long PEER_HALF_LIFE_MS = 120_000;
+    /** A peer's delays show only when somebody waits for it, so they are remembered for longer. */
+    private static final long PEER_HALF_LIFE_MS = 120_000;
 
     private final Host host;
     private final Links links;
@@ -59,8 +62,8 @@ private static final long PEER_HALF_LIFE_MS = 120_000;
         Lateness known = peers.get(peer.peer());
         long peerMs = known == null ? 0 : known.at(host.nowMs());
         // A follower has less work than its leader, so it stalls less on an equally slow machine.
-        long creditedMs = couldReplace.test(peer) ? Math.min(peerMs, 2 * ownMs) : peerMs;
-        return Math.max(settings.patienceMs(), FACTOR * Math.max(ownMs, creditedMs))
-                + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+        long creditedMs = couldReplace.test(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
+        long baseMs = settings.patienceMs() + Math.min(settings.patienceMs(), BUSY_FACTOR * ownMs);
+        return Math.max(baseMs, FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
     }
 }

@@ -23,7 +23,7 @@ final class Peer {
 
     long roundEndsMs;
 
-boolean monitored;
+    boolean monitored;
     boolean everHeard;
 
     /** Before the first message, this is when the monitoring began. */
@@ -39,7 +39,7 @@ boolean monitored;
     long nonce;
 
     /** When the first probe left, moved on by the time for which this node has stalled since. */
-long firstProbeMs;
+    long firstProbeMs;
 
     long lastProbeMs = NEVER;
 

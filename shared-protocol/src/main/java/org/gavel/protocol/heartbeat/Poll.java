@@ -43,6 +43,11 @@ public final class Poll {
         }
     }
 
+    /** Forgets the answers, so that a long poll does not add up a majority that never existed at one time. */
+    public void expire() {
+        agreeing.clear();
+    }
+
     public Set<PeerId> agreeing() {
         return Collections.unmodifiableSet(agreeing);
     }

@@ -26,8 +26,9 @@ final class Prober {
 
     /** Probes the peer directly, and through this many other members. */
     void probe(Peer peer, boolean isFirst, int relayed) {
-        peer.lastProbeMs = host.nowMs(); peer.firstProbeMs = isFirst ? host.nowMs() : peer.firstProbeMs;
-        
+        peer.lastProbeMs = host.nowMs();
+        peer.firstProbeMs = isFirst ? host.nowMs() : peer.firstProbeMs;
+
         for (int i = 0; i < Math.max(1, relayed); i++) {
             // Whichever node has that address now may reply.
             links.sendUnreliable(

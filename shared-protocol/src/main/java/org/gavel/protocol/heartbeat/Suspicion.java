@@ -44,7 +44,7 @@ final class Suspicion {
     boolean sending;
 
     int probesTraced;
-int probesRelayed;
+    int probesRelayed;
 
     private final HeartbeatSettings settings;
     private final long lastHeardMs;
@@ -110,8 +110,12 @@ int probesRelayed;
 
     void endRound(long timerLateMs, long patienceMs) {
         rounds++;
+        if (roundMs >= settings.periodMs()) {
+            poll.expire();
+        }
         unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
-        exhausted |= unansweredMs >= patienceMs; }
+        exhausted |= unansweredMs >= patienceMs;
+    }
 
     /** Most overdue answers are merely late, so the first rounds are not reported. */
     boolean isQuiet() {
@@ -129,7 +133,7 @@ int probesRelayed;
      */
     boolean asksWitnesses() {
         return evidence == Evidence.OVERDUE
-                && (exhausted || source == Source.THIS_NODE && rounds > 0 && rounds <= QUIET_ROUNDS);
+                && (exhausted || source != Source.QUESTION && rounds > 0 && rounds <= QUIET_ROUNDS);
     }
 
     /** Returns how many probes other members should relay in this round, to rule out a single broken link. */

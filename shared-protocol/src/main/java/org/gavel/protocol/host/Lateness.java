@@ -7,9 +7,11 @@ public final class Lateness {
     private long peakMs;
     private long peakAtMs;
 
-    public Lateness(long halfLifeMs) { this.halfLifeMs = halfLifeMs; }
+    public Lateness(long halfLifeMs) {
+        this.halfLifeMs = halfLifeMs;
+    }
 
-/** Records a delay that has just ended. */
+    /** Records a delay that has just ended. */
     public void add(long delayMs, long nowMs) {
         if (delayMs > at(nowMs)) {
             peakMs = delayMs;

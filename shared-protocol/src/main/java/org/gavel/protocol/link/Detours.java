@@ -32,7 +32,7 @@ final class Detours {
     private static final long SEARCH_MS_MAX = 5_000;
 
     private static final long PATIENCE_MS_MAX = 5_000;
-private static final long LATENESS_HALF_LIFE_MS = 30_000;
+    private static final long LATENESS_HALF_LIFE_MS = 30_000;
     /** Unanswered questions that are further apart than this do not add up. */
     private static final long GAP_MS_MAX = 2_000;
     /** A detour is given up after this many unanswered checks. */

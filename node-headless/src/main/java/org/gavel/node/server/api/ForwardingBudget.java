@@ -17,11 +17,17 @@ final class ForwardingBudget {
     private long nextMs = Long.MIN_VALUE;
     private long reserveFullAtMs = Long.MIN_VALUE;
 
-    /** Returns true if this lookup may be forwarded now, and counts it. A manager that is several times slower than usual gets that many times fewer. */
-    boolean take(long requestId, int members, long slowdown, long nowMs) { long costMs = slowdown * INTERVAL_MS;
+    /**
+     * Returns true if this lookup may be forwarded now, and counts it. A manager that is several times slower than
+     * usual gets that many times fewer.
+     */
+    boolean take(long requestId, int members, long slowdown, long nowMs) {
+        long costMs = slowdown * INTERVAL_MS;
         if (nowMs >= nextMs) {
             nextMs = nowMs + costMs;
-        } else if (slowdown == 1 && !forwarded.contains(requestId) && reserveFullAtMs < nowMs + RESERVE / members * INTERVAL_MS) {
+        } else if (slowdown == 1
+                && !forwarded.contains(requestId)
+                && reserveFullAtMs < nowMs + RESERVE / members * INTERVAL_MS) {
             reserveFullAtMs = Math.max(nowMs, reserveFullAtMs) + costMs;
         } else {
             return false;

@@ -228,8 +228,10 @@ public final class LookupHandler {
             return;
         }
         context.detector().hint(manager.peer(), FailureCause.CLIENT_WAITING);
-        long slowdown = context.detector().patienceMs(manager) / context.settings().timeouts().patienceMs();
-if (!context.health().isSuspected(manager) && budget.take(lookup.requestId(), current.view().size(), slowdown, nowMs)) {
+        long slowdown = context.detector().patienceMs(manager)
+                / context.settings().timeouts().patienceMs();
+        if (!context.health().isSuspected(manager)
+                && budget.take(lookup.requestId(), current.view().size(), slowdown, nowMs)) {
             context.links()
                     .sendUnreliable(
                             manager,

@@ -308,6 +308,10 @@ final class FollowerReplacement implements Staffing {
                 || log.configurations().stream().anyMatch(c -> c.contains(member.uid()));
     }
 
-/** The manager is told node IDs, and must not take a follower for another incarnation that it has assigned. */
-private boolean isSuperseded(NodeRef member) { return !context.isSelf(member) && directory.assignedNodes().stream().anyMatch(n -> n.uid().equals(member.uid()) && n.incarnation() > member.incarnation()); }
+    /** The manager is told node IDs, and must not take a follower for another incarnation that it has assigned. */
+    private boolean isSuperseded(NodeRef member) {
+        return !context.isSelf(member)
+                && directory.assignedNodes().stream()
+                        .anyMatch(n -> n.uid().equals(member.uid()) && n.incarnation() > member.incarnation());
+    }
 }

@@ -94,8 +94,11 @@ final class PreVote {
         if (passIfGranted()) {
             return;
         }
-        poll.beginRound(voters());
         long heartbeatMs = context.settings().heartbeatMs();
+        if (pauseMs == heartbeatMs) {
+            poll.expire();
+        }
+        poll.beginRound(voters());
         pauseMs = Math.min(heartbeatMs, Math.max(2 * pauseMs, 1 + heartbeatMs / FIRST_ROUNDS_PER_HEARTBEAT));
         timers.set(Timer.ROUND, pauseMs + context.detector().graceMs());
         if (pauseMs > heartbeatMs / 4 && !reportedPause && !election.isLeading() && !group.isQuorumWith(answered)) {

@@ -34,71 +34,89 @@ class SlowMachinesTest {
     private long failedRequests;
 
     /** A first stall cannot be told from a freeze, so one seed in a hundred may fail. */
-private static void assertRate(LongConsumer scenario) {
- long first = Long.getLong("gavel.seed", 1);
- long seeds = Long.getLong("gavel.seeds", TestProfile.size(10, 100));
- List<String> failures = new ArrayList<>();
- for (long seed = first; seed < first + seeds; seed++) {
-  try { scenario.accept(seed); } catch (AssertionError e) { failures.add("\n-Dgavel.seed=" + seed + " -Dgavel.seeds=1: " + e.getMessage()); }
- }
- System.out.println(failures.size() + " of " + seeds + " seeds failed " + failures);
- assertThat(failures).hasSizeLessThanOrEqualTo(seeds == 1 ? 0 : (int) (seeds + 99) / 100);
-}
+    private static void assertRate(LongConsumer scenario) {
+        long first = Long.getLong("gavel.seed", 1);
+        long seeds = Long.getLong("gavel.seeds", TestProfile.size(10, 100));
+        List<String> failures = new ArrayList<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            try {
+                scenario.accept(seed);
+            } catch (AssertionError e) {
+                failures.add("\n-Dgavel.seed=" + seed + " -Dgavel.seeds=1: " + e.getMessage());
+            }
+        }
+        System.out.println(failures.size() + " of " + seeds + " seeds failed " + failures);
+        assertThat(failures).hasSizeLessThanOrEqualTo(seeds == 1 ? 0 : (int) (seeds + 99) / 100);
+    }
 
-    @Test void shouldKeepTheLeadersIfAllNodesAreSlow() { assertRate(seed -> {
-        startCluster(seed);
-        List<String> verdicts = watchVerdicts();
-        slowDown(world.nodes());
+    @Test
+    void shouldKeepTheLeadersIfAllNodesAreSlow() {
+        assertRate(seed -> {
+            startCluster(seed);
+            List<String> verdicts = watchVerdicts();
+            slowDown(world.nodes());
 
-        world.runUntil(() -> !verdicts.isEmpty(), OBSERVED_MS);
+            world.runUntil(() -> !verdicts.isEmpty(), OBSERVED_MS);
 
-        assertThat(verdicts.stream().limit(1)).isEmpty();
-        assertThat(failedRequests).isZero();
-        assertThat(acceptedBids).isGreaterThan((OBSERVED_MS - ANSWER_MS_MAX) / 1_000);
-        assertThat(longestWaitMs).isLessThan(ANSWER_MS_MAX);
-}); }
+            assertThat(verdicts.stream().limit(1)).isEmpty();
+            assertThat(failedRequests).isZero();
+            assertThat(acceptedBids).isGreaterThan((OBSERVED_MS - ANSWER_MS_MAX) / 1_000);
+            assertThat(longestWaitMs).isLessThan(ANSWER_MS_MAX);
+        });
+    }
 
     /** The manager has the highest ID, so it gets its role back whenever it is deposed. */
-    @Test void shouldStopReplacingASlowManager() { assertRate(seed -> {
-        startCluster(seed);
-        slowDown(List.of(world.manager()));
-        world.run(PATIENCE_MS);
-        List<String> verdicts = watchVerdicts();
+    @Test
+    void shouldStopReplacingASlowManager() {
+        assertRate(seed -> {
+            startCluster(seed);
+            slowDown(List.of(world.manager()));
+            world.run(PATIENCE_MS);
+            List<String> verdicts = watchVerdicts();
 
-        world.runUntil(() -> !verdicts.isEmpty(), OBSERVED_MS);
+            world.runUntil(() -> !verdicts.isEmpty(), OBSERVED_MS);
 
-        assertThat(verdicts.stream().limit(1)).isEmpty();
-        assertThat(failedRequests).isZero();
-}); }
+            assertThat(verdicts.stream().limit(1)).isEmpty();
+            assertThat(failedRequests).isZero();
+        });
+    }
 
-    @Test void shouldReplaceASlowAuctioneerIfItsFollowersAreFast() { assertRate(seed -> {
-        startCluster(seed);
-        SimulatedNode slow = world.active(auctionId);
-        slowDown(List.of(slow));
+    @Test
+    void shouldReplaceASlowAuctioneerIfItsFollowersAreFast() {
+        assertRate(seed -> {
+            startCluster(seed);
+            SimulatedNode slow = world.active(auctionId);
+            slowDown(List.of(slow));
 
-        assertThat(world.runUntil(() -> isLedByOtherThan(slow), OBSERVED_MS)).isTrue();
-}); }
+            assertThat(world.runUntil(() -> isLedByOtherThan(slow), OBSERVED_MS))
+                    .isTrue();
+        });
+    }
 
-    @Test void shouldReplaceLeadersThatFailAmongSlowNodes() { assertRate(seed -> {
-        startCluster(seed);
-        slowDown(world.nodes());
-        world.run(PATIENCE_MS);
-        SimulatedNode auctioneer = world.active(auctionId);
+    @Test
+    void shouldReplaceLeadersThatFailAmongSlowNodes() {
+        assertRate(seed -> {
+            startCluster(seed);
+            slowDown(world.nodes());
+            world.run(PATIENCE_MS);
+            SimulatedNode auctioneer = world.active(auctionId);
 
-        auctioneer.powerOff();
-        assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), FAILOVER_MS_MAX))
-                .isTrue();
-        world.run(FAILOVER_MS_MAX);
-        world.manager().powerOff();
-        assertThat(world.runUntil(() -> world.manager() != null, FAILOVER_MS_MAX))
-                .isTrue();
-        world.run(FAILOVER_MS_MAX);
+            auctioneer.powerOff();
+            assertThat(world.runUntil(() -> isLedByOtherThan(auctioneer), FAILOVER_MS_MAX))
+                    .isTrue();
+            world.run(FAILOVER_MS_MAX);
+            world.manager().powerOff();
+            assertThat(world.runUntil(() -> world.manager() != null, FAILOVER_MS_MAX))
+                    .isTrue();
+            world.run(FAILOVER_MS_MAX);
 
-        assertThat(world.manager()).isNotNull(); assertThat(world.active(auctionId)).isNotNull();
-// Each failover may need a second election.
-        assertThat(world.active(auctionId).inside().auctionGroup().epoch()).isLessThanOrEqualTo(3);
-        assertThat(world.manager().inside().ringGroup().epoch()).isLessThanOrEqualTo(3);
-}); }
+            assertThat(world.manager()).isNotNull();
+            assertThat(world.active(auctionId)).isNotNull();
+            // Each failover may need a second election.
+            assertThat(world.active(auctionId).inside().auctionGroup().epoch()).isLessThanOrEqualTo(3);
+            assertThat(world.manager().inside().ringGroup().epoch()).isLessThanOrEqualTo(3);
+        });
+    }
 
     private boolean isLedByOtherThan(SimulatedNode former) {
         return world.active(auctionId) != null && world.active(auctionId) != former;
@@ -121,7 +139,9 @@ private static void assertRate(LongConsumer scenario) {
             });
         }
         world.run(10_000);
-        acceptedBids = 0; longestWaitMs = 0; failedRequests = 0;
+        acceptedBids = 0;
+        longestWaitMs = 0;
+        failedRequests = 0;
     }
 
     private void slowDown(List<SimulatedNode> nodes) {

@@ -58,10 +58,16 @@ public final class SpreadCheck {
     }
 
     /** The ring holds the nodes of an auction that has ended until its bidders have the result. */
-private static boolean isAvailable(SimulatedNode node) {
+    private static boolean isAvailable(SimulatedNode node) {
         return node.inside().isMember()
                 && !node.inside().isManager()
-                && node.inside().hasRoom() && (node.inside().ringState().sharesNodes() || node.inside().ringState().auctionOf(node.uid()).filter(auction -> auction.stage().isOver()).isEmpty());
+                && node.inside().hasRoom()
+                && (node.inside().ringState().sharesNodes()
+                        || node.inside()
+                                .ringState()
+                                .auctionOf(node.uid())
+                                .filter(auction -> auction.stage().isOver())
+                                .isEmpty());
     }
 
     private static String machineOf(Acceptor acceptor) {
