@@ -51,7 +51,7 @@ class HostedEventIT {
             sell(laptops.get(0));
             room.plug(1, false);
             checkOut(laptops.get(1));
-            laptops.get(0).awaitText("This computer is cut off from the others");
+            laptops.get(0).awaitText("This computer reaches none of the others: bidding is paused here");
 
             List.of(1, 2, 3).forEach(room::cutPower);
             room.plug(1, true);

@@ -8,13 +8,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.server.StoredEvent;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.Fsync;
+import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.RestoredName;
@@ -72,7 +76,29 @@ final class DamagedEvent {
         }
     }
 
-    private static DamagedEvent read(EventFolder folder, Path nodeData) {
+    /** Tells the user of damage that the others will repair. It must follow {@link #requireResumable}. */
+static void prepareRefill(EventFolder folder, boolean moved) {
+ find(folder).ifPresent(damaged -> damaged.prepareRefill(moved));
+}
+
+private void prepareRefill(boolean moved) {
+ boolean isCutShort = files.isBehindCheckpoint() && !moved;
+ if (isCutShort) {
+  // A node would refuse the file as a copy. Without it, the node gives up its votes and catches up.
+  try {
+   LeftoverFiles.setAsideDamaged(folder.nodeData().resolve(NodeDataDirectory.LOGS).resolve(FileStore.FACTS_FILE), Fsync.SYSTEM);
+  } catch (IOException e) { throw folder.unwritable(e); }
+ }
+ if (isCutShort || hasLostALog()) { folder.addNotice(LocalChecks.REFILLED); }
+}
+
+/** A computer that merely lags behind lacks only sales that it has never served. */
+private boolean hasLostALog() {
+ return !NodeDataDirectory.hasIdentity(folder.nodeData()) || !files.isWhole(FileStore.FACTS) || !files.isWhole(Links.RING_GROUP)
+  || !stored.damagedSales().isEmpty() && new StoredAuctions(files.store()).load().stream().anyMatch(sale -> !files.isWhole(sale.number()));
+}
+
+private static DamagedEvent read(EventFolder folder, Path nodeData) {
         try {
             return new DamagedEvent(folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)));
         } catch (NewerFormatException e) {
@@ -167,9 +193,10 @@ final class DamagedEvent {
             BackupRestorer.requireNoneRunning(folder.siblings(), answering, contents);
             PictureStore pictures = PictureStore.inDataFolder(folder.nodeData());
             Iterator<String> ids = pictures.completeIds().iterator();
+List<String> lost = new ArrayList<>();
             EventFolder salvaged = BackupRestorer.store(
                     folder.siblings(),
-                    () -> ids.hasNext() ? Optional.of(pictures.read(ids.next())) : Optional.empty(),
+                    () -> nextReadable(pictures, ids, lost),
                     contents,
                     folder.passphrase(),
                     network);
@@ -178,9 +205,18 @@ final class DamagedEvent {
                 salvaged.write(salvaged.read()
                         .describedAs(contents.title(), folder.read().currency()));
             }
-            return salvaged;
+            if (!lost.isEmpty()) { salvaged.addNotice("Gavel left out " + count(lost.size(), "photo", "photos") + " that it could not read. Look through the lots, and add what is missing."); }
+return salvaged;
         } catch (IOException | MalformedException e) {
             throw unreadable(folder.nodeData(), e);
         }
     }
+
+private static Optional<StoredPicture> nextReadable(PictureStore pictures, Iterator<String> ids, List<String> lost) {
+ while (ids.hasNext()) {
+  String id = ids.next();
+  try { return Optional.of(pictures.read(id)); } catch (IOException e) { lost.add(id); }
+ }
+ return Optional.empty();
+}
 }

@@ -12,7 +12,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.client.Passphrases;
 import org.gavel.node.text.AtomicFile;
@@ -194,7 +196,24 @@ public final class EventFolder {
         return Files.exists(stopFile());
     }
 
-    /** Returns true if this computer has left the event without deleting its copies. */
+    private Path noticesFile() { return path.resolve("service.notices"); }
+
+/** Returns what was found when the event last started here. */
+public List<String> notices() {
+ try { return Files.readAllLines(noticesFile()); } catch (IOException e) { return List.of(); }
+}
+
+void addNotice(String notice) {
+ try {
+  AtomicFile.write(noticesFile(), Stream.concat(notices().stream(), Stream.of(notice)).distinct().collect(Collectors.joining("\n")));
+ } catch (IOException e) { throw unwritable(e); }
+}
+
+void clearNotices() {
+ try { FileNames.delete(noticesFile()); } catch (IOException e) { throw unwritable(e); }
+}
+
+/** Returns true if this computer has left the event without deleting its copies. */
     public boolean hasOldCopies() {
         return !read().runsNodes() && hasCopies();
     }

@@ -3,6 +3,7 @@ package org.gavel.node.event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
@@ -39,7 +40,7 @@ public final class EventSentences {
             case BIDDING_PAUSED -> areOff(computers) + ": " + activity + " is paused";
             case SALE_STRANDED -> "A sale is paused: too few computers have an intact copy of it";
             case RECONNECTING -> "The computers are reconnecting";
-            case CUT_OFF -> "This computer is cut off from the others";
+            case CUT_OFF -> "This computer reaches none of the others: " + activity + " is paused here";
             case SILENT -> "The event does not answer";
             case STOPPED -> "The event is not running on this computer";
         };
@@ -62,8 +63,8 @@ public final class EventSentences {
             case HANDING_OVER -> "Leave it on until it is no longer listed. If it is off already, remove it again.";
             case RECONNECTING -> "This takes a few seconds.";
             case CUT_OFF ->
-                "Check its network connection, that its firewall allows Gavel, and that the event is running on the"
-                        + " other computers.";
+                "Resume the event on " + protection.computers().stream().map(Computer::name).collect(Collectors.joining(" or "))
+ + ", until more than half of the computers run it. If they do, check the network, and that the" + " firewalls allow Gavel.";
             case SILENT ->
                 "It needs half a minute to start, or to move to another network. If it stays silent, check that this computer's firewall allows Gavel.";
             case STOPPED -> "Resume it on the Overview. Nothing has been lost.";

@@ -154,6 +154,9 @@ public final class SavedEvents {
     }
 
     private static String names(List<SavedEvent> events) {
-        return events.stream().map(SavedEvent::name).collect(Collectors.joining(", "));
+        return events.stream().map(event -> label(event.title(), event.name())).collect(Collectors.joining(", "));
     }
+
+/** Describes an event in a list from which the user may type either the title or the name. */
+static String label(String title, String name) { return "'" + PlainText.line(title) + "' (" + name + ")"; }
 }

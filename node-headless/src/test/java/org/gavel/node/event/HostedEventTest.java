@@ -23,6 +23,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
@@ -137,8 +138,12 @@ class HostedEventTest {
         event.world.run(30_000);
         third.switchOff();
 
-        first.await("This computer is cut off from the others");
-        assertThat(takesABid(first)).isFalse();
+        first.await("This computer reaches none of the others: bidding is paused here");
+        assertThat(EventSentences.advice(first.protection())).startsWith("Resume the event on Desk 2 or Desk 3,");
+ClusterStatus status = first.house.status().join();
+assertThat(status.notice()).endsWith("switch on Desk 2 or Desk 3");
+assertThat(status.auctions().get(0).notice()).endsWith("Desk 2 and Desk 3 are missing");
+assertThat(takesABid(first)).isFalse();
         Protection atADesk = first.health(List.of(), Uid.NOBODY).protection();
         assertThat(EventSentences.of(atADesk)).isEqualTo("Desk 2 and Desk 3 are off or unreachable: bidding is paused");
         assertThat(EventSentences.advice(atADesk)).startsWith("Switch on Desk 2 and Desk 3,");
@@ -296,7 +301,7 @@ class HostedEventTest {
         Computer gone = first.computer();
         first.switchOff();
         second.switchOff();
-        third.await("This computer is cut off from the others");
+        third.await("This computer reaches none of the others: bidding is paused here");
 
         ComputerRemoval removal = third.plan(gone);
         String question = Removals.consequences(removal);
@@ -324,7 +329,7 @@ class HostedEventTest {
         List.of(first, second, third, fourth).forEach(Laptop::switchOff);
         fourth.process().host().loseLog(sale);
         fourth.switchOn();
-        fourth.await("This computer is cut off from the others");
+        fourth.await("This computer reaches none of the others: bidding is paused here");
 
         ComputerRemoval removal = fourth.plan(gone);
 

@@ -28,6 +28,8 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,7 +100,7 @@ class SavedEventsTest {
     void shouldFindAnEventByItsTitleUnlessTwoHaveIt() {
         save("fair-2345", "Fair");
         assertThat(events().find("FAIR").read().name()).isEqualTo("fair-2345");
-        assertThatThrownBy(() -> events().find("../fair-2345")).hasMessageContaining("name one of fair-2345");
+        assertThatThrownBy(() -> events().find("../fair-2345")).hasMessageContaining("name one of 'Fair' (fair-2345)");
 
         save("fair-6789", "Fair");
         assertThatThrownBy(() -> events().find("Fair")).hasMessageContainingAll("Several", "fair-2345", "fair-6789");
@@ -223,4 +225,22 @@ class SavedEventsTest {
         assertThat(events().all(message -> {})).extracting(SavedEvent::name).containsExactly("fair-wxyz");
         assertThat(other.nodeData().resolve("node-1/log")).exists();
     }
+
+@Test
+void shouldTellARemovedComputerHowToSeeItsCopyAlsoAfterItHasJoinedAgain() throws IOException {
+ EventFolder folder = save("fair-2345", "Fair");
+ Files.createDirectories(folder.nodeData());
+ EventProfile without = EventProfile.NONE.with(new EventChange.PutComputer(new Uid(8), Computer.Platform.LINUX, List.of(new Uid(1))));
+ EventProfile with = without.with(new EventChange.PutComputer(new Uid(7), Computer.Platform.LINUX, List.of(new Uid(2))));
+ assertThat(Events.wasRemoved(folder, with)).isFalse();
+ assertThat(Events.wasRemoved(folder, without)).isTrue();
+
+ folder.write(folder.read().withRole(ComputerRole.JOINING));
+ assertThat(Events.wasRemoved(folder, without)).as("a newcomer").isFalse();
+ folder.addNotice(LocalChecks.REJOINED);
+
+ assertThat(LocalChecks.problems(folder)).contains(LocalChecks.REJOINED).anyMatch(line -> line.contains("log print"));
+ folder.clearNotices();
+ assertThat(LocalChecks.problems(folder)).noneMatch(line -> line.contains("old copy"));
+}
 }

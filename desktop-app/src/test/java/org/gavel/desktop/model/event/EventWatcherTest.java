@@ -73,7 +73,7 @@ class EventWatcherTest {
     void shouldNotWaitForATimeoutWhenNoNodeIsHeard() {
         check();
         feed.pass(60_000);
-        assertThat(EventSentences.of(look().protection())).isEqualTo("This computer is cut off from the others");
+        assertThat(EventSentences.of(look().protection())).isEqualTo("This computer reaches none of the others: bidding is paused here");
 
         event.remember(false, "lan");
         feed.pass(EventWatcher.CHECK_MS);

@@ -57,7 +57,7 @@ abstract class EventCommand implements Callable<Integer> {
     /** Says that the event can be used now, and warns of this computer's problems. */
     final void printStarted(EventFolder folder, JsonObject forPrograms, String... more) {
         SavedEvent event = folder.read();
-        String first = event.runsNodes()
+        String first = event.runsNodes() && !folder.notices().contains(LocalChecks.OLD_COPIES)
                 ? "'" + event.title() + "' runs in the background until 'gavel-node event stop " + event.name() + "'."
                 : "This computer is a desk of '" + event.title() + "', without nodes.";
         String second = "Add --event " + event.name() + " to other commands.";

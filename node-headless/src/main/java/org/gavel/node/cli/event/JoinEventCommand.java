@@ -1,5 +1,7 @@
 package org.gavel.node.cli.event;
 
+import com.google.gson.JsonObject;
+import java.util.Optional;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
@@ -32,6 +34,9 @@ final class JoinEventCommand extends EventCommand {
         ClusterListing listing = events.find(name, network);
         EventFolder folder =
                 events.join(listing, passphrase.read(context, "'" + listing.title() + "'"), !noNodes, network);
-        printStarted(folder, toJson(folder));
+        Optional<String> own = noNodes ? Optional.empty() : Events.computerName(folder);
+JsonObject joined = toJson(folder);
+own.ifPresent(computer -> joined.addProperty("computer", computer));
+printStarted(folder, joined, own.stream().map(computer -> "This computer is called " + computer + ".").toArray(String[]::new));
     }
 }

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.CommandReader;
 import org.gavel.node.cli.command.Question;
@@ -29,10 +30,12 @@ import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
@@ -54,7 +57,8 @@ public final class ClerkCommand extends BidderCommand {
             + "%n  N, G, S, P, U, B     next, going once, sold, passed, undo, and break (pause or resume)"
             + "%n  quit                 exits; the sale continues";
 
-    private static final String DECLINED = "nothing was sent, because you did not answer yes";
+    private static final long STATUS_WAIT_MS = 3_000;
+private static final String DECLINED = "nothing was sent, because you did not answer yes";
     private static final List<String> QUIT = List.of("quit", "exit", "bye");
     /** The commands whose answer is the new state of their lot or of the sale, in place of a sentence. */
     private static final Set<SaleAction> SHOWN_BY_THE_STATE = EnumSet.of(
@@ -109,6 +113,17 @@ public final class ClerkCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
+try { return runSale(house); } catch (NoAnswerException e) {
+ throw new NoAnswerException(e.getMessage() + " (" + causeOfSilence(house) + "). Once the sale answers, check with 'sale " + sale + "' before you repeat the command");
+}
+}
+
+private String causeOfSilence(AuctionHouse house) {
+ return await(house.status().thenApply(status -> status.auctions().stream().filter(auction -> auction.auctionId().equals(sale)).findFirst().map(AuctionInfo::notice).or(() -> Optional.ofNullable(status.notice())))
+ .orTimeout(STATUS_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(unanswered -> Optional.empty())).orElse("'status' may show why");
+}
+
+private int runSale(AuctionHouse house) {
         SaleInfo info = await(house.sale(sale));
         ledger = new ClerkLedger(house);
         if (!arguments.isEmpty()) {

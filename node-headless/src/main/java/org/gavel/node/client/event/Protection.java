@@ -61,7 +61,7 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
         SALE_STRANDED(Level.PAUSED),
         /** Enough computers are on, and they are electing their leaders. */
         RECONNECTING(Level.PAUSED),
-        /** This computer reaches none of the others. */
+        /** This computer reaches none of the others, and cannot tell whether they are off. */
         CUT_OFF(Level.PAUSED),
         /** The event does not answer, and no other computer is known. */
         SILENT(Level.PAUSED),
@@ -156,7 +156,7 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
         // One silent computer may simply be off, unless this one has no network at all.
         boolean isAlone = on.size() == 1 && on.get(0).id().equals(own);
         if (isAlone && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
-            return of(Kind.CUT_OFF);
+            return of(Kind.CUT_OFF, off);
         }
         return of(Kind.BIDDING_PAUSED, off);
     }

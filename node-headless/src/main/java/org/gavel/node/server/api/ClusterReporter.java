@@ -324,7 +324,7 @@ final class ClusterReporter {
                 report.leaderName().isEmpty() ? null : report.leaderName(),
                 report.bids(),
                 report.leftMs(),
-                ReachableReplicas.describe(report, current.view()),
+                ReachableReplicas.describe(report, current.ring().state()),
                 copies);
     }
 

@@ -17,7 +17,6 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
-import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
@@ -474,7 +473,7 @@ public final class Auctioneer {
                 "paused",
                 reachable
                         .pauseReport(member -> true)
-                        .map(report -> ReachableReplicas.describe(report, RingView.NONE))
+                        .map(report -> ReachableReplicas.describe(report, node.lastKnownRingState()))
                         .orElseGet(replica::pauseReason));
     }
 

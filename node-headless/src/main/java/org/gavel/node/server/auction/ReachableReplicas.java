@@ -7,11 +7,11 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.MissingNodes;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
@@ -99,7 +99,7 @@ public final class ReachableReplicas {
     }
 
     /** Describes a pause report for people. */
-    public static String describe(Message.CopyReport report, RingView ring) {
+    public static String describe(Message.CopyReport report, RingState ring) {
         int reachable = Math.max(0, report.copies() - report.missing().size());
         return report.auctionId() + " is paused: " + (reachable == 0 ? "none" : reachable) + " of " + report.copies()
                 + " replicas reachable; " + MissingNodes.all(report.missing(), ring)

@@ -32,7 +32,7 @@ public final class LeftoverFiles {
     }
 
     /** Renames a damaged log, and returns its new path. */
-    static Path setAsideDamaged(Path file, Fsync disk) throws IOException {
+    public static Path setAsideDamaged(Path file, Fsync disk) throws IOException {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged-"
                 + Files.getLastModifiedTime(file).toMillis());
         FileNames.rename(file, aside, disk);
