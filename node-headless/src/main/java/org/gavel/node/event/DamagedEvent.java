@@ -77,28 +77,37 @@ final class DamagedEvent {
     }
 
     /** Tells the user of damage that the others will repair. It must follow {@link #requireResumable}. */
-static void prepareRefill(EventFolder folder, boolean moved) {
- find(folder).ifPresent(damaged -> damaged.prepareRefill(moved));
-}
+    static void prepareRefill(EventFolder folder, boolean moved) {
+        find(folder).ifPresent(damaged -> damaged.prepareRefill(moved));
+    }
 
-private void prepareRefill(boolean moved) {
- boolean isCutShort = files.isBehindCheckpoint() && !moved;
- if (isCutShort) {
-  // A node would refuse the file as a copy. Without it, the node gives up its votes and catches up.
-  try {
-   LeftoverFiles.setAsideDamaged(folder.nodeData().resolve(NodeDataDirectory.LOGS).resolve(FileStore.FACTS_FILE), Fsync.SYSTEM);
-  } catch (IOException e) { throw folder.unwritable(e); }
- }
- if (isCutShort || hasLostALog()) { folder.addNotice(LocalChecks.REFILLED); }
-}
+    private void prepareRefill(boolean moved) {
+        boolean isCutShort = files.isBehindCheckpoint() && !moved;
+        if (isCutShort) {
+            // A node would refuse the file as a copy. Without it, the node gives up its votes and catches up.
+            try {
+                LeftoverFiles.setAsideDamaged(
+                        folder.nodeData().resolve(NodeDataDirectory.LOGS).resolve(FileStore.FACTS_FILE), Fsync.SYSTEM);
+            } catch (IOException e) {
+                throw folder.unwritable(e);
+            }
+        }
+        if (isCutShort || hasLostALog()) {
+            folder.addNotice(LocalChecks.REFILLED);
+        }
+    }
 
-/** A computer that merely lags behind lacks only sales that it has never served. */
-private boolean hasLostALog() {
- return !NodeDataDirectory.hasIdentity(folder.nodeData()) || !files.isWhole(FileStore.FACTS) || !files.isWhole(Links.RING_GROUP)
-  || !stored.damagedSales().isEmpty() && new StoredAuctions(files.store()).load().stream().anyMatch(sale -> !files.isWhole(sale.number()));
-}
+    /** A computer that merely lags behind lacks only sales that it has never served. */
+    private boolean hasLostALog() {
+        return !NodeDataDirectory.hasIdentity(folder.nodeData())
+                || !files.isWhole(FileStore.FACTS)
+                || !files.isWhole(Links.RING_GROUP)
+                || !stored.damagedSales().isEmpty()
+                        && new StoredAuctions(files.store())
+                                .load().stream().anyMatch(sale -> !files.isWhole(sale.number()));
+    }
 
-private static DamagedEvent read(EventFolder folder, Path nodeData) {
+    private static DamagedEvent read(EventFolder folder, Path nodeData) {
         try {
             return new DamagedEvent(folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)));
         } catch (NewerFormatException e) {
@@ -193,30 +202,34 @@ private static DamagedEvent read(EventFolder folder, Path nodeData) {
             BackupRestorer.requireNoneRunning(folder.siblings(), answering, contents);
             PictureStore pictures = PictureStore.inDataFolder(folder.nodeData());
             Iterator<String> ids = pictures.completeIds().iterator();
-List<String> lost = new ArrayList<>();
+            List<String> lost = new ArrayList<>();
             EventFolder salvaged = BackupRestorer.store(
-                    folder.siblings(),
-                    () -> nextReadable(pictures, ids, lost),
-                    contents,
-                    folder.passphrase(),
-                    network);
+                    folder.siblings(), () -> nextReadable(pictures, ids, lost), contents, folder.passphrase(), network);
             if (!stored.isRingWhole()) {
                 // The ring may have lost the currency, which this computer then gives it again.
                 salvaged.write(salvaged.read()
                         .describedAs(contents.title(), folder.read().currency()));
             }
-            if (!lost.isEmpty()) { salvaged.addNotice("Gavel left out " + count(lost.size(), "photo", "photos") + " that it could not read. Look through the lots, and add what is missing."); }
-return salvaged;
+            if (!lost.isEmpty()) {
+                salvaged.addNotice("Gavel left out " + count(lost.size(), "photo", "photos")
+                        + " that it could not read. Look through the lots, and add what is missing.");
+            }
+            return salvaged;
         } catch (IOException | MalformedException e) {
             throw unreadable(folder.nodeData(), e);
         }
     }
 
-private static Optional<StoredPicture> nextReadable(PictureStore pictures, Iterator<String> ids, List<String> lost) {
- while (ids.hasNext()) {
-  String id = ids.next();
-  try { return Optional.of(pictures.read(id)); } catch (IOException e) { lost.add(id); }
- }
- return Optional.empty();
-}
+    private static Optional<StoredPicture> nextReadable(
+            PictureStore pictures, Iterator<String> ids, List<String> lost) {
+        while (ids.hasNext()) {
+            String id = ids.next();
+            try {
+                return Optional.of(pictures.read(id));
+            } catch (IOException e) {
+                lost.add(id);
+            }
+        }
+        return Optional.empty();
+    }
 }

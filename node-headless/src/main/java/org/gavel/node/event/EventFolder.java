@@ -196,24 +196,40 @@ public final class EventFolder {
         return Files.exists(stopFile());
     }
 
-    private Path noticesFile() { return path.resolve("service.notices"); }
+    private Path noticesFile() {
+        return path.resolve("service.notices");
+    }
 
-/** Returns what was found when the event last started here. */
-public List<String> notices() {
- try { return Files.readAllLines(noticesFile()); } catch (IOException e) { return List.of(); }
-}
+    /** Returns what was found when the event last started here. */
+    public List<String> notices() {
+        try {
+            return Files.readAllLines(noticesFile());
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
 
-void addNotice(String notice) {
- try {
-  AtomicFile.write(noticesFile(), Stream.concat(notices().stream(), Stream.of(notice)).distinct().collect(Collectors.joining("\n")));
- } catch (IOException e) { throw unwritable(e); }
-}
+    void addNotice(String notice) {
+        try {
+            AtomicFile.write(
+                    noticesFile(),
+                    Stream.concat(notices().stream(), Stream.of(notice))
+                            .distinct()
+                            .collect(Collectors.joining("\n")));
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
 
-void clearNotices() {
- try { FileNames.delete(noticesFile()); } catch (IOException e) { throw unwritable(e); }
-}
+    void clearNotices() {
+        try {
+            FileNames.delete(noticesFile());
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
 
-/** Returns true if this computer has left the event without deleting its copies. */
+    /** Returns true if this computer has left the event without deleting its copies. */
     public boolean hasOldCopies() {
         return !read().runsNodes() && hasCopies();
     }

@@ -63,8 +63,10 @@ public final class EventSentences {
             case HANDING_OVER -> "Leave it on until it is no longer listed. If it is off already, remove it again.";
             case RECONNECTING -> "This takes a few seconds.";
             case CUT_OFF ->
-                "Resume the event on " + protection.computers().stream().map(Computer::name).collect(Collectors.joining(" or "))
- + ", until more than half of the computers run it. If they do, check the network, and that the" + " firewalls allow Gavel.";
+                "Resume the event on "
+                        + protection.computers().stream().map(Computer::name).collect(Collectors.joining(" or "))
+                        + ", until more than half of the computers run it. If they do, check the network, and that the"
+                        + " firewalls allow Gavel.";
             case SILENT ->
                 "It needs half a minute to start, or to move to another network. If it stays silent, check that this computer's firewall allows Gavel.";
             case STOPPED -> "Resume it on the Overview. Nothing has been lost.";

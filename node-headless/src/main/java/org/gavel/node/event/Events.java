@@ -32,9 +32,9 @@ import org.gavel.protocol.wire.SurveyCodec;
  */
 public final class Events {
     /** A question that only adds to a message must not hold up a start for long. */
-private static final long QUESTION_MS = 5_000;
+    private static final long QUESTION_MS = 5_000;
 
-private final SavedEvents saved;
+    private final SavedEvents saved;
     private final ServiceControl service;
 
     /**
@@ -139,7 +139,9 @@ private final SavedEvents saved;
             return fitting.get(0);
         }
         String names = (fitting.isEmpty() ? found : fitting)
-                .stream().map(event -> SavedEvents.label(event.title(), event.name())).collect(Collectors.joining(", "));
+                .stream()
+                        .map(event -> SavedEvents.label(event.title(), event.name()))
+                        .collect(Collectors.joining(", "));
         String shown = "'" + PlainText.line(typed) + "'";
         if (!fitting.isEmpty()) {
             throw new EventException(
@@ -188,36 +190,51 @@ private final SavedEvents saved;
                 LocalChecks.requireRoomAndPort(folder, network);
             }
             boolean returns = wasRemoved(folder, profile);
-ComputerRole role = withNodes ? ComputerRole.JOINING : ComputerRole.DESK;
+            ComputerRole role = withNodes ? ComputerRole.JOINING : ComputerRole.DESK;
             service.stop(folder);
             folder.create(
                     newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),
                     passphrase);
-folder.clearNotices();
-if (returns) { folder.addNotice(LocalChecks.REJOINED); }
-}
-resume(folder, network, false); return folder; }
+            folder.clearNotices();
+            if (returns) {
+                folder.addNotice(LocalChecks.REJOINED);
+            }
+        }
+        resume(folder, network, false);
+        return folder;
+    }
 
-/** Returns true if this computer has a copy from a time when the event listed it. */
-static boolean wasRemoved(EventFolder folder, EventProfile profile) {
- try {
-  SavedEvent event = folder.read();
-  return folder.hasOldCopies() || event.role() == ComputerRole.MEMBER && folder.hasCopies() && profile.computer(event.computer()).isEmpty();
- } catch (EventException e) { return false; }
-}
+    /** Returns true if this computer has a copy from a time when the event listed it. */
+    static boolean wasRemoved(EventFolder folder, EventProfile profile) {
+        try {
+            SavedEvent event = folder.read();
+            return folder.hasOldCopies()
+                    || event.role() == ComputerRole.MEMBER
+                            && folder.hasCopies()
+                            && profile.computer(event.computer()).isEmpty();
+        } catch (EventException e) {
+            return false;
+        }
+    }
 
-/** Returns this computer's name in the event, if it has one and the event answers. */
-public static Optional<String> computerName(EventFolder folder) throws InterruptedException {
- return currentProfile(folder).flatMap(profile -> profile.computer(folder.read().computer())).map(Computer::name);
-}
+    /** Returns this computer's name in the event, if it has one and the event answers. */
+    public static Optional<String> computerName(EventFolder folder) throws InterruptedException {
+        return currentProfile(folder)
+                .flatMap(profile -> profile.computer(folder.read().computer()))
+                .map(Computer::name);
+    }
 
-/** Returns nothing unless the event has a quorum, because the answer may otherwise be out of date. */
-private static Optional<EventProfile> currentProfile(EventFolder folder) throws InterruptedException {
- try (GavelClient client = EventClients.open(folder)) {
-  return Waiting.on(client.status().thenCombine(client.currentWebDirectory(), (status, directory) -> Optional.of(directory.event()).filter(profile -> status.quorums().writable()))
-   .completeOnTimeout(Optional.empty(), QUESTION_MS, TimeUnit.MILLISECONDS));
- } catch (ClientException | EventException e) { return Optional.empty(); }
-}
+    /** Returns nothing unless the event has a quorum, because the answer may otherwise be out of date. */
+    private static Optional<EventProfile> currentProfile(EventFolder folder) throws InterruptedException {
+        try (GavelClient client = EventClients.open(folder)) {
+            return Waiting.on(client.status()
+                    .thenCombine(client.currentWebDirectory(), (status, directory) -> Optional.of(directory.event())
+                            .filter(profile -> status.quorums().writable()))
+                    .completeOnTimeout(Optional.empty(), QUESTION_MS, TimeUnit.MILLISECONDS));
+        } catch (ClientException | EventException e) {
+            return Optional.empty();
+        }
+    }
 
     /**
      * A computer that was removed, or whose files are damaged, joins as a new one, and its nodes resume from their
@@ -274,25 +291,33 @@ private static Optional<EventProfile> currentProfile(EventFolder folder) throws 
         }
         if (!folder.isRunning()) {
             List<ClusterListing> answering = folder.read().runsNodes() ? search(network) : List.of();
-requireNoRival(folder.read(), answering);
-DamagedEvent.requireResumable(folder, answering, moved);
-folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
-if (folder.read().role() == ComputerRole.MEMBER) { prepareReturn(folder, answering, moved); }
-}
+            requireNoRival(folder.read(), answering);
+            DamagedEvent.requireResumable(folder, answering, moved);
+            folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
+            if (folder.read().role() == ComputerRole.MEMBER) {
+                prepareReturn(folder, answering, moved);
+            }
+        }
         if (folder.read().runsNodes()) {
             service.start(folder, moved);
         }
     }
 
     /** Finds out what has happened while this computer was off. A removed one still starts, to pass its photos on. */
-private static void prepareReturn(EventFolder folder, List<ClusterListing> answering, boolean moved) throws InterruptedException {
- folder.clearNotices();
- if (answering.stream().anyMatch(listing -> listing.name().equals(folder.name())) && currentProfile(folder).filter(profile -> wasRemoved(folder, profile)).isPresent()) {
-  folder.addNotice(LocalChecks.OLD_COPIES);
- } else { DamagedEvent.prepareRefill(folder, moved); }
-}
+    private static void prepareReturn(EventFolder folder, List<ClusterListing> answering, boolean moved)
+            throws InterruptedException {
+        folder.clearNotices();
+        if (answering.stream().anyMatch(listing -> listing.name().equals(folder.name()))
+                && currentProfile(folder)
+                        .filter(profile -> wasRemoved(folder, profile))
+                        .isPresent()) {
+            folder.addNotice(LocalChecks.OLD_COPIES);
+        } else {
+            DamagedEvent.prepareRefill(folder, moved);
+        }
+    }
 
-/** Continues what can be read of a damaged event as a new event, and returns once that runs in the background. */
+    /** Continues what can be read of a damaged event as a new event, and returns once that runs in the background. */
     public EventFolder salvage(EventFolder folder, EventNetwork network) throws InterruptedException {
         if (folder.isRunning()) {
             throw new EventException(

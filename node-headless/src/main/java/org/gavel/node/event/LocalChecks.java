@@ -24,13 +24,15 @@ public final class LocalChecks {
     public static final String OLD_COPIES =
             "This computer was removed from the event, and still has its old copy, with the guests' names. That copy"
                     + " may have bids, payments or photos that the event lacks. Check the bills and the lots, and enter"
- + " again what is missing. Then delete the event on this computer, or join it again.";
+                    + " again what is missing. Then delete the event on this computer, or join it again.";
 
-static final String REJOINED = "This computer was removed from the event, and has joined it again. Its old copy may have had bids or"
- + " payments that the event lacks. Check the bills and the lots, and enter again what is missing.";
+    static final String REJOINED =
+            "This computer was removed from the event, and has joined it again. Its old copy may have had bids or"
+                    + " payments that the event lacks. Check the bills and the lots, and enter again what is missing.";
 
-static final String REFILLED = "Files of the event were damaged or missing on this computer. It gets them again from the other computers,"
- + " so keep the event running there. If this happens again, check the disk.";
+    static final String REFILLED =
+            "Files of the event were damaged or missing on this computer. It gets them again from the other computers,"
+                    + " so keep the event running there. If this happens again, check the disk.";
 
     /** Describes a computer that has both an event and one restored from its backup, or two such restored events. */
     public static final String OTHER_VERSION =
@@ -87,10 +89,15 @@ static final String REFILLED = "Files of the event were damaged or missing on th
                 .isPresent()) {
             problems.add(notAdmitted());
         }
-        if (folder.hasOldCopies()) { problems.add(OLD_COPIES); } else if (event.runsNodes()) { problems.addAll(folder.notices()); }
-if (problems.contains(OLD_COPIES) || problems.contains(REJOINED)) {
- problems.add("To see the old copy's bids and payments, run 'gavel-node log print' on the files in " + SystemText.name(folder.nodeData().resolve(NodeDataDirectory.LOGS)) + ".");
-}
+        if (folder.hasOldCopies()) {
+            problems.add(OLD_COPIES);
+        } else if (event.runsNodes()) {
+            problems.addAll(folder.notices());
+        }
+        if (problems.contains(OLD_COPIES) || problems.contains(REJOINED)) {
+            problems.add("To see the old copy's bids and payments, run 'gavel-node log print' on the files in "
+                    + SystemText.name(folder.nodeData().resolve(NodeDataDirectory.LOGS)) + ".");
+        }
         if (state.filter(ServiceState::photosStuck).isPresent()) {
             problems.add(PHOTOS_STUCK);
         }

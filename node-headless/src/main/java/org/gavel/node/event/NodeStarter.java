@@ -36,7 +36,7 @@ record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean mo
     static boolean stopIfDamaged(EventFolder folder, Consumer<String> log) throws IOException {
         try {
             DamagedEvent.requireResumable(folder, List.of(), false);
-DamagedEvent.prepareRefill(folder, false);
+            DamagedEvent.prepareRefill(folder, false);
             return false;
         } catch (EventException e) {
             log.accept(e.getMessage());

@@ -157,6 +157,8 @@ public final class SavedEvents {
         return events.stream().map(event -> label(event.title(), event.name())).collect(Collectors.joining(", "));
     }
 
-/** Describes an event in a list from which the user may type either the title or the name. */
-static String label(String title, String name) { return "'" + PlainText.line(title) + "' (" + name + ")"; }
+    /** Describes an event in a list from which the user may type either the title or the name. */
+    static String label(String title, String name) {
+        return "'" + PlainText.line(title) + "' (" + name + ")";
+    }
 }

@@ -401,44 +401,48 @@ class DamagedEventTest {
                 .doesNotContain("--moved");
     }
 
-@Test
-void shouldSalvageAnEventWithoutAPhotoThatCannotBeRead() throws Exception {
- harm(saleLog(), Harm.DELETED);
- try (Stream<Path> files = Files.walk(folder.nodeData())) {
-  Path large = files.filter(file -> file.toString().endsWith(".large.jpg")).findFirst().orElseThrow();
-  Files.delete(large);
-  Files.createDirectory(large);
- }
+    @Test
+    void shouldSalvageAnEventWithoutAPhotoThatCannotBeRead() throws Exception {
+        harm(saleLog(), Harm.DELETED);
+        try (Stream<Path> files = Files.walk(folder.nodeData())) {
+            Path large = files.filter(file -> file.toString().endsWith(".large.jpg"))
+                    .findFirst()
+                    .orElseThrow();
+            Files.delete(large);
+            Files.createDirectory(large);
+        }
 
- EventFolder salvaged = DamagedEvent.find(folder).orElseThrow().salvage(List.of(), NETWORK);
+        EventFolder salvaged = DamagedEvent.find(folder).orElseThrow().salvage(List.of(), NETWORK);
 
- assertThat(PictureStore.inDataFolder(salvaged.nodeData()).completeIds()).isEmpty();
- assertThat(LocalChecks.problems(salvaged)).anyMatch(problem -> problem.contains("left out 1 photo"));
-}
+        assertThat(PictureStore.inDataFolder(salvaged.nodeData()).completeIds()).isEmpty();
+        assertThat(LocalChecks.problems(salvaged)).anyMatch(problem -> problem.contains("left out 1 photo"));
+    }
 
-@Test
-void shouldLetTheOthersRefillANodeLogThatHasLostItsEnd() throws Exception {
- addAcceptor(ringLog());
- loseTheLatestFact();
+    @Test
+    void shouldLetTheOthersRefillANodeLogThatHasLostItsEnd() throws Exception {
+        addAcceptor(ringLog());
+        loseTheLatestFact();
 
- new NodeStarter(folder, folder.read(), "loopback", false, line -> {}).prepare(1, true);
+        new NodeStarter(folder, folder.read(), "loopback", false, line -> {}).prepare(1, true);
 
- write(store -> assertThat(store.recover(Links.RING_GROUP)).as("a log that may lack promises").isEmpty());
- assertThat(LeftoverFiles.setAside(logs())).hasSize(4);
- assertThat(LocalChecks.problems(folder)).anyMatch(problem -> problem.contains("were damaged"));
-}
+        write(store -> assertThat(store.recover(Links.RING_GROUP))
+                .as("a log that may lack promises")
+                .isEmpty());
+        assertThat(LeftoverFiles.setAside(logs())).hasSize(4);
+        assertThat(LocalChecks.problems(folder)).anyMatch(problem -> problem.contains("were damaged"));
+    }
 
-@ParameterizedTest
-@EnumSource
-void shouldSayThatTheOthersRefillALog(Harm harm) throws Exception {
- addAcceptor(ringLog());
- NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false, line -> {});
- starter.prepare(1, true);
- assertThat(LocalChecks.problems(folder)).noneMatch(problem -> problem.contains("were damaged"));
+    @ParameterizedTest
+    @EnumSource
+    void shouldSayThatTheOthersRefillALog(Harm harm) throws Exception {
+        addAcceptor(ringLog());
+        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false, line -> {});
+        starter.prepare(1, true);
+        assertThat(LocalChecks.problems(folder)).noneMatch(problem -> problem.contains("were damaged"));
 
- harm(saleLog(), harm);
- starter.prepare(1, true);
+        harm(saleLog(), harm);
+        starter.prepare(1, true);
 
- assertThat(LocalChecks.problems(folder)).anyMatch(problem -> problem.contains("were damaged"));
-}
+        assertThat(LocalChecks.problems(folder)).anyMatch(problem -> problem.contains("were damaged"));
+    }
 }

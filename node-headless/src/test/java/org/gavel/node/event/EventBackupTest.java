@@ -31,6 +31,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
@@ -193,7 +194,36 @@ class EventBackupTest {
         }
     }
 
-    /** With seed 4, a guest buys and pays between the freezing of the sale and that of the ring. */
+    /** One of these pauses falls between the freezing of the sale and that of the ring. */
+    @Test
+    void shouldSaveNoPaymentWithoutItsPurchaseWhereverTheBackupPauses() throws MalformedException {
+        boolean interrupted = true;
+        for (int datagrams = 1; interrupted; datagrams++) {
+            event = new SimulatedEvent(1);
+            Laptop home = event.add();
+            String sale = begin(home.client("Robin"), "silent");
+            CompletableFuture<EventSnapshot> backup = backUp(home);
+            SimulatedHost saver =
+                    event.world.clients().get(event.world.clients().size() - 1).host();
+            while (saver.datagramsSent() < datagrams && !backup.isDone()) {
+                event.world.step();
+            }
+            interrupted = !backup.isDone();
+            saver.pause(2_000);
+            AuctionHouse guest = home.client("Noa");
+            accept(guest, sale, SaleWord.buyNow(TICKETS, TICKET_CENTS, 0));
+            guest.checkout("Noa", PaymentMethod.CASH).join();
+            assertThat(saver.isPaused()).isTrue();
+
+            Ledger ledger = restore(backup, 1).house.ledger().join();
+
+            assertThat(ledger.bills())
+                    .as("after %d datagrams", datagrams)
+                    .allMatch(bill -> bill.totalCents() == TICKET_CENTS);
+            assertThat(ledger.warnings()).isEmpty();
+        }
+    }
+
     static IntStream seeds() {
         return IntStream.iterate(4, seed -> seed + 1).limit(Integer.getInteger("gavel.backupSeeds", 3));
     }

@@ -140,10 +140,10 @@ class HostedEventTest {
 
         first.await("This computer reaches none of the others: bidding is paused here");
         assertThat(EventSentences.advice(first.protection())).startsWith("Resume the event on Desk 2 or Desk 3,");
-ClusterStatus status = first.house.status().join();
-assertThat(status.notice()).endsWith("switch on Desk 2 or Desk 3");
-assertThat(status.auctions().get(0).notice()).endsWith("Desk 2 and Desk 3 are missing");
-assertThat(takesABid(first)).isFalse();
+        ClusterStatus status = first.house.status().join();
+        assertThat(status.notice()).endsWith("switch on Desk 2 or Desk 3");
+        assertThat(status.auctions().get(0).notice()).endsWith("Desk 2 and Desk 3 are missing");
+        assertThat(takesABid(first)).isFalse();
         Protection atADesk = first.health(List.of(), Uid.NOBODY).protection();
         assertThat(EventSentences.of(atADesk)).isEqualTo("Desk 2 and Desk 3 are off or unreachable: bidding is paused");
         assertThat(EventSentences.advice(atADesk)).startsWith("Switch on Desk 2 and Desk 3,");

@@ -226,21 +226,25 @@ class SavedEventsTest {
         assertThat(other.nodeData().resolve("node-1/log")).exists();
     }
 
-@Test
-void shouldTellARemovedComputerHowToSeeItsCopyAlsoAfterItHasJoinedAgain() throws IOException {
- EventFolder folder = save("fair-2345", "Fair");
- Files.createDirectories(folder.nodeData());
- EventProfile without = EventProfile.NONE.with(new EventChange.PutComputer(new Uid(8), Computer.Platform.LINUX, List.of(new Uid(1))));
- EventProfile with = without.with(new EventChange.PutComputer(new Uid(7), Computer.Platform.LINUX, List.of(new Uid(2))));
- assertThat(Events.wasRemoved(folder, with)).isFalse();
- assertThat(Events.wasRemoved(folder, without)).isTrue();
+    @Test
+    void shouldTellARemovedComputerHowToSeeItsCopyAlsoAfterItHasJoinedAgain() throws IOException {
+        EventFolder folder = save("fair-2345", "Fair");
+        Files.createDirectories(folder.nodeData());
+        EventProfile without = EventProfile.NONE.with(
+                new EventChange.PutComputer(new Uid(8), Computer.Platform.LINUX, List.of(new Uid(1))));
+        EventProfile with =
+                without.with(new EventChange.PutComputer(new Uid(7), Computer.Platform.LINUX, List.of(new Uid(2))));
+        assertThat(Events.wasRemoved(folder, with)).isFalse();
+        assertThat(Events.wasRemoved(folder, without)).isTrue();
 
- folder.write(folder.read().withRole(ComputerRole.JOINING));
- assertThat(Events.wasRemoved(folder, without)).as("a newcomer").isFalse();
- folder.addNotice(LocalChecks.REJOINED);
+        folder.write(folder.read().withRole(ComputerRole.JOINING));
+        assertThat(Events.wasRemoved(folder, without)).as("a newcomer").isFalse();
+        folder.addNotice(LocalChecks.REJOINED);
 
- assertThat(LocalChecks.problems(folder)).contains(LocalChecks.REJOINED).anyMatch(line -> line.contains("log print"));
- folder.clearNotices();
- assertThat(LocalChecks.problems(folder)).noneMatch(line -> line.contains("old copy"));
-}
+        assertThat(LocalChecks.problems(folder))
+                .contains(LocalChecks.REJOINED)
+                .anyMatch(line -> line.contains("log print"));
+        folder.clearNotices();
+        assertThat(LocalChecks.problems(folder)).noneMatch(line -> line.contains("old copy"));
+    }
 }

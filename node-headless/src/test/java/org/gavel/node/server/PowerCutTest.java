@@ -184,9 +184,14 @@ class PowerCutTest {
      * The view that admits four nodes is in flight to them. Members that have it count their replicas, which are half
      * of all.
      */
-    @Test
-    void shouldKeepTheReplicasOfNodesThatWereJoining() {
-        begin(5);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldKeepTheReplicasOfNodesThatWereJoining(boolean hasAuction) {
+        if (hasAuction) {
+            begin(5);
+        } else {
+            cluster.start(5).settle();
+        }
         List<Running> joining = cluster.start(5).nodes.subList(5, 10);
         cluster.await(
                 "a view with them",
@@ -198,9 +203,12 @@ class PowerCutTest {
         assertThat(joining)
                 .as("no node knows that it is committed")
                 .noneMatch(n -> n.node.membership().phase() == Membership.Phase.MEMBER);
+        List<Long> replicas =
+                cluster.nodes.stream().map(n -> n.node.ring().logId()).toList();
         cluster.losePower(cluster.nodes, HOUR_MS);
 
         cluster.settle();
+        assertThat(cluster.nodes).extracting(n -> n.node.ring().logId()).isEqualTo(replicas);
     }
 
     /**

@@ -212,4 +212,20 @@ class ReplacedProcessTest {
 
         assertThat(detector.table().monitored()).containsExactly(older);
     }
+
+    /** Only the manager checks a restart, so a follower must learn of it from the ring's view. */
+    @Test
+    void shouldConfirmTheDeathOfAnAuctioneerWhoseNextIncarnationHasJoined() {
+        machines.sellLamp(9, 600_000, machines.bidder("noor"));
+        Running auctioneer = machines.active(LAMP);
+        List<Running> followers = machines.followers(LAMP);
+        followers.subList(1, 3).forEach(follower -> follower.host.powerOff());
+        auctioneer.host.powerOff();
+        machines.await("the next incarnation is a member", machines.restart(auctioneer)::isMember, 20_000);
+
+        machines.run(5_000);
+
+        assertThat(machines.group(followers.get(0), LAMP).roster().confirmedDead())
+                .containsExactly(auctioneer.node.self().peer());
+    }
 }

@@ -73,7 +73,8 @@ class EventWatcherTest {
     void shouldNotWaitForATimeoutWhenNoNodeIsHeard() {
         check();
         feed.pass(60_000);
-        assertThat(EventSentences.of(look().protection())).isEqualTo("This computer reaches none of the others: bidding is paused here");
+        assertThat(EventSentences.of(look().protection()))
+                .isEqualTo("This computer reaches none of the others: bidding is paused here");
 
         event.remember(false, "lan");
         feed.pass(EventWatcher.CHECK_MS);

@@ -35,8 +35,13 @@ final class JoinEventCommand extends EventCommand {
         EventFolder folder =
                 events.join(listing, passphrase.read(context, "'" + listing.title() + "'"), !noNodes, network);
         Optional<String> own = noNodes ? Optional.empty() : Events.computerName(folder);
-JsonObject joined = toJson(folder);
-own.ifPresent(computer -> joined.addProperty("computer", computer));
-printStarted(folder, joined, own.stream().map(computer -> "This computer is called " + computer + ".").toArray(String[]::new));
+        JsonObject joined = toJson(folder);
+        own.ifPresent(computer -> joined.addProperty("computer", computer));
+        printStarted(
+                folder,
+                joined,
+                own.stream()
+                        .map(computer -> "This computer is called " + computer + ".")
+                        .toArray(String[]::new));
     }
 }

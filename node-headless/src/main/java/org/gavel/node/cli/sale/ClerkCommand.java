@@ -58,7 +58,7 @@ public final class ClerkCommand extends BidderCommand {
             + "%n  quit                 exits; the sale continues";
 
     private static final long STATUS_WAIT_MS = 3_000;
-private static final String DECLINED = "nothing was sent, because you did not answer yes";
+    private static final String DECLINED = "nothing was sent, because you did not answer yes";
     private static final List<String> QUIT = List.of("quit", "exit", "bye");
     /** The commands whose answer is the new state of their lot or of the sale, in place of a sentence. */
     private static final Set<SaleAction> SHOWN_BY_THE_STATE = EnumSet.of(
@@ -113,17 +113,27 @@ private static final String DECLINED = "nothing was sent, because you did not an
 
     @Override
     public int run(AuctionHouse house) {
-try { return runSale(house); } catch (NoAnswerException e) {
- throw new NoAnswerException(e.getMessage() + " (" + causeOfSilence(house) + "). Once the sale answers, check with 'sale " + sale + "' before you repeat the command");
-}
-}
+        try {
+            return runSale(house);
+        } catch (NoAnswerException e) {
+            throw new NoAnswerException(e.getMessage() + " (" + causeOfSilence(house)
+                    + "). Once the sale answers, check with 'sale " + sale + "' before you repeat the command");
+        }
+    }
 
-private String causeOfSilence(AuctionHouse house) {
- return await(house.status().thenApply(status -> status.auctions().stream().filter(auction -> auction.auctionId().equals(sale)).findFirst().map(AuctionInfo::notice).or(() -> Optional.ofNullable(status.notice())))
- .orTimeout(STATUS_WAIT_MS, TimeUnit.MILLISECONDS).exceptionally(unanswered -> Optional.empty())).orElse("'status' may show why");
-}
+    private String causeOfSilence(AuctionHouse house) {
+        return await(house.status()
+                        .thenApply(status -> status.auctions().stream()
+                                .filter(auction -> auction.auctionId().equals(sale))
+                                .findFirst()
+                                .map(AuctionInfo::notice)
+                                .or(() -> Optional.ofNullable(status.notice())))
+                        .orTimeout(STATUS_WAIT_MS, TimeUnit.MILLISECONDS)
+                        .exceptionally(unanswered -> Optional.empty()))
+                .orElse("'status' may show why");
+    }
 
-private int runSale(AuctionHouse house) {
+    private int runSale(AuctionHouse house) {
         SaleInfo info = await(house.sale(sale));
         ledger = new ClerkLedger(house);
         if (!arguments.isEmpty()) {

@@ -31,9 +31,10 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
         List<Row> rows = lastKnown.computers().stream()
                 .map(one -> new Row(one, one.id().equals(own), false))
                 .toList();
-        List<Computer> others = rows.stream().filter(row -> !row.own()).map(Row::computer).toList();
-Protection.Kind kind = others.isEmpty() ? Protection.Kind.SILENT : Protection.Kind.CUT_OFF;
-return new EventHealth(Protection.of(kind, others), rows, List.of());
+        List<Computer> others =
+                rows.stream().filter(row -> !row.own()).map(Row::computer).toList();
+        Protection.Kind kind = others.isEmpty() ? Protection.Kind.SILENT : Protection.Kind.CUT_OFF;
+        return new EventHealth(Protection.of(kind, others), rows, List.of());
     }
 
     /** Asks the event and its page servers. It fails if the event does not answer. */

@@ -112,7 +112,11 @@ public final class LookupHandler {
         }
         Message.CopyReport paused = replicas.pauseReport(auction);
         if (paused != null) {
-            return new Location(State.STANDSTILL, group, null, ReachableReplicas.describe(paused, current.ring().state()));
+            return new Location(
+                    State.STANDSTILL,
+                    group,
+                    null,
+                    ReachableReplicas.describe(paused, current.ring().state()));
         }
         return new Location(over ? State.FINISHED : State.ELECTING, group, null, null);
     }

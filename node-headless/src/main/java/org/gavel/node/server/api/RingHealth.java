@@ -205,7 +205,8 @@ public final class RingHealth {
         String needed = nodesToSwitchOn();
         return notice
                 + (needed == null
-                        ? "; waiting for " + MissingNodes.all(missing, current.ring().state())
+                        ? "; waiting for "
+                                + MissingNodes.all(missing, current.ring().state())
                         : "; switch on " + needed);
     }
 
@@ -222,7 +223,9 @@ public final class RingHealth {
         int needed = view.members().size() / 2 + 1 - (view.members().size() - missing.size());
         List<NodeRef> durable =
                 missing.stream().filter(node -> node.process().isLasting()).toList();
-        return needed > 0 && durable.size() >= needed ? MissingNodes.some(needed, durable, current.ring().state()) : null;
+        return needed > 0 && durable.size() >= needed
+                ? MissingNodes.some(needed, durable, current.ring().state())
+                : null;
     }
 
     /** Describes another ring of this cluster's name that the manager has heard of, or returns null. */

@@ -8,7 +8,9 @@ import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.Computer;
 
-/** Lists missing nodes for a message. An event names their computers, and a lab adds the addresses of other machines. */
+/**
+ * Lists missing nodes for a message. An event names their computers, and a lab adds the addresses of other machines.
+ */
 public final class MissingNodes {
     private static final int MAX_NAMES = 5;
 
@@ -28,9 +30,9 @@ public final class MissingNodes {
 
     private static String join(List<NodeRef> nodes, RingState ring, String conjunction) {
         List<String> all = names(nodes, ring);
-List<String> names = all.stream().limit(MAX_NAMES).toList();
-int others = all.size() - MAX_NAMES;
-        
+        List<String> names = all.stream().limit(MAX_NAMES).toList();
+        int others = all.size() - MAX_NAMES;
+
         if (others > 0) {
             return String.join(", ", names) + conjunction + others + " more";
         }
@@ -41,15 +43,23 @@ int others = all.size() - MAX_NAMES;
     }
 
     private static List<String> names(List<NodeRef> nodes, RingState ring) {
-List<Computer> computers = ring == null ? List.of() : ring.web().event().computers();
-List<String> ofComputers = computers.stream().filter(computer -> nodes.stream().map(NodeRef::uid).anyMatch(computer.nodes()::contains)).map(Computer::name).toList();
-// The callers count nodes, and a computer of an older event may still have several.
-if (ofComputers.size() == nodes.size()) { return ofComputers; }
-List<String> distinct = NodeNames.distinct(nodes, ring == null ? List.of() : ring.view().nodes());
-return IntStream.range(0, nodes.size()).mapToObj(i -> describe(nodes.get(i), distinct.get(i))).toList();
-}
+        List<Computer> computers = ring == null ? List.of() : ring.web().event().computers();
+        List<String> ofComputers = computers.stream()
+                .filter(computer -> nodes.stream().map(NodeRef::uid).anyMatch(computer.nodes()::contains))
+                .map(Computer::name)
+                .toList();
+        // The callers count nodes, and a computer of an older event may still have several.
+        if (ofComputers.size() == nodes.size()) {
+            return ofComputers;
+        }
+        List<String> distinct =
+                NodeNames.distinct(nodes, ring == null ? List.of() : ring.view().nodes());
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> describe(nodes.get(i), distinct.get(i)))
+                .toList();
+    }
 
-private static String describe(NodeRef node, String name) {
+    private static String describe(NodeRef node, String name) {
         MachineId machine = MachineId.of(node.address());
         return machine.isLocal() ? name : name + " (" + machine + ")";
     }

@@ -13,27 +13,31 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the clerk is told when the sale does not answer. */
 class ClerkTimeoutTest {
- private final Program program = new Program();
+    private final Program program = new Program();
 
- @BeforeEach
- void silenceTheSale() {
-  program.opener = options -> (AuctionHouse) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class},
-   (proxy, method, arguments) -> method.getName().equals("sale") ? CompletableFuture.failedFuture(new NoAnswerException("no answer")) : method.invoke(program.house, arguments));
- }
+    @BeforeEach
+    void silenceTheSale() {
+        program.opener = options -> (AuctionHouse) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> method.getName().equals("sale")
+                        ? CompletableFuture.failedFuture(new NoAnswerException("no answer"))
+                        : method.invoke(program.house, arguments));
+    }
 
- @Test
- void shouldGiveTheSalesNoticeAndAWayToCheck() {
-  String notice = program.house.status().join().auctions().get(0).notice();
+    @Test
+    void shouldGiveTheSalesNoticeAndAWayToCheck() {
+        String notice = program.house.status().join().auctions().get(0).notice();
 
-  assertThat(program.run("clerk", "lamp-3", "next")).isEqualTo(5);
-  assertThat(program.err).singleElement().asString().contains("no answer", notice, "'sale lamp-3'");
- }
+        assertThat(program.run("clerk", "lamp-3", "next")).isEqualTo(5);
+        assertThat(program.err).singleElement().asString().contains("no answer", notice, "'sale lamp-3'");
+    }
 
- @Test
- void shouldKeepTheFirstFailureIfTheStatusFailsToo() {
-  program.house.failure = new NoClusterException("no cluster");
+    @Test
+    void shouldKeepTheFirstFailureIfTheStatusFailsToo() {
+        program.house.failure = new NoClusterException("no cluster");
 
-  assertThat(program.run("clerk", "lamp-3", "next")).isEqualTo(5);
-  assertThat(program.err).singleElement().asString().contains("no answer", "'status'", "'sale lamp-3'");
- }
+        assertThat(program.run("clerk", "lamp-3", "next")).isEqualTo(5);
+        assertThat(program.err).singleElement().asString().contains("no answer", "'status'", "'sale lamp-3'");
+    }
 }

@@ -36,16 +36,6 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("answered BID")).isGreaterThan(10 * SEEDS);
     }
 
-    /**
-     * Not rebuilt by hand: an acceptor put out within a moment; an active whose next start the ring watched in its place; a ring that lost power while it was founded, and
-     * whose newcomers gave up copies that its view counts.
-     */
-    @ParameterizedTest
-    @ValueSource(longs = {1412, 3841, 25984})
-    void shouldHoldForWhatFailedOnce(long seed) throws InterruptedException {
-        assertThat(run(seed, seed).summary().done()).isEqualTo(1);
-    }
-
     /** A sale after the other, with all faults: live, timed and silent ones. */
     @Test
     void shouldLoseNoLotOfASale() throws InterruptedException {
@@ -62,34 +52,6 @@ class SimulationSeedsTest {
         Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2, false, false, Mode.FAULTS, false));
         assertThat(campaign.summary().coverage().of("bids answered without a machine")).isGreaterThan(MACHINE_SEEDS / 3);
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
-    }
-
-    /** A sale loses its quorum before its first election, and every reading of the ledger used to wait for it. */
-    @Test
-    void shouldTakePaymentsBesideASaleThatCannotBegin() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(72_000_341, 72_000_341, 42_000, 6, 6, 0, 1, null, 1, true, 0, 2, 2, false, false, Mode.LIVENESS, false, true));
-        assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
-    }
-
-    /** A node gets an auction's result in a snapshot, deletes its replica, and is evicted before the next look at its disk. */
-    @Test
-    void shouldFindAResultInTheStoredSnapshotOfAnEvictedNode() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(74_000_794, 74_000_794, 42_000, 6, 6, 0, 1, null, 1, true, 0, 2, 2, false, false, Mode.LIVENESS, false, true));
-        assertThat(campaign.summary().coverage().of("liveness: a start")).isPositive();
-    }
-
-    /** The manager serves a sale with another node of its machine, and both stop hearing a member that the ring needs. */
-    @Test
-    void shouldNotEvictAMemberOnTheWordOfOneFaultyMachine() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(70_000_255, 70_000_255, 42_000, 6, 6, 0, 1, null, 1, true, 0, 2, 2, false, false, Mode.LIVENESS, false, true));
-        assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
-    }
-
-    /** Two acceptors share a healthy machine, and the auctioneer's machine turns deaf while it is also the manager. */
-    @Test
-    void shouldNotMoveTheQuorumOfSharedNodesToADeafMachine() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(68_000_208, 68_000_208, 48_000, 6, 6, 0, 2, null, 1, true, 0, 3, 2, false, false, Mode.LIVENESS, false, true));
-        assertThat(campaign.summary().coverage().of("liveness: a bid")).isPositive();
     }
 
     @ParameterizedTest

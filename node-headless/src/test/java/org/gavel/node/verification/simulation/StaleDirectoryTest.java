@@ -1,5 +1,7 @@
 package org.gavel.node.verification.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +29,18 @@ class StaleDirectoryTest {
         MachineFault.FIREWALL.inject(world, others.get(1), new SplittableRandom(seed));
         world.run(15_000);
 
+        SimulatedNode auctioneer = world.active(event.auctionId);
+        assertThat(auctioneer.machine()).as("the machine behind the firewall").isEqualTo(others.get(1));
+        assertThat(auctioneer
+                        .inside()
+                        .ringState()
+                        .auction(event.auctionId)
+                        .orElseThrow()
+                        .group()
+                        .activeNode()
+                        .uid())
+                .as("the auctioneer in the directory")
+                .isNotEqualTo(auctioneer.uid());
         event.bid(event.clientOn(returning));
     }
 }
