@@ -241,7 +241,7 @@ public final class FailureDetector {
 
     private void endRound(Peer peer, long lateMs) {
         Suspicion suspicion = peer.suspicion;
-        peer.firstProbeMs += lateMs;
+        peer.firstProbeMs = host.nowMs() - peer.firstProbeAgeMs(host.nowMs());
         suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
         reportUnlessQuiet(peer);
         if (host.hasEnded(peer.node.process())) {
@@ -351,7 +351,7 @@ public final class FailureDetector {
                 continue;
             }
             if (reply.nonce() != peer.nonce) {
-                patience.onReplyLate(reply.target(), Math.min(host.nowMs(), peer.roundEndsMs) - peer.firstProbeMs);
+                patience.onReplyLate(reply.target(), peer.firstProbeAgeMs(host.nowMs()));
             }
             if (peer.suspicion != null && peer.node.process().isLasting()) {
                 peer.suspicion.saidGoodbye =

@@ -14,7 +14,6 @@ final class Patience {
     /** The next stall may be this much longer than those that were seen. */
     private static final int FACTOR = 4;
 
-    /** Slightly late timers are the only warning of the first long stall on busy machines. */
     private static final int BUSY_FACTOR = 16;
 
     private static final int ROUND_TRIPS = 4;
@@ -63,7 +62,13 @@ final class Patience {
         long peerMs = known == null ? 0 : known.at(host.nowMs());
         // A follower has less work than its leader, so it stalls less on an equally slow machine.
         long creditedMs = couldReplace.test(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
-        long baseMs = settings.patienceMs() + Math.min(settings.patienceMs(), BUSY_FACTOR * ownMs);
-        return Math.max(baseMs, FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+
+        return Math.max(ofBusyNodeMs(ownMs), FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+    }
+
+    /** Slightly late timers are the only warning of a busy machine's first long stall, so they weigh more. */
+    private long ofBusyNodeMs(long ownMs) {
+        long baseMs = settings.patienceMs();
+        return Math.max(baseMs + Math.min(baseMs * 9 / 20, BUSY_FACTOR * ownMs), Math.min(2 * baseMs, FACTOR * ownMs));
     }
 }

@@ -38,7 +38,7 @@ final class Peer {
     /** Identifies the replies of the latest suspicion. The first probe uses its complement, so that it can be timed. */
     long nonce;
 
-    /** When the first probe left, moved on by the time for which this node has stalled since. */
+    /** When the first probe left, moved on by the rounds in which this node has stalled since. */
     long firstProbeMs;
 
     long lastProbeMs = NEVER;
@@ -61,5 +61,10 @@ final class Peer {
                 : Math.min(HINT_PAUSE_MS_MAX, 4 * hintPauseMs);
         nextHintMs = nowMs + hintPauseMs;
         return true;
+    }
+
+    /** Returns how long the first probe has waited, without the rounds in which this node stalled. */
+    long firstProbeAgeMs(long nowMs) {
+        return (nowMs - roundEndsMs > Suspicion.PUNCTUAL_MS ? lastProbeMs : nowMs) - firstProbeMs;
     }
 }

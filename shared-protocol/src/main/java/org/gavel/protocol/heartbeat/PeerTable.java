@@ -37,11 +37,10 @@ public final class PeerTable implements PeerHealth {
 
     @Override
     public Set<PeerId> confirmedDead() {
-        return all(Health.CONFIRMED_DEAD::equals);
-    }
 
-    public Set<PeerId> all(Predicate<Health> isWanted) {
-        return rows.keySet().stream().filter(peer -> isWanted.test(of(peer))).collect(Collectors.toSet());
+        return rows.keySet().stream()
+                .filter(peer -> of(peer) == Health.CONFIRMED_DEAD)
+                .collect(Collectors.toSet());
     }
 
     public boolean isSuspected(NodeRef node) {

@@ -29,7 +29,7 @@ final class Suspicion {
     private static final int QUIET_ROUNDS = 2;
 
     /** A timer that is later than this may have unread answers behind it. */
-    private static final long PUNCTUAL_MS = 25;
+    static final long PUNCTUAL_MS = 25;
 
     final Poll poll;
     final long beganMs;

@@ -9,8 +9,8 @@ import org.gavel.protocol.identity.PeerId;
 
 /**
  * Holds clients' reads back until the datagrams that have arrived are handled, and answers one read in each iteration
- * of the event loop (protocol.md section 5). On a slow machine, heartbeats and bids thus overtake polls, and copies of
- * one request get one answer.
+ * of the event loop. On a slow machine, heartbeats and bids thus overtake polls, and copies of one request get one
+ * answer.
  */
 public final class QueryQueue {
     /** The oldest read is dropped beyond this number. Its client repeats it. */

@@ -108,6 +108,7 @@ final class FollowerReplacement implements Staffing {
         Configuration committed = log.committedConfiguration();
         List<Acceptor> acceptors = committed == null ? List.of() : committed.acceptors();
         long available = acceptors.stream()
+                .filter(a -> !a.node().uid().equals(offered.node().uid()))
                 .filter(a -> roster.isLiving(a.node().peer()) && !roster.isLost(a))
                 .count();
         return available <= acceptors.size() / 2

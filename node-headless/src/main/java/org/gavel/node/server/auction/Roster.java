@@ -35,19 +35,18 @@ public final class Roster implements PeerHealth {
         this.table = table;
     }
 
-    /** A forgotten node counts as confirmed dead, and one without a replica is of no more use than a dead one. */
+    /** Forgetting a node changes only the ring's quorum. A node without a replica is of no more use than a dead one. */
     @Override
     public Health of(PeerId peer) {
         Health health = table.of(peer);
-        if (health.isGone()) {
-            return Health.CONFIRMED_DEAD;
-        }
-        return withoutReplica.contains(peer) ? Health.PRESUMED_DEAD : health;
+        return health == Health.FORGOTTEN || !health.isDead() && withoutReplica.contains(peer)
+                ? Health.PRESUMED_DEAD
+                : health;
     }
 
     @Override
     public Set<PeerId> confirmedDead() {
-        return table.all(Health::isGone);
+        return table.confirmedDead();
     }
 
     List<NodeRef> members() {

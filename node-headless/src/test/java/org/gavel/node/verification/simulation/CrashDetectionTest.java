@@ -71,7 +71,6 @@ class CrashDetectionTest {
         assertThat(verdicts).isEmpty();
     }
 
-    /** Without a manager, the observer monitors every member again, and so suspects one that it has presumed dead. */
     @Test
     void shouldKeepAVerdictWhenTheObserverStallsDuringALaterSuspicion() {
         startOn("a", "b", "c", "d", "e");
@@ -81,10 +80,11 @@ class CrashDetectionTest {
         assertThat(world.runUntil(() -> observer.inside().presumesDead(dead.uid()), SETUP_MS))
                 .isTrue();
         world.nodes().get(0).kill();
-        assertThat(world.runUntil(() -> suspects(observer, dead), SETUP_MS)).isTrue();
+        assertThat(world.runUntil(() -> suspects(observer, world.nodes().get(0)), SETUP_MS))
+                .isTrue();
         List<TraceEvent> withdrawals = new ArrayList<>();
         world.traces(event -> {
-            if (event.kind().equals("cleared") && event.subject().equals(dead.uid())) {
+            if (event.kind().equals("cleared") && event.node().equals(observer.uid())) {
                 withdrawals.add(event);
             }
         });

@@ -27,7 +27,7 @@ class TableSizesTest {
         Map<String, Integer> found = new TreeMap<>();
         world.nodes().forEach(node -> new TableSizes().of(node.inside(), (name, size) -> found.merge(name, size, Math::max)));
 
-        assertThat(found).containsKeys("GroupLinks.down", "SendHalf.outstanding", "EvictedNodes.nodes", "SessionTable.retired")
+        assertThat(found).containsKeys("GroupLinks.known", "SendHalf.outstanding", "PeerTable.rows", "SessionTable.retired")
             .containsEntry("AuctionDirectory.byId", 1).containsEntry("FifoMulticast.others", 4);
         assertThat(found.get("ReplicaLog.entries")).isPositive();
         assertThat(found.keySet()).as("what the simulation keeps about its hosts is none of a node's").noneMatch(name -> name.startsWith("Simulated"));
