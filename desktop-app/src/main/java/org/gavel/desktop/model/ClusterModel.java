@@ -101,13 +101,13 @@ public final class ClusterModel {
         }
         verdicts.forget(reports);
         InstalledView newest = InstalledView.newest(speakers(reports, now), frame.market().status());
-        List<NodeStatus> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == Health.ALIVE).map(NodeReport::status)
+        List<NodeStatus> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == NodeHealth.ALIVE).map(NodeReport::status)
             .filter(status -> "member".equals(status.phase())).toList();
         Set<String> acquitted = acquitted(reports, witnesses, now);
         Map<String, Verdicts.Verdict> givenUp = givenUp(reports, witnesses, newest, now);
         givenUp.keySet().removeAll(acquitted);
-        Map<String, Health> health = health(reports, givenUp, now);
-        acquitted.forEach(uid -> health.put(uid, Health.ALIVE));
+        Map<String, NodeHealth> health = health(reports, givenUp, now);
+        acquitted.forEach(uid -> health.put(uid, NodeHealth.ALIVE));
         List<NodeView> nodes = nodes(reports, names, health, givenUp, now);
         int alive = (int) nodes.stream().filter(node -> node.health().isLiving()).count();
         List<NodeView> living = nodes.stream().filter(node -> node.health().isLiving()).toList();
@@ -149,7 +149,7 @@ public final class ClusterModel {
 
     /** While nobody is heard, what was known last. */
     private static List<NodeStatus> speakers(Map<String, NodeReport> reports, long now) {
-        List<NodeStatus> heard = reports.values().stream().filter(report -> ownHealth(report, now) == Health.ALIVE).map(NodeReport::status).toList();
+        List<NodeStatus> heard = reports.values().stream().filter(report -> ownHealth(report, now) == NodeHealth.ALIVE).map(NodeReport::status).toList();
         return heard.isEmpty() ? reports.values().stream().filter(report -> !report.isLost()).map(NodeReport::status).toList() : heard;
     }
 
@@ -185,23 +185,23 @@ public final class ClusterModel {
         return givenUp;
     }
 
-    private static Map<String, Health> health(Map<String, NodeReport> reports, Map<String, Verdicts.Verdict> givenUp, long now) {
-        Map<String, Health> health = new LinkedHashMap<>();
+    private static Map<String, NodeHealth> health(Map<String, NodeReport> reports, Map<String, Verdicts.Verdict> givenUp, long now) {
+        Map<String, NodeHealth> health = new LinkedHashMap<>();
         reports.forEach((uid, report) -> health.put(uid, report.isLost() || !givenUp.containsKey(uid) ? ownHealth(report, now) : givenUp.get(uid).health()));
         for (NodeReport witness : reports.values()) {
-            if (health.get(witness.status().uid()) == Health.ALIVE && witness.status().suspicions() != null) {
+            if (health.get(witness.status().uid()) == NodeHealth.ALIVE && witness.status().suspicions() != null) {
                 witness.status().suspicions().forEach(suspect ->
-                    health.computeIfPresent(suspect, (uid, before) -> before == Health.DEAD ? before : Health.SUSPECTED));
+                    health.computeIfPresent(suspect, (uid, before) -> before == NodeHealth.DEAD ? before : NodeHealth.SUSPECTED));
             }
         }
         return health;
     }
 
-    private static Health ownHealth(NodeReport report, long now) {
+    private static NodeHealth ownHealth(NodeReport report, long now) {
         if (report.isLost()) {
-            return Health.DEAD;
+            return NodeHealth.DEAD;
         }
-        return isLate(report.status(), now - report.heardMs()) ? Health.LATE : Health.ALIVE;
+        return isLate(report.status(), now - report.heardMs()) ? NodeHealth.LATE : NodeHealth.ALIVE;
     }
 
     static boolean isLate(NodeStatus status, long ageMs) {
@@ -214,7 +214,7 @@ public final class ClusterModel {
     }
 
     private ClusterView.Connection connection(List<NodeView> nodes) {
-        if (nodes.stream().anyMatch(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED)) {
+        if (nodes.stream().anyMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED)) {
             return ClusterView.Connection.HEARD;
         }
         return nodes.isEmpty() ? ClusterView.Connection.SEARCHING : ClusterView.Connection.LOST;
@@ -222,7 +222,7 @@ public final class ClusterModel {
 
     // ---------------------------------------------------------------- nodes
 
-    private List<NodeView> nodes(Map<String, NodeReport> reports, Map<Uid, String> names, Map<String, Health> health, Map<String, Verdicts.Verdict> givenUp, long now) {
+    private List<NodeView> nodes(Map<String, NodeReport> reports, Map<Uid, String> names, Map<String, NodeHealth> health, Map<String, Verdicts.Verdict> givenUp, long now) {
         Map<String, NodeStatus> known = new LinkedHashMap<>();
         Map<String, NodeStatus> living = new LinkedHashMap<>();
         reports.forEach((uid, report) -> {
@@ -254,7 +254,7 @@ public final class ClusterModel {
         return report.isLost() && !knowsMore ? report.lostWhy() : verdict.why();
     }
 
-    private NodeView node(NodeReport report, String name, Role role, Health health, Verdicts.Verdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
+    private NodeView node(NodeReport report, String name, Role role, NodeHealth health, Verdicts.Verdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
         NodeStatus status = report.status();
         long age = Math.max(0, now - report.heardMs());
         Uid uid = Uid.parseHex(status.uid());

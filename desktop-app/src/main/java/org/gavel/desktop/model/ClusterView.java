@@ -74,7 +74,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     /** Returns how many nodes the ring draws as responding. A node that others suspect counts while its heartbeats arrive. */
     public int responding() {
         return (int) nodes.stream()
-            .filter(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED && node.beat() > 0)
+            .filter(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED && node.beat() > 0)
             .filter(node -> !node.uid().equals(elections.scene().suspect()))
             .count();
     }

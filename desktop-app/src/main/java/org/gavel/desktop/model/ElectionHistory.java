@@ -10,7 +10,6 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.desktop.model.election.ScriptWriter;
 import org.gavel.protocol.explain.ElectionAccount;
-import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -93,10 +92,8 @@ public final class ElectionHistory implements ElectionSource {
     private Election summarise(ElectionAccount account) {
         ElectionEvidence evidence =
                 new ElectionEvidence(account.group(), account.former(), account.leader(), accounts.events(account));
-        // A closed port is no proof for the protocol, but the app calls it a crash wherever it reports the failure.
-        boolean crashed = account.cause() == Cause.SILENT && evidence.cause() == Cause.ENDED;
-        ElectionAccount told = crashed ? account.withCause(Cause.ENDED) : account;
-        return new Election(told, PlainText.line(told.sentence(names)), new ScriptWriter(evidence, names).steps());
+        return new Election(
+                account, PlainText.line(account.sentence(names)), new ScriptWriter(evidence, names).steps());
     }
 
     private void readRecalled() {

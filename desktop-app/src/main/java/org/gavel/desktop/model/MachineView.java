@@ -77,7 +77,7 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
 
     /** Returns whether any of its nodes responds. */
     public boolean isResponding() {
-        return nodes.stream().anyMatch(node -> node.health().isLiving() && node.health() != Health.LATE);
+        return nodes.stream().anyMatch(node -> node.health().isLiving() && node.health() != NodeHealth.LATE);
     }
 
     /** Returns how long ago any of its nodes was last heard. */

@@ -21,14 +21,14 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param readOnly   it leads its side without a majority
  * @param status     everything that it said last of itself
  */
-public record NodeView(Uid uid, String name, Role role, String auctionId, Health health, boolean electing, double beat, long seenMsAgo,
+public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHealth health, boolean electing, double beat, long seenMsAgo,
                        long downMs, String why, List<LogCell> cells, boolean readOnly, NodeStatus status) {
     public NodeView {
         cells = List.copyOf(cells);
     }
 
     /** Returns this node with another part in an election. */
-    public NodeView with(Role newRole, String newAuctionId, Health newHealth, boolean isElecting) {
+    public NodeView with(Role newRole, String newAuctionId, NodeHealth newHealth, boolean isElecting) {
         return new NodeView(uid, name, newRole, newAuctionId, newHealth, isElecting, beat, seenMsAgo, downMs, why,
             newAuctionId.isEmpty() ? List.of() : cells, readOnly && newRole.leads(), status);
     }

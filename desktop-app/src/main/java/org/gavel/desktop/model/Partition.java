@@ -33,7 +33,7 @@ public interface Partition {
         }
         List<NodeView> nodes = view.nodes().stream()
                 .map(node -> isSuspectedOnlyFromAfar(node, view)
-                        ? node.with(node.role(), node.auctionId(), Health.ALIVE, node.electing())
+                        ? node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, node.electing())
                         : node)
                 .toList();
         return new ClusterView(
@@ -58,7 +58,7 @@ public interface Partition {
     }
 
     private boolean isSuspectedOnlyFromAfar(NodeView node, ClusterView view) {
-        return node.health() == Health.SUSPECTED
+        return node.health() == NodeHealth.SUSPECTED
                 && node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.HEARTBEAT_MS
                 && view.nodes().stream()
                         .filter(witness -> !separates(witness.uid(), node.uid()))

@@ -8,7 +8,7 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Tells which nodes are switched off or starting. A node's {@link Health} only tells whether it responds.
+ * Tells which nodes are switched off or starting. A node's {@link NodeHealth} only tells whether it responds.
  *
  * @param nodes every node whose state is not {@link NodePower#ON}
  */

@@ -34,7 +34,7 @@ final class Sides {
             banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, living.size(), all.size())));
         } else if (starting) {
             banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
-        } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == Health.ALIVE || node.health() == Health.SUSPECTED)) {
+        } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED)) {
             banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no node is responding. Check this computer's network."));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
@@ -105,7 +105,7 @@ final class Sides {
     static Map<String, List<NodeView>> sides(List<NodeView> living) {
         Map<String, List<NodeView>> sides = new LinkedHashMap<>();
         for (NodeView node : living) {
-            if (node.health() == Health.ALIVE && "member".equals(node.status().phase())) {
+            if (node.health() == NodeHealth.ALIVE && "member".equals(node.status().phase())) {
                 sides.computeIfAbsent(node.status().inm(), inm -> new ArrayList<>()).add(node);
             }
         }

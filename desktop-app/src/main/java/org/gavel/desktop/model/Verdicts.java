@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodeReport;
-import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
@@ -26,8 +25,8 @@ final class Verdicts {
      */
     private record Doubt(long sinceMs, long deadMs, boolean proven, boolean crashed) { }
 
-    /** What follows for the window: {@link Health#DEAD}, or {@link Health#SUSPECTED} while too few have given it up. */
-    record Verdict(Health health, long sinceMs, String why) { }
+    /** What follows for the window: {@link NodeHealth#DEAD}, or {@link NodeHealth#SUSPECTED} while too few have given it up. */
+    record Verdict(NodeHealth health, long sinceMs, String why) { }
 
     private final Map<Uid, Map<Uid, Doubt>> doubts = new HashMap<>();
 
@@ -39,7 +38,7 @@ final class Verdicts {
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
         switch (event.type()) {
             case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false));
-            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd(), ElectionEvidence.showsCrash(event)),
+            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd(), event.showsCrash()),
                 (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed));
             case CLEARED -> ofSubject.remove(event.node());
             default -> { }
@@ -88,18 +87,18 @@ final class Verdicts {
             return Optional.empty();
         }
         if (proven) {
-            return Optional.of(new Verdict(Health.DEAD, sinceMs, "its process has exited"));
+            return Optional.of(new Verdict(NodeHealth.DEAD, sinceMs, "its process has exited"));
         }
         String evidence = crashed ? "its port is closed; " : "";
         // A node beyond a partition is declared dead too, so silence alone counts only once the app has missed a heartbeat itself.
         boolean gone = crashed || overdue;
         if (gone && newest.isWithout(report.status())) {
-            return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
+            return Optional.of(new Verdict(NodeHealth.DEAD, sinceMs, evidence + "the other nodes declared it dead, and view " + newest.id() + " excludes it"));
         }
         if (gone && replaced) {
-            return Optional.of(new Verdict(Health.DEAD, sinceMs, evidence + "it was declared dead, and another node has taken over its auction"));
+            return Optional.of(new Verdict(NodeHealth.DEAD, sinceMs, evidence + "it was declared dead, and another node has taken over its auction"));
         }
-        return Optional.of(new Verdict(gone && 2L * gaveUp > others ? Health.DEAD : Health.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));
+        return Optional.of(new Verdict(gone && 2L * gaveUp > others ? NodeHealth.DEAD : NodeHealth.SUSPECTED, sinceMs, evidence + gaveUp + " of " + others + " other nodes declared it dead"));
     }
 
     /** Returns the IDs of the members that have declared this node dead. */

@@ -7,7 +7,7 @@ import javafx.scene.text.TextBoundsType;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 
@@ -48,13 +48,13 @@ public final class RoleMark extends StackPane {
                 return power == NodePower.STARTING ? STARTING : OFF;
             }
             // If no node responds, silence proves nothing: this computer may be the one that is cut off.
-            if (node.health() == Health.DEAD && !(view.isStale() && Failure.of(node.why()) == Failure.SILENT)) {
+            if (node.health() == NodeHealth.DEAD && !(view.isStale() && Failure.of(node.why()) == Failure.SILENT)) {
                 return CRASHED;
             }
             if (view.isStale()) {
                 return UNKNOWN;
             }
-            if (node.health() != Health.ALIVE) {
+            if (node.health() != NodeHealth.ALIVE) {
                 return SUSPECTED;
             }
             if (!"member".equals(node.status().phase())) {

@@ -11,7 +11,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.protocol.auction.SaleLot;
@@ -60,7 +60,7 @@ class SimulatedFeedTest {
     }
 
     private static NodeView manager(ClusterView view) {
-        return view.nodes().stream().filter(node -> node.role() == Role.INM && node.health() == Health.ALIVE).findFirst().orElse(null);
+        return view.nodes().stream().filter(node -> node.role() == Role.INM && node.health() == NodeHealth.ALIVE).findFirst().orElse(null);
     }
 
     @Test
@@ -68,7 +68,7 @@ class SimulatedFeedTest {
         NodeView first = manager(settled());
         feed.nodes().kill(first.uid()).join();
         await("another INM, seen with its election", view -> manager(view) != null && !manager(view).uid().equals(first.uid()) && view.elections().scripts().stream().anyMatch(script -> script.former().equals(first.uid())));
-        await("the killed one is shown dead", view -> view.node(first.uid()).orElseThrow().health() == Health.DEAD);
+        await("the killed one is shown dead", view -> view.node(first.uid()).orElseThrow().health() == NodeHealth.DEAD);
         feed.nodes().restart(first.uid()).join();
         await("all five again", view -> view.alive() == 5);
     }
@@ -79,7 +79,7 @@ class SimulatedFeedTest {
         String auctionId = feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true)).join().auctionId();
         feed.house().bid(auctionId, 9_000, null).join();
         feed.nodes().cutPower().join();
-        ClusterView off = await("all are shown dead", view -> view.nodes().stream().allMatch(node -> node.health() == Health.DEAD));
+        ClusterView off = await("all are shown dead", view -> view.nodes().stream().allMatch(node -> node.health() == NodeHealth.DEAD));
         NodeView first = off.nodes().stream().filter(node -> node.role() == Role.FOLLOWER).findFirst().orElseThrow();
         feed.nodes().restart(first.uid()).join();
         await("it stands still", view -> view.market().standstill(auctionId).filter(copies -> copies.here() == 1).isPresent());
@@ -100,13 +100,13 @@ class SimulatedFeedTest {
             assertThat(view.nodes().stream().filter(node -> node.role() == Role.ACTIVE && node.health().isLiving()).count()).isLessThanOrEqualTo(1);
             return active(view) != null && !active(view).uid().equals(killed.uid());
         });
-        assertThat(after.node(killed.uid()).orElseThrow().health()).isEqualTo(Health.DEAD);
+        assertThat(after.node(killed.uid()).orElseThrow().health()).isEqualTo(NodeHealth.DEAD);
         assertThat(after.alive()).isEqualTo(4);
         assertThat(after.groups().get(0).followers()).isLessThanOrEqualTo(3);
     }
 
     private static NodeView active(ClusterView view) {
-        return view.nodes().stream().filter(node -> node.role() == Role.ACTIVE && node.health() == Health.ALIVE).findFirst().orElse(null);
+        return view.nodes().stream().filter(node -> node.role() == Role.ACTIVE && node.health() == NodeHealth.ALIVE).findFirst().orElse(null);
     }
 
     /** The window tells its own bids by its uid: under another it would say that whoever leads was outbid, by their own name. */

@@ -45,6 +45,8 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
         await(feed.nodes().kill(first));
         until(() -> cutOff.isDone()
                 && auctioneer().filter(node -> !node.uid().equals(first)).isPresent());
+        // Healing restarts the node, and the failover is over before the app has missed a heartbeat.
+        until(() -> !view.node(first).orElseThrow().health().isLiving());
         await(feed.nodes().healAll());
         pass(8_000);
         return check();
@@ -82,7 +84,7 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
 
     List<NodeView> living(Role role) {
         return view.nodes().stream()
-                .filter(node -> node.role() == role && node.health() == Health.ALIVE)
+                .filter(node -> node.role() == role && node.health() == NodeHealth.ALIVE)
                 .toList();
     }
 

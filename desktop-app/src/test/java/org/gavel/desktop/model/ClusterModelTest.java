@@ -20,6 +20,8 @@ import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 import org.junit.jupiter.api.Test;
 
 class ClusterModelTest {
@@ -68,7 +70,7 @@ class ClusterModelTest {
         ClusterView view = view();
         assertThat(view.nodes()).extracting(NodeView::name).containsExactly("birch", "cedar", "amber", "delta", "ember", "fjord");
         NodeView dead = view.nodes().get(2);
-        assertThat(dead.health()).isEqualTo(Health.DEAD);
+        assertThat(dead.health()).isEqualTo(NodeHealth.DEAD);
         assertThat(dead.duty()).isEqualTo("auctioneer of lamp-3");
         assertThat(dead.downMs()).isEqualTo(1_200);
         assertThat(view.alive()).isEqualTo(5);
@@ -77,25 +79,25 @@ class ClusterModelTest {
     @Test
     void shouldShowNobodyAliveWhoMissedTwoBeats() {
         feed.pass(3_900);
-        assertThat(node(1).health()).isEqualTo(Health.ALIVE);
+        assertThat(node(1).health()).isEqualTo(NodeHealth.ALIVE);
         feed.pass(600);
         for (int i = 0; i < RING; i++) {
             if (i != 1) {
                 feed.say(Statuses.member(i, RING));
             }
         }
-        assertThat(node(1).health()).isEqualTo(Health.LATE);
+        assertThat(node(1).health()).isEqualTo(NodeHealth.LATE);
         assertThat(node(1).seenMsAgo()).isEqualTo(4_500);
         feed.say(Statuses.member(1, RING));
-        assertThat(node(1).health()).isEqualTo(Health.ALIVE);
+        assertThat(node(1).health()).isEqualTo(NodeHealth.ALIVE);
     }
 
     @Test
     void shouldShowASuspectedNodeAsLongAsALivingOneSuspectsIt() {
         feed.say(Statuses.with(Statuses.member(0, RING), "inm", Statuses.uid(0).toString(), List.of(Statuses.uid(3).toString()), false));
-        assertThat(node(3).health()).isEqualTo(Health.SUSPECTED);
+        assertThat(node(3).health()).isEqualTo(NodeHealth.SUSPECTED);
         feed.say(Statuses.member(0, RING));
-        assertThat(node(3).health()).isEqualTo(Health.ALIVE);
+        assertThat(node(3).health()).isEqualTo(NodeHealth.ALIVE);
     }
 
     private void judge(String kind, int subject, int... witnesses) {
@@ -109,19 +111,19 @@ class ClusterModelTest {
         feed.pass(100);
         judge("suspected", 2, 0, 1, 3, 4, 5);
         judge("dead", 2, 0, 1);
-        assertThat(node(2).health()).as("two of five").isEqualTo(Health.SUSPECTED);
+        assertThat(node(2).health()).as("two of five").isEqualTo(NodeHealth.SUSPECTED);
         assertThat(node(2).downMs()).isZero();
         judge("dead", 2, 3);
-        assertThat(node(2).health()).as("it may be beyond a partition, until its heartbeat is missed").isEqualTo(Health.SUSPECTED);
+        assertThat(node(2).health()).as("it may be beyond a partition, until its heartbeat is missed").isEqualTo(NodeHealth.SUSPECTED);
         feed.pass(2_400);
         NodeView dead = node(2);
-        assertThat(dead.health()).isEqualTo(Health.DEAD);
+        assertThat(dead.health()).isEqualTo(NodeHealth.DEAD);
         assertThat(dead.why()).isEqualTo("3 of 5 other nodes declared it dead");
         feed.pass(500);
         assertThat(node(2).downMs()).isEqualTo(2_900);
         assertThat(view().alive()).isEqualTo(5);
         feed.say(Statuses.member(2, RING));
-        assertThat(node(2).health()).as("it was only slow").isEqualTo(Health.ALIVE);
+        assertThat(node(2).health()).as("it was only slow").isEqualTo(NodeHealth.ALIVE);
     }
 
     @Test
@@ -129,11 +131,11 @@ class ClusterModelTest {
         feed.pass(100);
         judge("dead", 5, 4);
         feed.pass(2_400);
-        assertThat(node(5).health()).isEqualTo(Health.SUSPECTED);
+        assertThat(node(5).health()).isEqualTo(NodeHealth.SUSPECTED);
         for (int i = 0; i < 5; i++) {
             feed.say(Statuses.inView(Statuses.member(i, 5), "1.2"));
         }
-        assertThat(node(5).health()).isEqualTo(Health.DEAD);
+        assertThat(node(5).health()).isEqualTo(NodeHealth.DEAD);
         assertThat(view().viewId()).isEqualTo("1.2");
         assertThat(view().alive()).isEqualTo(5);
     }
@@ -143,10 +145,11 @@ class ClusterModelTest {
     void shouldCallACrashedAuctioneerDeadOnceItsSuccessorServes() {
         feed.say(auctioneer(1, 1));
         feed.pass(100);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(2), "heartbeat", "dead", 0, Statuses.uid(1), "cedar is dead: its port is unreachable"));
-        assertThat(node(1).health()).isEqualTo(Health.SUSPECTED);
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(2), "heartbeat", "dead", 0, Statuses.uid(1), "cedar is dead: its port is unreachable")
+            .with(new Finding(FailureCause.PORT_UNREACHABLE, true, false)));
+        assertThat(node(1).health()).isEqualTo(NodeHealth.SUSPECTED);
         feed.say(auctioneer(2, 2));
-        assertThat(node(1).health()).isEqualTo(Health.DEAD);
+        assertThat(node(1).health()).isEqualTo(NodeHealth.DEAD);
         assertThat(Failure.of(node(1).why())).isEqualTo(Failure.CRASHED);
     }
 
@@ -156,9 +159,9 @@ class ClusterModelTest {
         feed.pass(100);
         judge("dead", 1, 2);
         feed.say(auctioneer(2, 2));
-        assertThat(node(1).health()).as("it may be beyond a partition").isEqualTo(Health.SUSPECTED);
+        assertThat(node(1).health()).as("it may be beyond a partition").isEqualTo(NodeHealth.SUSPECTED);
         feed.pass(2_400);
-        assertThat(node(1).health()).isEqualTo(Health.DEAD);
+        assertThat(node(1).health()).isEqualTo(NodeHealth.DEAD);
     }
 
     private static NodeStatus auctioneer(int node, long epoch) {
@@ -168,8 +171,9 @@ class ClusterModelTest {
     @Test
     void shouldBelieveOneWhoKnowsThatTheProcessHasEnded() {
         feed.pass(100);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable (known ended)"));
-        assertThat(node(2).health()).isEqualTo(Health.DEAD);
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
+            .with(new Finding(FailureCause.PORT_UNREACHABLE, true, true)));
+        assertThat(node(2).health()).isEqualTo(NodeHealth.DEAD);
         assertThat(node(2).why()).isEqualTo("its process has exited");
     }
 
@@ -177,10 +181,11 @@ class ClusterModelTest {
     @Test
     void shouldNotTakeTheEndOfAFormerStartForThatOfTheNextOne() {
         feed.say(started(2, 7, "searching"));
-        assertThat(node(2).health()).isEqualTo(Health.ALIVE);
+        assertThat(node(2).health()).isEqualTo(NodeHealth.ALIVE);
         feed.pass(50);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable (known ended)"));
-        assertThat(node(2).health()).isNotEqualTo(Health.DEAD);
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
+            .with(new Finding(FailureCause.PORT_UNREACHABLE, true, true)));
+        assertThat(node(2).health()).isNotEqualTo(NodeHealth.DEAD);
     }
 
     private static NodeStatus started(int i, long incarnation, String phase) {
@@ -197,12 +202,12 @@ class ClusterModelTest {
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", Statuses.uid(0).toString(), List.of(Statuses.uid(0).toString()), false));
         feed.pass(400);
         judge("dead", 5, 0, 1, 2, 3);
-        assertThat(node(5).health()).isEqualTo(Health.ALIVE);
+        assertThat(node(5).health()).isEqualTo(NodeHealth.ALIVE);
         feed.pass(ClusterModel.HEARTBEAT_MS + 1);
         for (int i = 0; i < 5; i++) {
             feed.say(Statuses.member(i, RING));
         }
-        assertThat(node(5).health()).as("its next heartbeat did not come").isEqualTo(Health.DEAD);
+        assertThat(node(5).health()).as("its next heartbeat did not come").isEqualTo(NodeHealth.DEAD);
     }
 
     @Test

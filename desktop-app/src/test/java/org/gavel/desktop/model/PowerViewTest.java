@@ -66,7 +66,7 @@ class PowerViewTest {
         ClusterView view = at(0);
         assertThat(view.nodes()).extracting(NodeView::name).containsExactly(Statuses.name(0), Statuses.name(2));
         assertThat(view.power().of(Statuses.uid(2))).isEqualTo(NodePower.ABSENT);
-        assertThat(view.node(Statuses.uid(2)).orElseThrow().health()).isEqualTo(Health.DEAD);
+        assertThat(view.node(Statuses.uid(2)).orElseThrow().health()).isEqualTo(NodeHealth.DEAD);
         feed.market(ringOf(members.subList(0, 2)));
         assertThat(at(50).node(Statuses.uid(2))).isEmpty();
     }

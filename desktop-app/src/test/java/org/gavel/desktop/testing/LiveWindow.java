@@ -13,7 +13,7 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.feed.LocalNodes;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.Ids;
@@ -102,11 +102,11 @@ public final class LiveWindow implements AutoCloseable {
 
     /** Of a living node; null if there is none. */
     public static NodeView leading(ClusterView view, Role role) {
-        return view.nodes().stream().filter(node -> node.role() == role && node.health() == Health.ALIVE).findFirst().orElse(null);
+        return view.nodes().stream().filter(node -> node.role() == role && node.health() == NodeHealth.ALIVE).findFirst().orElse(null);
     }
 
-    public static Health health(ClusterView view, NodeView node) {
-        return view.node(node.uid()).map(NodeView::health).orElse(Health.DEAD);
+    public static NodeHealth health(ClusterView view, NodeView node) {
+        return view.node(node.uid()).map(NodeView::health).orElse(NodeHealth.DEAD);
     }
 
     /** As a person does it on the Cluster screen: choose the node, press K, read the question, say yes. */

@@ -3,6 +3,7 @@ package org.gavel.desktop.testing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -50,7 +51,7 @@ public final class SampleElection {
                     epoch));
         }
         events.add(event(atMs + 200, leader, "replication", "serving", leader, Uid.NOBODY, 0, null, epoch));
-        return events.toArray(TraceEvent[]::new);
+        return events.stream().map(new EarlierEvents()::next).toArray(TraceEvent[]::new);
     }
 
     private static TraceEvent event(

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.ElectionRecord;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.ring.Duty;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 import org.junit.jupiter.api.Test;
 
 /** Checks the status lines that a user sees after starting nodes in four terminals. */
@@ -78,7 +83,17 @@ class NodeStatusPrinterTest {
                 "amber"));
         news.onTraceEvent(
                 new TraceEvent(1_010, dune, "election", "nominated", Links.RING_GROUP, dune, "nominated", amber, 4)
-                        .with(9, 2, 0, List.of(dune)));
+                        .with(9, 2, 0, List.of(dune))
+                        .withRecord(new ElectionRecord(
+                                new ElectionCause(
+                                        ElectionCause.Kind.FAILED,
+                                        amber,
+                                        1,
+                                        dune,
+                                        new Finding(FailureCause.PORT_UNREACHABLE, true, true),
+                                        10,
+                                        510),
+                                Map.of(dune, ElectionRecord.Part.CANDIDATE))));
         news.onTraceEvent(new TraceEvent(1_100, dune, "replication", "serving", Links.RING_GROUP, dune, "serves")
                 .with(9, 2, 8, null));
         assertThat(news.elections(1_200)).as("tokens may still go round").isEmpty();

@@ -84,22 +84,6 @@ final class ElectionRing {
         return selfIsMember() && (candidates.contains(self) || areCandidatesGone());
     }
 
-    /** Who may be elected, as far as this member knows. */
-    List<Uid> livingCandidates() {
-        boolean all = areCandidatesGone();
-        return members.stream().map(NodeRef::uid).filter(uid -> !isDead(uid) && (all || candidates.contains(uid))).toList();
-    }
-
-    /** Returns the living members that are not candidates, and only relay tokens. */
-    List<Uid> livingRelays() {
-        List<Uid> standing = livingCandidates();
-        return members.stream().map(NodeRef::uid).filter(uid -> !isDead(uid) && !standing.contains(uid)).toList();
-    }
-
-    List<Uid> deadMembers() {
-        return members.stream().filter(listener.health()::isDead).map(NodeRef::uid).toList();
-    }
-
     List<NodeRef> members() {
         return members;
     }

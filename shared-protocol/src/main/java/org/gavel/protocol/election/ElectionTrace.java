@@ -4,7 +4,10 @@ import java.util.function.LongSupplier;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.ElectionRecord;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceEvent.Discard;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
@@ -59,14 +62,13 @@ final class ElectionTrace {
                 token.number());
     }
 
-    void discard(NodeRef sender, Message.Token token, String why) {
+    void discard(NodeRef sender, Message.Token token, Discard discard, String why) {
         discarded++;
-        step(
-                TraceKind.TOKEN_SWALLOWED,
-                token.candidate(),
-                "discarded the token of " + ElectionRing.nameOf(token.candidate()) + ", " + why,
-                sender.uid(),
-                token.number());
+        if (host.tracing()) {
+            String sentence = "discarded the token of " + ElectionRing.nameOf(token.candidate()) + ", " + why;
+            host.trace(event(TraceKind.TOKEN_SWALLOWED, token.candidate(), sentence, sender.uid(), token.number())
+                    .withDiscard(discard));
+        }
     }
 
     void step(TraceKind kind, Uid subject, String sentence) {
@@ -75,23 +77,33 @@ final class ElectionTrace {
 
     void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
         if (host.tracing()) {
-            host.trace(event(kind, subject, sentence, peer, number)
-                    .with(ring.view().foundation(), epoch.getAsLong(), 0, null));
+            host.trace(event(kind, subject, sentence, peer, number));
         }
     }
 
-    /** Reports this member's nomination, with the part that each member had in the election. */
-    void nominated(Uid sender, long number) {
-        if (host.tracing()) {
+    /** Reports this member's nomination, with the election's record. */
+    void nominated(Uid sender, long number, ElectionRecorder recorder) {
+        ElectionRecord election = host.tracing() ? recorder.read() : null;
+        if (election != null) {
             String sentence = "own token returned: nominated for epoch " + epoch.getAsLong();
             host.trace(event(TraceKind.NOMINATED, self, sentence, sender, number)
-                    .with(ring.view().foundation(), epoch.getAsLong(), 0, ring.livingCandidates())
-                    .withMembers(ring.livingRelays(), ring.deadMembers()));
+                    .with(ring.view().foundation(), epoch.getAsLong(), 0, election.members(Part.CANDIDATE))
+                    .withMembers(election.members(Part.RELAY), election.members(Part.DEAD))
+                    .withRecord(election));
+        }
+    }
+
+    /** Every member passes the announcement on, so this event puts the record into the history of each. */
+    void announced(Uid receiver, Message.Elected elected, ElectionRecorder recorder) {
+        if (host.tracing()) {
+            String sentence = "announced " + elected.leader().shortForm() + " to " + receiver.shortForm();
+            host.trace(event(TraceKind.ELECTED_SENT, elected.leader(), sentence, receiver, elected.number())
+                    .withRecord(recorder.read()));
         }
     }
 
     private TraceEvent event(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
-        return new TraceEvent(
-                host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number);
+        return new TraceEvent(host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number)
+                .with(ring.view().foundation(), epoch.getAsLong(), 0, null);
     }
 }

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.ElectionRecord.Part;
+import org.gavel.protocol.monitor.TraceEvent.Discard;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
@@ -191,17 +192,18 @@ public final class LcrElection {
             recorder.learn(token.trail());
         }
         if (state == ElectionState.NOMINATED || state == ElectionState.DECIDED) {
-            trace.discard(sender, token, leader.shortForm() + " is already elected");
+            trace.discard(sender, token, Discard.SUPERSEDED, leader.shortForm() + " is already elected");
         } else if (candidate.equals(self.uid())) {
             onOwnToken(sender, token);
         } else if (best != null && candidate.compareTo(best) <= 0) {
-            trace.discard(sender, token, candidate.equals(best) ? "already forwarded" : "lower than " + best.shortForm());
+            trace.discard(sender, token, best.equals(self.uid()) ? Discard.OWN_ID_HIGHER : Discard.SUPERSEDED,
+                    candidate.equals(best) ? "already forwarded" : "lower than " + best.shortForm());
         } else if (best == null && ring.selfIsCandidate() && candidate.compareTo(self.uid()) < 0) {
-            trace.discard(sender, token, "lower than " + self.uid().shortForm() + ", which takes its place");
+            trace.discard(sender, token, Discard.OWN_ID_HIGHER, "lower than " + self.uid().shortForm() + ", which takes its place");
             becomeParticipant(token.initiator(), token.hops());
         } else if (ring.isNamedThoughDead(candidate) || ring.othersAreDead()) {
             // The verdict on the candidate overtook its token: to pass it on would be to wait for one that never comes home.
-            trace.discard(sender, token, "its candidate is dead");
+            trace.discard(sender, token, Discard.CANDIDATE_DEAD, "its candidate is dead");
             restartAbove(epoch, candidate.shortForm() + " is a candidate but is dead");
         } else {
             pass(sender, token);
@@ -213,7 +215,7 @@ public final class LcrElection {
             recorder.follow(token.trail());
             becomeNominated(sender.uid(), token.number());
         } else {
-            trace.discard(sender, token, "own token, but " + (best == null ? "this node is not a candidate" : best.shortForm() + " is higher"));
+            trace.discard(sender, token, Discard.SUPERSEDED, "own token, but " + (best == null ? "this node is not a candidate" : best.shortForm() + " is higher"));
         }
     }
 
@@ -335,7 +337,7 @@ public final class LcrElection {
         hops.abandonToken();
         timers.cancel(Deadline.RETRY);
         expectResultIn(settings.takeOverMs());
-        trace.nominated(sender, number);
+        trace.nominated(sender, number, recorder);
         sendElected(1, false);
         listener.onNominated(epoch);
     }
@@ -399,7 +401,7 @@ public final class LcrElection {
         if (next != null) {
             Message.Elected elected = new Message.Elected(ring.view(), epoch, leader, hopCount, hops.nextNumber(), recorder.trail());
             hops.sendElected(next, elected, repair);
-            trace.step(TraceKind.ELECTED_SENT, leader, "announced " + leader.shortForm() + " to " + next.uid().shortForm(), next.uid(), elected.number());
+            trace.announced(next.uid(), elected, recorder);
         }
     }
 

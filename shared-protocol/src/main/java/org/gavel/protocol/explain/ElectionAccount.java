@@ -19,7 +19,7 @@ import org.gavel.protocol.link.Links;
  * @param sinceMs when the previous leader was first suspected, or else when the election began, by the wall clock of
  *     the reporting node
  * @param atMs when the new leader began to serve
- * @param candidates the nodes that could have been elected, as the leader reports them; empty if there was no election
+ * @param candidates the candidates that the winning token has passed; empty if there was no election
  * @param messages the number of tokens and announcements sent in that period, counting each hop once
  * @param isWhole true if every participant reported its events, so that the counts are exact
  * @param rounds the number of elections needed; only the last one produced a leader
@@ -59,7 +59,7 @@ public record ElectionAccount(
     public enum Cause {
         /** There was no previous leader. */
         FIRST,
-        /** It is confirmed dead: it crashed or shut down. */
+        /** It crashed or shut down: its process or its port is gone. */
         ENDED,
         /** It stopped responding. It may have crashed, been frozen or been cut off by a network partition. */
         SILENT,
@@ -85,31 +85,6 @@ public record ElectionAccount(
         String auction(long group);
     }
 
-    /** Returns this account with another cause. */
-    public ElectionAccount withCause(Cause newCause) {
-        return new ElectionAccount(
-                group,
-                log,
-                epoch,
-                leader,
-                former,
-                formerEpoch,
-                newCause,
-                sinceMs,
-                atMs,
-                candidates,
-                messages,
-                isWhole,
-                rounds,
-                lost,
-                forgotten,
-                another,
-                shutDown,
-                trigger,
-                reelection,
-                higher);
-    }
-
     public boolean isOfRing() {
         return group == Links.RING_GROUP;
     }
@@ -119,9 +94,7 @@ public record ElectionAccount(
      * (highest ID of 3 candidates, 8 messages). No bids lost."
      */
     public String sentence(Names names) {
-        // The details name the higher candidates.
-        String others = higher.except((node, reason) -> reason == HigherIds.Reason.UNRETURNED)
-                .sentence(names::node);
+        String others = higher.sentence(names::node);
         return formerLeader(names) + withId(leader, names) + " " + change(names) + details(names) + "." + losses()
                 + (others.isEmpty() ? "" : " " + others);
     }
@@ -157,7 +130,7 @@ public record ElectionAccount(
     private String details(Names names) {
         List<String> details = new ArrayList<>();
         if (!candidates.isEmpty()) {
-            details.add(why(names));
+            details.add(why());
         }
         if (messages > 0) {
             details.add((isWhole ? "" : "at least ") + messages + (messages == 1 ? " message" : " messages"));
@@ -181,29 +154,14 @@ public record ElectionAccount(
         return name.endsWith(node.shortForm()) ? name : name + " (" + node.shortForm() + ")";
     }
 
-    /** Returns false if a candidate with a higher ID lost, because its token did not return. */
-    public boolean isWonByHighestId() {
-        return candidates.stream().allMatch(uid -> uid.compareTo(leader) <= 0);
-    }
-
     /** Returns why this candidate won, or an empty string if there was no election. */
-    public String why(Names names) {
+    public String why() {
         if (candidates.isEmpty()) {
             return "";
         }
         String attempts = rounds <= 1 ? "" : isWhole ? ", " + ordinal(rounds) + " attempt" : ", several attempts";
-        if (candidates.size() == 1) {
-            return "only candidate" + attempts;
-        }
-        List<String> higher = candidates.stream()
-                .filter(uid -> uid.compareTo(leader) > 0)
-                .map(uid -> withId(uid, names))
-                .toList();
-        if (higher.isEmpty()) {
-            return "highest ID of " + candidates.size() + " candidates" + attempts;
-        }
-        return "highest ID whose token returned, unlike " + (higher.size() == 1 ? "that of " : "those of ")
-                + String.join(" and ", higher) + attempts;
+        return (candidates.size() == 1 ? "only candidate" : "highest ID of " + candidates.size() + " candidates")
+                + attempts;
     }
 
     private static String ordinal(int number) {

@@ -10,19 +10,25 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.FailureCause;
 
 /**
- * Reconstructs elections from the trace events of many nodes. Events may arrive in any order and more than once. An
- * account is produced once its leader serves and the events of the last messages have had time to arrive.
+ * Joins each election's record to the time and the messages that trace events show. Events may arrive in any order and
+ * more than once. An account is produced once its leader serves and the events of the last messages have had time to
+ * arrive.
  */
 public final class ElectionAccounts {
     /** The maximum number of events kept for all elections together. The oldest are dropped first. */
@@ -260,35 +266,26 @@ public final class ElectionAccounts {
             election = bootstrapEvents(
                     serving, all); // Nodes that find no ring elect one to bootstrap it, before the group exists.
         }
-        TraceEvent nominated = Nominations.corrected(
-                last(election, e -> e.is(TraceKind.NOMINATED) && e.node().equals(serving.node())), election);
+        Nomination nomination = Nomination.of(serving.node(), election).orElse(null);
         TraceEvent promised = last(own, e -> e.is(TraceKind.PROMISED) && isOf(e, serving));
         // Each attempt uses the next epoch, so a missing epoch means that its events are lost.
         long tries = election.stream().mapToLong(TraceEvent::epoch).distinct().count();
-        TraceEvent latestStart = candidate == null ? serving : candidate;
-        List<TraceEvent> recent = Attempts.sinceLastFollowed(election, group, formerEpoch);
-        List<TraceEvent> term = all.stream()
-                .filter(e -> e.atMs() <= serving.atMs() && (before == null || e.atMs() >= before.atMs()))
-                .toList();
-        Set<Uid> voters = own.stream().map(TraceEvent::node).collect(Collectors.toSet());
-        Suspicions suspicions = Suspicions.behind(term, former, beganMs(recent, latestStart), voters);
-        List<TraceEvent> verdicts =
-                first || mayHideHandOver(serving, former, own, term, suspicions) ? List.of() : suspicions.events();
-        // A leader that is cut off may step down after its successor has begun to serve, which explains nothing.
-        List<TraceEvent> notices = (hasSentToken(former, serving, own) ? all : term)
-                .stream()
-                        .filter(e -> e.is(TraceKind.DRAINING)
-                                && e.group() == serving.group()
-                                && e.node().equals(former)
-                                && (before == null || e.atMs() >= before.atMs()))
-                        .toList();
-        Cause cause = first ? Cause.FIRST : former.equals(serving.node()) ? Cause.ITSELF : cause(verdicts, notices);
-        long beganMs =
-                beganMs(Attempts.sinceFirstSign(recent, cause == Cause.YIELDED ? notices : verdicts), latestStart);
-        // A leader that steps down serves until then, even if it was suspected during an earlier partition.
-        long sinceMs = cause == Cause.YIELDED
-                ? beganMs
-                : verdicts.stream().mapToLong(TraceEvent::atMs).reduce(beganMs, Math::min);
+        Optional<Nomination> origin = origin(nomination, election, formerEpoch);
+        ElectionCause recorded = origin.map(Nomination::recorded).orElse(ElectionCause.NONE);
+        Cause ofFormer = former.equals(serving.node())
+                ? Cause.ITSELF
+                : origin.map(Nomination::cause).orElse(Cause.UNKNOWN);
+        Cause cause = first ? Cause.FIRST : ofFormer;
+        long beganMs = election.stream()
+                .filter(e -> first
+                        || e.epoch()
+                                == (nomination == null
+                                        ? epoch
+                                        : nomination.event().epoch()))
+                .mapToLong(TraceEvent::atMs)
+                .reduce((candidate == null ? serving : candidate).atMs(), Math::min);
+        long sinceMs = origin.map(found -> Math.max(before.atMs(), sinceMs(found, own, all)))
+                .orElse(beganMs);
         Set<Hop> messages = hops(election.stream());
         messages.removeAll(hops(election.stream().filter(e -> e.atMs() < sinceMs)));
         election = election.stream().filter(e -> e.atMs() >= sinceMs).toList();
@@ -318,7 +315,7 @@ public final class ElectionAccounts {
                 cause,
                 sinceMs,
                 serving.atMs(),
-                candidates(nominated, cause, former),
+                nomination == null ? List.of() : nomination.members(Part.CANDIDATE),
                 messages.size(),
                 whole,
                 rounds,
@@ -335,45 +332,35 @@ public final class ElectionAccounts {
                                         && (isServing(e) || isLed(e))
                                         && e.atMs() < serving.atMs()
                                         && e.facts().log() != serving.facts().log()),
-                verdicts.stream().anyMatch(TraceEvent::isShutdownNotice),
-                Trigger.of(verdicts).orElse(null),
-                cause == Cause.ITSELF ? reelection(verdicts, group, before) : null,
-                HigherIds.of(nominated, knownNodes(all, serving.atMs()), followers(all, serving, formerEpoch))
+                recorded.finding() != null && recorded.finding().cause() == FailureCause.SHUTDOWN,
+                Trigger.of(recorded.finding()).orElse(null),
+                cause == Cause.ITSELF ? reelection(recorded, group, before) : null,
+                HigherIds.of(nomination, knownNodes(all, serving.atMs()), followers(all, serving, formerEpoch))
                         .except((node, reason) -> cause.isFailure() && node.equals(former)));
     }
 
     /**
-     * Returns true if the previous manager may have stepped down, which only its own events would show. Without them,
-     * suspicions explain the election only if the manager was confirmed dead, or if it took no part and the winner's
-     * side had not withdrawn them.
-     *
-     * @param own the group's events since the previous manager's epoch
-     * @param term all events from the start of its term until its successor serves
+     * Returns the record that says how the previous leader was lost. A later one may name a nominee that never served.
      */
-    private static boolean mayHideHandOver(
-            TraceEvent serving, Uid former, List<TraceEvent> own, List<TraceEvent> term, Suspicions suspicions) {
-        if (serving.group() != Links.RING_GROUP
-                || former.equals(serving.node())
-                || own.stream().anyMatch(e -> e.node().equals(former) && e.atMs() <= serving.atMs())
-                || term.stream().anyMatch(e -> e.node().equals(former) && e.is(TraceKind.START))
-                || suspicions.events().stream().anyMatch(TraceEvent::isProofOfEnd)) {
-            return false;
-        }
-        Set<Uid> side = own.stream()
-                .filter(e -> e.is(TraceKind.ELECTED) || e.is(TraceKind.FOLLOWS))
-                .filter(e -> e.subject().equals(serving.node()))
-                .map(TraceEvent::node)
-                .collect(Collectors.toCollection(HashSet::new));
-        side.add(serving.node());
-        return hasSentToken(former, serving, own) || !suspicions.isUpheldByAny(side);
+    private static Optional<Nomination> origin(Nomination winning, List<TraceEvent> election, long formerEpoch) {
+        return Optional.ofNullable(winning)
+                .flatMap(last -> last.recorded().formerEpoch() == formerEpoch
+                        ? Optional.of(last)
+                        : Nomination.latest(
+                                election, earlier -> earlier.recorded().formerEpoch() == formerEpoch))
+                .filter(found -> formerEpoch > 0 && found.recorded().kind() != ElectionCause.Kind.NONE);
     }
 
-    /** Returns true if another node received a message of this election from the previous leader. */
-    private static boolean hasSentToken(Uid former, TraceEvent serving, List<TraceEvent> own) {
-        return own.stream()
-                .anyMatch(e -> e.epoch() == serving.epoch()
-                        && e.isReceipt()
-                        && e.peer().equals(former));
+    /** A record's age lacks the time that its token spent on the network, so events just before it count too. */
+    private static long sinceMs(Nomination origin, List<TraceEvent> own, List<TraceEvent> all) {
+        long recordedMs = origin.event().atMs() - origin.recorded().ageMs();
+        Stream<TraceEvent> verdicts = all.stream()
+                .filter(e -> e.finding() != null
+                        && e.subject().equals(origin.recorded().former()));
+        return Stream.concat(own.stream(), verdicts)
+                .mapToLong(TraceEvent::atMs)
+                .filter(ms -> ms >= recordedMs - SETTLE_MS)
+                .reduce(recordedMs, Math::min);
     }
 
     /** Returns the nodes that followed the previous leader, and had neither left nor been declared dead since. */
@@ -405,11 +392,11 @@ public final class ElectionAccounts {
     }
 
     /** A leader reports its request for a new epoch under the old one, so that event is selected by its time. */
-    private static Reelection reelection(List<TraceEvent> verdicts, List<TraceEvent> group, TraceEvent before) {
+    private static Reelection reelection(ElectionCause cause, List<TraceEvent> group, TraceEvent before) {
         List<TraceEvent> since = group.stream()
                 .filter(e -> e.epoch() > before.epoch() || e.is(TraceKind.FRESH_EPOCH) && e.atMs() > before.atMs())
                 .toList();
-        return Reelection.of(verdicts, since).orElse(null);
+        return Reelection.of(cause, since).orElse(null);
     }
 
     /**
@@ -459,13 +446,9 @@ public final class ElectionAccounts {
         return Stream.concat(reported, seen).mapToLong(Long::longValue).max().orElse(0);
     }
 
-    private interface Test {
-        boolean of(TraceEvent event);
-    }
-
-    private static TraceEvent last(List<TraceEvent> events, Test test) {
+    private static TraceEvent last(List<TraceEvent> events, Predicate<TraceEvent> test) {
         for (int i = events.size() - 1; i >= 0; i--) {
-            if (test.of(events.get(i))) {
+            if (test.test(events.get(i))) {
                 return events.get(i);
             }
         }
@@ -473,10 +456,10 @@ public final class ElectionAccounts {
     }
 
     /** Returns the first matching event of the highest epoch, or null. */
-    private static TraceEvent newest(List<TraceEvent> events, Test test) {
+    private static TraceEvent newest(List<TraceEvent> events, Predicate<TraceEvent> test) {
         TraceEvent newest = null;
         for (TraceEvent event : events) {
-            if (test.of(event) && (newest == null || event.epoch() > newest.epoch())) {
+            if (test.test(event) && (newest == null || event.epoch() > newest.epoch())) {
                 newest = event;
             }
         }
@@ -487,32 +470,6 @@ public final class ElectionAccounts {
         return election.filter(e -> e.message() != 0)
                 .map(e -> new Hop(MessageKey.of(e), e.epoch()))
                 .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    private static long beganMs(List<TraceEvent> election, TraceEvent latestStart) {
-        return election.stream().mapToLong(TraceEvent::atMs).reduce(latestStart.atMs(), Math::min);
-    }
-
-    private static Cause cause(List<TraceEvent> verdicts, List<TraceEvent> notices) {
-        if (verdicts.stream().anyMatch(TraceEvent::isProofOfEnd)) {
-            return Cause.ENDED;
-        }
-        if (!notices.isEmpty()) {
-            return Cause.YIELDED;
-        }
-        return verdicts.isEmpty() ? Cause.UNKNOWN : Cause.SILENT;
-    }
-
-    /**
-     * Returns the candidates. A previous leader that failed is excluded, even if the winner still counted it as a
-     * member.
-     */
-    private static List<Uid> candidates(TraceEvent nominated, Cause cause, Uid former) {
-        return nominated == null || nominated.facts().parties() == null
-                ? List.of()
-                : nominated.facts().parties().stream()
-                        .filter(uid -> !cause.isFailure() || !uid.equals(former))
-                        .toList();
     }
 
     /**

@@ -11,7 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Worded;
 
 /**
@@ -25,10 +27,11 @@ public record HigherIds(Map<Uid, Reason> reasons) {
     /** More nodes with the same reason are counted instead of named. */
     private static final int NAMED_MAX = 2;
 
-    /** Why a node did not win, as the winner saw it. The most surprising reasons come first. */
+    /** Why a node did not win. The most surprising reasons come first. */
     public enum Reason implements Worded {
-        /** It was a candidate, but the winner's token passed it by. */
-        UNRETURNED("did not get its token back", "did not get their tokens back"),
+        /** It acknowledged no token. */
+        UNRETURNED("did not answer", "did not answer"),
+        AHEAD("had a newer view of the group", "had a newer view of the group"),
         /** It stored the auction's log without being an acceptor. */
         SPARE("was a spare without a vote", "were spares without a vote"),
         DEAD("had been declared dead", "had been declared dead"),
@@ -57,30 +60,30 @@ public record HigherIds(Map<Uid, Reason> reasons) {
     /**
      * Reads the winner's nomination.
      *
-     * @param nominated the nomination, or null if it was not reported
+     * @param nomination the nomination, or null if it was not reported
      * @param nodes the nodes to account for besides the members of the winner's group
      * @param replicas the nodes that stored the group's log. The winner knows nothing of a spare that joined late
      */
-    public static HigherIds of(TraceEvent nominated, Collection<Uid> nodes, Collection<Uid> replicas) {
-        if (nominated == null || nominated.facts().parties() == null) {
+    public static HigherIds of(Nomination nomination, Collection<Uid> nodes, Collection<Uid> replicas) {
+        if (nomination == null) {
             return NONE;
         }
-        TraceEvent.Facts facts = nominated.facts();
-        boolean ofRing = nominated.group() == Links.RING_GROUP || nominated.group() == Links.NODE_GROUP;
+        TraceEvent event = nomination.event();
+        boolean ofRing = event.group() == Links.RING_GROUP || event.group() == Links.NODE_GROUP;
+        boolean lacksRelays = event.is(TraceKind.NOMINATED) && event.facts().relays() == null;
         Reason outside = ofRing ? Reason.OUTSIDE_RING : Reason.OUTSIDE_AUCTION;
         Map<Uid, Reason> reasons = new TreeMap<>();
-        put(reasons, nodes, facts.relays() == null ? Reason.NO_CANDIDATE : outside);
-        put(reasons, ofRing || facts.relays() == null ? null : replicas, Reason.SPARE);
-        put(reasons, facts.relays(), ofRing ? Reason.BUSY : Reason.SPARE);
-        put(reasons, facts.dead(), Reason.DEAD);
-        put(reasons, facts.parties(), Reason.UNRETURNED);
-        return new HigherIds(reasons).except((node, reason) -> node.compareTo(nominated.node()) <= 0);
+        put(reasons, nodes, lacksRelays ? Reason.NO_CANDIDATE : outside);
+        put(reasons, ofRing || lacksRelays ? List.of() : replicas, Reason.SPARE);
+        put(reasons, nomination.members(Part.RELAY), ofRing ? Reason.BUSY : Reason.SPARE);
+        put(reasons, nomination.members(Part.DEAD), Reason.DEAD);
+        put(reasons, nomination.members(Part.SILENT), Reason.UNRETURNED);
+        put(reasons, nomination.members(Part.AHEAD), Reason.AHEAD);
+        return new HigherIds(reasons).except((node, reason) -> node.compareTo(event.subject()) <= 0);
     }
 
     private static void put(Map<Uid, Reason> reasons, Collection<Uid> nodes, Reason reason) {
-        if (nodes != null) {
-            nodes.forEach(node -> reasons.put(node, reason));
-        }
+        nodes.forEach(node -> reasons.put(node, reason));
     }
 
     /** Leaves out the nodes that another sentence accounts for. */

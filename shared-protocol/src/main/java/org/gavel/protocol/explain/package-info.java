@@ -3,7 +3,8 @@
  *
  * <p>The input is the events that nodes trace ({@code protocol.monitor.TraceEvent}). The package has no messages or
  * states of its own and adds nothing to datagrams. {@link org.gavel.protocol.explain.CausalOrder} orders the events of
- * many nodes (Lamport 1978), and {@link org.gavel.protocol.explain.ElectionAccounts} reconstructs elections from them.
+ * many nodes (Lamport 1978), and {@link org.gavel.protocol.explain.ElectionAccounts} finds each election's record in
+ * them.
  *
  * <p>Invariants: an account states only what the events show. If events are missing, the account says less.
  *

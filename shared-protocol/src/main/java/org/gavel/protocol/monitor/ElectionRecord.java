@@ -2,6 +2,7 @@ package org.gavel.protocol.monitor;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.ElectionCause;
 
@@ -21,6 +22,16 @@ public record ElectionRecord(ElectionCause cause, Map<Uid, Part> parts) {
         SILENT,
         /** It refused a token, because it had a newer view or had been resumed. */
         AHEAD
+    }
+
+    /** Returns false if the JSON from which this record was read lacks a field, or names an unknown constant. */
+    boolean isComplete() {
+        return cause != null
+                && cause.kind() != null
+                && cause.former() != null
+                && cause.witness() != null
+                && parts != null
+                && parts.values().stream().allMatch(Objects::nonNull);
     }
 
     /** Returns the members that had this part. */

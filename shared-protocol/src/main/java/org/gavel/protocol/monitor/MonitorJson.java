@@ -44,6 +44,9 @@ public final class MonitorJson {
             if (event == null || event.node() == null || event.protocol() == null || event.kind() == null || event.subject() == null) {
                 throw new MalformedException("an event without node, protocol, kind or subject");
             }
+            if (event.facts() != null && event.facts().election() != null && !event.facts().election().isComplete()) {
+                throw new MalformedException("an event with an incomplete record of an election");
+            }
         }
         return events;
     }

@@ -4,9 +4,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongFunction;
-import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 
 /**
@@ -30,10 +30,6 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
                          String peerName, Facts facts, Entry entry, Finding finding) {
     /** How the sentence of a heartbeat's verdict ends that is more than silence. */
     public static final String KNOWN_ENDED = " (confirmed dead)";
-    /** The same suffix in recordings of the released builds. */
-    private static final String RECORDED_KNOWN_ENDED = " (known ended)";
-    /** How the failure detector names a graceful shutdown; "said goodbye" occurs in recordings of the released builds. */
-    private static final Pattern SHUTDOWN = Pattern.compile("announced its shutdown|said goodbye");
 
     private static final Set<TraceKind> TAKE_OVER = Set.of(TraceKind.CANDIDATE, TraceKind.PROMISED, TraceKind.SERVING, TraceKind.FOLLOWS,
         TraceKind.LED, TraceKind.TAKE_OVER_FAILED, TraceKind.FRESH_EPOCH, TraceKind.FORGOTTEN);
@@ -47,13 +43,23 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param parties who could have been elected, by the word of the one who was (nominated), or whose promises it had (promised); null for all others
      * @param relays  the living members that the nominee did not count as candidates; null for other events, and in recordings of earlier versions
      * @param dead    the members that the nominee believed dead; null where {@code relays} is
+     * @param election the record that a nomination or an announcement holds; null for other events
+     * @param discard why a token was discarded; null for other events
      */
-    public record Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead) {
+    public record Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead, ElectionRecord election, Discard discard) {
+        /** Creates facts without a record. */
+        public Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead) {
+            this(log, epoch, index, parties, relays, dead, null, null);
+        }
+
         /** Creates the facts of an event that is no nomination. */
         public Facts(long log, long epoch, long index, List<Uid> parties) {
             this(log, epoch, index, parties, null, null);
         }
     }
+
+    /** Why a member has discarded a token. */
+    public enum Discard { OWN_ID_HIGHER, CANDIDATE_DEAD, SUPERSEDED }
 
     /**
      * The log entry that an event concerns. Only the auctioneer's commit has more than the index.
@@ -128,6 +134,20 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), relays, dead));
     }
 
+    /** Returns this nomination or announcement with the election's record. */
+    public TraceEvent withRecord(ElectionRecord election) {
+        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), facts.relays(), facts.dead(), election, null));
+    }
+
+    /** Returns this event with the reason why its token was discarded. */
+    public TraceEvent withDiscard(Discard why) {
+        return with(new Facts(facts.log(), facts.epoch(), 0, null, null, null, null, why));
+    }
+
+    public boolean isDiscard(Discard why) {
+        return facts != null && facts.discard() == why;
+    }
+
     /** Returns this event with these facts. */
     public TraceEvent with(Facts newFacts) {
         return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, newFacts, entry, finding);
@@ -184,12 +204,17 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** A verdict that is more than silence: the process has ended. */
     public boolean isProofOfEnd() {
-        return protocol.equals("heartbeat") && is(TraceKind.DEAD) && (sentence.endsWith(KNOWN_ENDED) || sentence.endsWith(RECORDED_KNOWN_ENDED));
+        return finding != null && finding.exited();
+    }
+
+    /** Returns true if this suspicion or verdict rests on more than silence. */
+    public boolean showsCrash() {
+        return finding != null && finding.showsCrash();
     }
 
     /** Returns true if the failure detector reports that its subject announced a graceful shutdown. */
     public boolean isShutdownNotice() {
-        return protocol.equals("heartbeat") && SHUTDOWN.matcher(sentence).find();
+        return finding != null && finding.cause() == FailureCause.SHUTDOWN;
     }
 
     /** The group in a word for people: node, ring, or an auction's number by its last digits, which tell the auctions of one ring apart. */

@@ -3,16 +3,25 @@ package org.gavel.protocol.explain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.ElectionRecord;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.ElectionCause.Kind;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 import org.junit.jupiter.api.Test;
 
 /** Tests accounts of scripted elections. ElectionExplanationTest in the node module checks whole clusters. */
 class ElectionAccountsTest {
     private static final long LAMP = 77;
+    private static final Finding CRASH = new Finding(FailureCause.PORT_UNREACHABLE, true, true);
+    private static final Finding SILENCE = new Finding(FailureCause.HEARTBEATS_MISSED, false, false);
     private long ring = 9;
     private static final Uid AMBER = new Uid(0xc000L << 48);
     private static final Uid FJORD = new Uid(0xb04fL << 48);
@@ -24,12 +33,18 @@ class ElectionAccountsTest {
     private long group = LAMP;
     private long epoch = 1;
     private long message;
+    private final Map<Uid, Part> others = new HashMap<>();
+
+    /** The cause that the next nomination records, as of time 0. */
+    private ElectionCause cause = ElectionCause.NONE;
 
     private void happens(
             Uid node, String protocol, String kind, Uid subject, Uid peer, long number, long index, Uid... parties) {
         TraceEvent event = new TraceEvent(nowMs++, node, protocol, kind, group, subject, kind, peer, number);
-        accounts.add(event.with(
-                group == Links.RING_GROUP ? ring : group, epoch, index, parties.length == 0 ? null : List.of(parties)));
+        Map<Uid, Part> parts = new HashMap<>(others);
+        Arrays.stream(parties).forEach(party -> parts.put(party, Part.CANDIDATE));
+        accounts.add(event.with(group == Links.RING_GROUP ? ring : group, epoch, index, null)
+                .withRecord(parties.length == 0 ? null : new ElectionRecord(cause.after(event.atMs()), parts)));
     }
 
     private void hop(Uid from, Uid to, Uid candidate, String receipt, Uid... parties) {
@@ -45,8 +60,13 @@ class ElectionAccountsTest {
         happens(leader, "replication", "serving", leader, Uid.NOBODY, 0, taken + 1);
     }
 
-    private void verdict(Uid witness, Uid on, String sentence) {
-        accounts.add(new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, sentence));
+    private void verdict(Uid witness, Uid on, Finding finding) {
+        cause = new ElectionCause(Kind.FAILED, on, 1, witness, finding, -nowMs, 0);
+        accounts.add(new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead").with(finding));
+    }
+
+    private void stepsDown(Uid leader) {
+        cause = new ElectionCause(Kind.STEPPED_DOWN, leader, 1, leader, null, -nowMs, 0);
     }
 
     private List<String> sentences() {
@@ -80,7 +100,7 @@ class ElectionAccountsTest {
     void shouldSayWhoCrashedWhoTookOverAndWhy() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(CEDAR, AMBER, CRASH);
         nowMs += 1_500;
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
@@ -98,7 +118,7 @@ class ElectionAccountsTest {
         hop(CEDAR, CEDAR, CEDAR, "nominated", CEDAR);
         nowMs += 9_000;
         epoch = 3;
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(CEDAR, AMBER, CRASH);
         nowMs += 1_500;
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
@@ -112,14 +132,14 @@ class ElectionAccountsTest {
     void shouldLeaveOutTheAttemptOfANodeThatFollowedTheLeaderAgain() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: silent for 6 s");
+        verdict(CEDAR, AMBER, SILENCE);
         hop(CEDAR, FJORD, CEDAR, "token-swallowed");
         nowMs += 2_000;
         epoch = 1;
         happens(CEDAR, "replication", "follows", AMBER, Uid.NOBODY, 0, 12);
         nowMs += 4_000;
         epoch = 2;
-        verdict(FJORD, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(FJORD, AMBER, CRASH);
         nowMs += 1_500;
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
@@ -133,9 +153,9 @@ class ElectionAccountsTest {
     void shouldLeaveOutAnOutsidersVerdictThatHadNoEffect() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(new Uid(1), AMBER, "amber is dead: silent for 6 s");
+        verdict(new Uid(1), AMBER, SILENCE);
         nowMs += 7_000;
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(CEDAR, AMBER, CRASH);
         nowMs += 1_500;
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
@@ -149,7 +169,7 @@ class ElectionAccountsTest {
         epoch = 2;
         hop(CEDAR, FJORD, CEDAR, "token-swallowed");
         nowMs += 9_000;
-        accounts.add(new TraceEvent(nowMs++, AMBER, "election", "draining", LAMP, Uid.NOBODY, "draining"));
+        stepsDown(AMBER);
         fjordIsElected();
         nowMs += 1_500;
         leads(FJORD, 12, CEDAR);
@@ -164,13 +184,14 @@ class ElectionAccountsTest {
     void shouldCountAReelectionFromTheLossOfContactAndSaySo() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: silent for 6 s");
+        verdict(CEDAR, AMBER, SILENCE);
         nowMs += 3_100;
+        happens(AMBER, "election", "nominated", AMBER, Uid.NOBODY, 0, 0, AMBER, CEDAR);
         leads(AMBER, 12, FJORD, CEDAR);
 
         assertThat(sentences())
                 .containsExactly("cedar lost contact with amber. After 3.1 s, amber (c000) was re-elected auctioneer"
-                        + " of lamp-1. No bids lost.");
+                        + " of lamp-1 (highest ID of 2 candidates). No bids lost.");
     }
 
     @Test
@@ -200,33 +221,11 @@ class ElectionAccountsTest {
     void shouldNotCallAGracefulShutdownACrash() {
         amberLeadsFirst();
         epoch = 2;
-        accounts.add(new TraceEvent(
-                nowMs + 1,
-                FJORD,
-                "heartbeat",
-                "suspected",
-                Links.NODE_GROUP,
-                AMBER,
-                "suspects amber: it announced its shutdown"));
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(CEDAR, AMBER, new Finding(FailureCause.SHUTDOWN, true, true));
         fjordIsElected();
         leads(FJORD, 7, CEDAR);
 
         assertThat(sentences()).singleElement().asString().startsWith("amber shut down. fjord (b04f) took over lamp-1");
-    }
-
-    @Test
-    void shouldRecogniseAConfirmedDeathInARecordingOfAReleasedBuild() {
-        assertThat(new TraceEvent(
-                                1,
-                                CEDAR,
-                                "heartbeat",
-                                "dead",
-                                Links.NODE_GROUP,
-                                AMBER,
-                                "amber is dead: its port is gone (known ended)")
-                        .isProofOfEnd())
-                .isTrue();
     }
 
     /** A node that serves an auction becomes a candidate for manager only when it knows that no idle node is left. */
@@ -234,37 +233,39 @@ class ElectionAccountsTest {
     void shouldNotCallAHigherNodeUnresponsiveThatWasNoCandidate() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(FJORD, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(FJORD, AMBER, CRASH);
         hop(CEDAR, FJORD, CEDAR, "token-passed");
-        hop(FJORD, CEDAR, CEDAR, "nominated", CEDAR, FJORD);
+        others.put(FJORD, Part.RELAY);
+        hop(FJORD, CEDAR, CEDAR, "nominated", CEDAR);
         leads(CEDAR, 12, FJORD);
 
         assertThat(sentences())
                 .singleElement()
                 .asString()
-                .endsWith("(only candidate, 2 messages). No bids lost. fjord has a higher ID but was not a candidate.");
+                .endsWith(
+                        "(only candidate, 2 messages). No bids lost. fjord has a higher ID but was a spare without a vote.");
     }
 
     @Test
     void shouldNameAHigherCandidateThatWasSkipped() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
-        happens(CEDAR, "election", "skipped", FJORD, Uid.NOBODY, 0, 0);
-        happens(CEDAR, "election", "nominated", CEDAR, Uid.NOBODY, 0, 0, CEDAR, FJORD);
+        verdict(CEDAR, AMBER, CRASH);
+        others.put(FJORD, Part.SILENT);
+        happens(CEDAR, "election", "nominated", CEDAR, Uid.NOBODY, 0, 0, CEDAR);
         leads(CEDAR, 12, FJORD);
 
         assertThat(sentences())
                 .singleElement()
                 .asString()
-                .endsWith(" (highest ID whose token returned, unlike that of fjord (b04f)). No bids lost.");
+                .endsWith(" (only candidate). No bids lost. fjord has a higher ID but did not answer.");
     }
 
     @Test
     void shouldNotReportACrashOfAnUnresponsiveNode() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: silent for 6200 ms");
+        verdict(CEDAR, AMBER, SILENCE);
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
 
@@ -304,7 +305,7 @@ class ElectionAccountsTest {
     void shouldDistinguishAHandOverFromACrash() {
         group = Links.RING_GROUP;
         leads(CEDAR, 0, FJORD);
-        happens(CEDAR, "election", "draining", Uid.NOBODY, Uid.NOBODY, 0, 0);
+        stepsDown(CEDAR);
         epoch = 2;
         fjordIsElected();
         leads(FJORD, 5, CEDAR);
@@ -320,16 +321,17 @@ class ElectionAccountsTest {
     void shouldReportACrashedLeaderFromItsFollowersEvents() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(CEDAR, AMBER, CRASH);
         happens(CEDAR, "election", "token-sent", CEDAR, FJORD, 1, 0);
-        happens(CEDAR, "election", "elected", FJORD, FJORD, 2, 0);
+        happens(CEDAR, "election", "elected-sent", FJORD, FJORD, 2, 0, FJORD, CEDAR);
         happens(CEDAR, "replication", "follows", FJORD, Uid.NOBODY, 0, 12);
         nowMs += 95;
         happens(CEDAR, "replication", "led", FJORD, Uid.NOBODY, 0, 13);
         nowMs += ElectionAccounts.LEADER_REPORT_WAIT_MS;
 
         assertThat(sentences())
-                .containsExactly("amber crashed. fjord (b04f) took over lamp-1 in 99 ms (at least 2 messages).");
+                .containsExactly(
+                        "amber crashed. fjord (b04f) took over lamp-1 in 99 ms (highest ID of 2 candidates, at least 2 messages).");
     }
 
     @Test
@@ -349,7 +351,7 @@ class ElectionAccountsTest {
                 new TraceEvent(nowMs + 200, CEDAR, "heartbeat", "cleared", Links.NODE_GROUP, AMBER, "amber was heard"));
         nowMs += 600_000;
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: silent for 6200 ms");
+        verdict(CEDAR, AMBER, SILENCE);
         fjordIsElected();
         leads(FJORD, 12, CEDAR);
 
@@ -365,7 +367,7 @@ class ElectionAccountsTest {
     void shouldNotCallALeaderTheFormerOneThatNeverServed() {
         amberLeadsFirst();
         epoch = 2;
-        verdict(CEDAR, AMBER, "amber is dead: its port is unreachable" + TraceEvent.KNOWN_ENDED);
+        verdict(CEDAR, AMBER, CRASH);
         fjordIsElected();
         happens(FJORD, "replication", "candidate", Uid.NOBODY, Uid.NOBODY, 0, 12);
         happens(CEDAR, "replication", "follows", FJORD, Uid.NOBODY, 0, 12);
@@ -420,17 +422,18 @@ class ElectionAccountsTest {
     void shouldNotCallAHandOverASilenceWhenTheFormerManagersEventsAreMissing() {
         group = Links.RING_GROUP;
         happens(FJORD, "replication", "led", CEDAR, Uid.NOBODY, 0, 1);
-        verdict(FJORD, CEDAR, "cedar is dead: silent for 6 s");
+        verdict(FJORD, CEDAR, SILENCE);
         nowMs += 2_000;
         happens(FJORD, "replication", "follows", CEDAR, Uid.NOBODY, 0, 5);
         nowMs += 6_000;
+        stepsDown(CEDAR);
         epoch = 2;
         happens(FJORD, "election", "token-sent", FJORD, CEDAR, 1, 0);
         happens(FJORD, "election", "nominated", FJORD, CEDAR, 2, 0, FJORD, CEDAR);
         leads(FJORD, 5);
 
         assertThat(sentences())
-                .containsExactly(
-                        "fjord (b04f) took over as manager (highest ID of 2 candidates, at least 2 messages).");
+                .containsExactly("cedar stepped down. fjord (b04f) took over as manager in 4 ms"
+                        + " (highest ID of 2 candidates, at least 2 messages).");
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.gavel.protocol.explain.MessageKey;
-import org.gavel.protocol.explain.Nominations;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
@@ -96,13 +95,11 @@ final class Attempt {
                         before.node().equals(winner) && !next.node().equals(winner) ? before : next);
     }
 
-    /** Returns the nodes whose IDs travelled, and those that the nominee counted as candidates. */
+    /** Returns the nodes whose IDs travelled, and those that the record lists as candidates. */
     Set<Uid> candidates(Uid winner) {
         Set<Uid> candidates = new TreeSet<>();
         hops.values().forEach(hop -> candidates.add(hop.candidate()));
-        nomination(winner)
-                .map(event -> Nominations.corrected(event, events).facts().parties())
-                .ifPresent(candidates::addAll);
+        nomination(winner).map(event -> event.facts().parties()).ifPresent(candidates::addAll);
         candidates.remove(Uid.NOBODY);
         return candidates;
     }

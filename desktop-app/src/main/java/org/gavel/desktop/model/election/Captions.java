@@ -6,8 +6,8 @@ import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.explain.Trigger;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.wire.FailureCause;
 
 /** Words the steps of one election. */
 final class Captions {
@@ -45,7 +45,7 @@ final class Captions {
     }
 
     private boolean isShutDown() {
-        return evidence.verdicts().stream().anyMatch(TraceEvent::isShutdownNotice);
+        return evidence.findings().anyMatch(finding -> finding.cause() == FailureCause.SHUTDOWN);
     }
 
     Caption suspicion(List<Uid> witnesses) {
@@ -63,7 +63,9 @@ final class Captions {
     }
 
     private String silence() {
-        return Trigger.of(evidence.verdicts())
+        return evidence.findings()
+                .flatMap(finding -> Trigger.of(finding).stream())
+                .findFirst()
                 .map(trigger -> "It was probed because " + trigger.clause() + ", and it does not answer.")
                 .orElse("It answers no probe.");
     }
@@ -118,7 +120,7 @@ final class Captions {
     }
 
     private static String whyDiscarded(Hop hop, Uid rival) {
-        if (hop.outcome().endsWith("is dead")) {
+        if (hop.isOfDeadCandidate()) {
             return ", because its candidate has failed";
         } else if (hop.candidate().isNobody()) {
             return rival.equals(hop.to()) ? ", because it is a candidate itself" : "";

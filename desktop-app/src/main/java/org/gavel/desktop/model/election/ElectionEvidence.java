@@ -1,12 +1,16 @@
 package org.gavel.desktop.model.election;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 
 /**
  * What is known of one election, which may still be running.
@@ -35,19 +39,31 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
                 .toList();
     }
 
-    /** Returns whether a verdict rests on more than silence: the process has ended, or nothing listens on its port. */
-    public static boolean showsCrash(TraceEvent verdict) {
-        return verdict.isProofOfEnd() || verdict.sentence().contains(FailureCause.PORT_UNREACHABLE.sentence());
+    /** Returns the winner's record, if it says how the previous leader was lost. */
+    private Optional<Nomination> origin() {
+        return Nomination.of(leader, events)
+                .filter(found -> found.recorded().former().equals(former) && found.cause() != Cause.UNKNOWN);
     }
 
-    /** Returns what happened to the previous leader. */
+    /** Returns the recorded finding against the previous leader, or those so far while there is no record. */
+    Stream<Finding> findings() {
+        return origin().map(found -> Stream.of(found.recorded().finding()))
+                .orElseGet(() -> verdicts().stream().map(TraceEvent::finding))
+                .filter(Objects::nonNull);
+    }
+
+    /** Returns what happened to the previous leader. The steps of a running election cannot wait for its record. */
     public Cause cause() {
+        return origin().map(Nomination::cause).orElseGet(this::causeSoFar);
+    }
+
+    private Cause causeSoFar() {
         List<TraceEvent> verdicts = verdicts();
         boolean yielded = events.stream().anyMatch(event -> event.is(TraceKind.DRAINING));
         if (former.isNobody()) {
             return Cause.FIRST;
         } else if (verdicts.stream()
-                .anyMatch(verdict -> showsCrash(verdict) && (!yielded || verdict.is(TraceKind.DEAD)))) {
+                .anyMatch(verdict -> verdict.showsCrash() && (!yielded || verdict.is(TraceKind.DEAD)))) {
             return Cause.ENDED; // A mere suspicion does not outweigh the leader's own word that it steps down.
         } else if (yielded) {
             return Cause.YIELDED;

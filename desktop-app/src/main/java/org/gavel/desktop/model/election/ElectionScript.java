@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.HigherIds;
+import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * The steps of an election as far as they are known. A newer script with the same ID replaces this one.
@@ -19,7 +19,7 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param former the previous leader, or NOBODY
  * @param leader the new leader; NOBODY until the election has finished
  * @param nominees the nodes that may already be leading, and must not be shown so before the last step
- * @param candidates the candidates as the winner counted them; empty until one is nominated
+ * @param candidates the candidates in the election's record; empty until it has finished
  * @param relays the nodes that passed tokens on without being candidates
  * @param members the living nodes of the group just before the election
  * @param nomination the winner's nomination, or null if it has not been reported
@@ -37,7 +37,7 @@ public record ElectionScript(
         Set<Uid> candidates,
         Set<Uid> relays,
         Set<Uid> members,
-        TraceEvent nomination,
+        Nomination nomination,
         long endedMs,
         List<Step> steps) {
     public boolean isFinished() {

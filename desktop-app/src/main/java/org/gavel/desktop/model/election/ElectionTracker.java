@@ -75,7 +75,7 @@ public final class ElectionTracker {
                     .filter(election -> isAboutFormer(event, election))
                     .filter(election -> !election.isFinished() || election.covers(event))
                     .forEach(election -> election.add(event, nowMs));
-            if (ElectionEvidence.showsCrash(event)) {
+            if (event.showsCrash()) {
                 // The crash is shown before the suspicion that it causes. Mere silence often clears up, so it waits.
                 offices.forEach((group, office) -> {
                     if (office.isHeldBy(event.subject()) && event.subject().equals(leaders.get(group))) {

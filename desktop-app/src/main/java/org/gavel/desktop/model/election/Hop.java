@@ -66,9 +66,8 @@ final class Hop {
         return hasEnded() && receipt.is(TraceKind.SKIPPED);
     }
 
-    /** Returns the receiver's own words on what it did. */
-    String outcome() {
-        return receipt.sentence();
+    boolean isOfDeadCandidate() {
+        return receipt.isDiscard(TraceEvent.Discard.CANDIDATE_DEAD);
     }
 
     Flight.Fate fate() {

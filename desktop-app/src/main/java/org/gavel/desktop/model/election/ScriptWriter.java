@@ -16,8 +16,9 @@ import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
 import org.gavel.protocol.explain.CausalOrder;
 import org.gavel.protocol.explain.ElectionAccount.Names;
-import org.gavel.protocol.explain.Nominations;
+import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 
@@ -34,7 +35,6 @@ public final class ScriptWriter {
     private final List<TraceEvent> events;
     private final List<Step> steps = new ArrayList<>();
     private final Set<Uid> nominees = new HashSet<>();
-    private Set<Uid> counted = Set.of();
     private List<TokenState> tokens = List.of();
 
     /** Writes the steps. */
@@ -71,6 +71,7 @@ public final class ScriptWriter {
         hidden.add(claimant);
         hidden.add(evidence.leader());
         hidden.remove(Uid.NOBODY);
+        Optional<Nomination> nomination = Nomination.of(evidence.leader(), events);
         return new ElectionScript(
                 id,
                 evidence.group(),
@@ -79,15 +80,16 @@ public final class ScriptWriter {
                 evidence.former(),
                 evidence.leader(),
                 Set.copyOf(hidden),
-                counted,
-                events.stream()
-                        .map(TraceEvent::node)
-                        .filter(node -> !counted.contains(node))
-                        .collect(Collectors.toUnmodifiableSet()),
+                members(nomination, Part.CANDIDATE),
+                members(nomination, Part.RELAY),
                 members,
-                Nominations.corrected(by(evidence.leader(), TraceKind.NOMINATED).orElse(null), events),
+                nomination.orElse(null),
                 endedMs,
                 steps());
+    }
+
+    private static Set<Uid> members(Optional<Nomination> nomination, Part part) {
+        return nomination.map(found -> Set.copyOf(found.members(part))).orElse(Set.of());
     }
 
     private boolean isFinished() {
@@ -155,10 +157,6 @@ public final class ScriptWriter {
 
     private void writeAttempt(Attempt attempt, boolean succeeds) {
         Set<Uid> candidates = attempt.candidates(evidence.leader());
-        if (evidence.cause().isFailure()
-                && attempt.events().stream().noneMatch(event -> event.node().equals(evidence.former()))) {
-            candidates.remove(evidence.former());
-        }
         TokenSteps travel = new TokenSteps(attempt, captions, Set.copyOf(candidates));
         steps.addAll(travel.write());
         tokens = travel.tokens();
@@ -167,7 +165,7 @@ public final class ScriptWriter {
             return;
         }
         Uid nominee = nomination.get().node();
-        counted = Set.copyOf(candidates);
+        Set<Uid> counted = members(Nomination.of(nominee, attempt.events()), Part.CANDIDATE);
         List<Flight> home = travel.returnTo(nominee);
         tokens = travel.tokens();
         Cast cast = new Cast(counted, Map.of(nominee, "nominated"), tokens);

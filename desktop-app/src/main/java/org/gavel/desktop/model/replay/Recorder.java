@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.RingOrder;
 import org.gavel.desktop.model.Tick;
@@ -53,7 +53,7 @@ public final class Recorder {
                 lost.remove(node.uid());
                 add(Moment.of(now, node.status()));
             }
-            if (node.health() == Health.DEAD && lost.add(node.uid())) {
+            if (node.health() == NodeHealth.DEAD && lost.add(node.uid())) {
                 add(Moment.lost(now, node.uid().toString(), node.why()));
             }
         }

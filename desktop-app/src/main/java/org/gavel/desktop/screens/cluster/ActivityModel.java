@@ -144,8 +144,6 @@ final class ActivityModel {
         if (account.cause() == Cause.YIELDED) {
             detail = "Handover from " + view.nameOf(account.former())
                     + (account.leader().compareTo(account.former()) > 0 ? " to a higher ID" : "");
-        } else if (!account.isWonByHighestId()) {
-            detail = "Highest ID whose token returned";
         } else if (candidates > 1) {
             detail = "Highest ID of " + candidates + " candidates" + absentee(account, view);
         } else if (candidates == 1) {

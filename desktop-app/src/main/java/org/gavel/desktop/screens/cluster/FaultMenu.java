@@ -8,8 +8,8 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.Tooltip;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.MachineView;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -60,7 +60,7 @@ final class FaultMenu extends MenuButton {
     private void open(Consumer<FaultForms> form) {
         ClusterView view = desk.view().get();
         List<NodeView> responding = view.nodes().stream()
-                .filter(node -> node.health().isLiving() && node.health() != Health.LATE)
+                .filter(node -> node.health().isLiving() && node.health() != NodeHealth.LATE)
                 .filter(node -> node.status().faultsAfter(node.seenMsAgo()).stream()
                         .noneMatch(fault -> fault.kind().silences()))
                 .toList();

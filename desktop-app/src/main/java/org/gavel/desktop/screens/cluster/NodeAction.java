@@ -6,7 +6,7 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.BoardLine;
 
@@ -44,7 +44,7 @@ enum NodeAction {
         if (readOnly && this != DISMISS) {
             return Optional.of("The app was started with --read-only");
         }
-        boolean dead = node.health() == Health.DEAD;
+        boolean dead = node.health() == NodeHealth.DEAD;
         return switch (this) {
             case KILL, PAUSE, ISOLATE -> dead ? Optional.of(node.name() + " is already dead") : whyNoFault(node);
             case RESTART -> mode == FeedMode.SIMULATION && !dead ? Optional.of(node.name() + " is running. Only a stopped node can be restarted.")

@@ -16,8 +16,8 @@ import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.InjectedFaults;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -110,7 +110,7 @@ final class NodeActions {
     private void kill(NodeView node, long downMs, NodeCommands commands) {
         CompletableFuture<Void> killed = new CompletableFuture<>();
         ChangeListener<ClusterView> watch = (property, before, now) -> {
-            if (now.node(node.uid()).filter(seen -> seen.health() == Health.ALIVE && seen.status().incarnation() == node.status().incarnation()).isEmpty()) {
+            if (now.node(node.uid()).filter(seen -> seen.health() == NodeHealth.ALIVE && seen.status().incarnation() == node.status().incarnation()).isEmpty()) {
                 killed.complete(null);
             }
         };

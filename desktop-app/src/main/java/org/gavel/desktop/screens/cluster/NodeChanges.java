@@ -13,7 +13,6 @@ import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.identity.Uid;
@@ -123,7 +122,7 @@ final class NodeChanges {
         failure.atMs = Math.min(failure.atMs, event.atMs());
         if (event.isShutdownNotice()) {
             failure.what = What.SHUT_DOWN;
-        } else if (ElectionEvidence.showsCrash(event) && failure.what == What.SILENT) {
+        } else if (event.showsCrash() && failure.what == What.SILENT) {
             failure.what = What.CRASHED;
         }
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.ElectionScript;
@@ -198,8 +198,8 @@ final class ElectionPlayer {
                         .noneMatch(node ->
                                 node.role() == office && script.nominees().contains(node.uid()))
                 && view.node(script.former())
-                        .filter(former ->
-                                former.health() == Health.ALIVE && former.role().leads())
+                        .filter(former -> former.health() == NodeHealth.ALIVE
+                                && former.role().leads())
                         .isPresent();
     }
 

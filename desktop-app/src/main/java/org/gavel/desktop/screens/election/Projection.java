@@ -13,8 +13,8 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.ElectionsView;
 import org.gavel.desktop.model.GroupView;
-import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.LeaderView;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Spares;
@@ -157,7 +157,7 @@ final class Projection {
         boolean inGroup = script.isOfRing() || node.auctionId().equals(script.auctionId());
         if (isDecided() && uid.equals(script.leader()) && inGroup) {
             // The statuses may lag behind the events. A quorum has just answered it, so any suspicion is over.
-            Health health = node.health() == Health.SUSPECTED ? Health.ALIVE : node.health();
+            NodeHealth health = node.health() == NodeHealth.SUSPECTED ? NodeHealth.ALIVE : node.health();
             return node.with(leaderRole(), node.auctionId(), health, false);
         } else if (uid.equals(script.former()) && isBeforeTokens() && !caughtUp) {
             return former(node);
@@ -165,7 +165,7 @@ final class Projection {
             return asBefore(node, candidate)
                     .orElse(node.with(roleBefore(node), node.auctionId(), node.health(), candidate));
         } else if (uid.equals(script.former())
-                && (script.isFinished() || script.cause() == Cause.ENDED && node.health() != Health.ALIVE)
+                && (script.isFinished() || script.cause() == Cause.ENDED && node.health() != NodeHealth.ALIVE)
                 && !cast.candidates().contains(uid)) {
             return former(node);
         } else if (isReplacement(node)) {
@@ -197,16 +197,16 @@ final class Projection {
 
     /** Returns the previous leader, which may have restarted or rejoined since. */
     private NodeView former(NodeView node) {
-        Health health = node.health();
+        NodeHealth health = node.health();
         boolean restarted =
-                script.candidates().contains(node.uid()) || health == Health.ALIVE && node.role() != leaderRole();
+                script.candidates().contains(node.uid()) || health == NodeHealth.ALIVE && node.role() != leaderRole();
         if (script.cause() == Cause.ENDED && (isBeforeTokens() || !restarted)) {
-            health = Health.DEAD;
+            health = NodeHealth.DEAD;
         } else if (script.cause() == Cause.SILENT && isBeforeTokens() && !caughtUp) {
-            health = stage == Stage.CRASH ? Health.LATE : Health.SUSPECTED;
+            health = stage == Stage.CRASH ? NodeHealth.LATE : NodeHealth.SUSPECTED;
         }
         if (health.isLiving() && !isBeforeTokens() && isCutOff(node)) {
-            health = Health.SUSPECTED;
+            health = NodeHealth.SUSPECTED;
         } else if (health.isLiving() && !isBeforeTokens()) {
             Role deposed = script.isOfRing() ? roleBefore(node) : Role.FORMER;
             return node.with(node.role() == leaderRole() ? deposed : node.role(), node.auctionId(), health, false);

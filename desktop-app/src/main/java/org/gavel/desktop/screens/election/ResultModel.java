@@ -68,8 +68,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         if (count <= 1) {
             return count == 0 ? "" : leader + " was the only candidate for " + script.office() + ".";
         }
-        boolean highest = script.candidates().stream().allMatch(uid -> uid.compareTo(script.leader()) <= 0);
-        return leader + " had the highest ID " + (highest ? "of " + count + " candidates." : "whose token returned.");
+        return leader + " had the highest ID of " + count + " candidates.";
     }
 
     /** Returns this result with a line on the handover that has followed it. */

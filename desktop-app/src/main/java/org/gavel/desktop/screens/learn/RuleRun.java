@@ -9,7 +9,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.node.verification.mutation.BrokenRule;
-import org.gavel.node.verification.mutation.Finding;
+import org.gavel.node.verification.mutation.RuleFinding;
 import org.gavel.node.verification.mutation.RuleSearch;
 import org.gavel.node.verification.mutation.ScenarioResult;
 
@@ -22,7 +22,7 @@ final class RuleRun implements AutoCloseable {
     private static final double MIN_DURATION_MS = 10_000;
 
     private final BrokenRule rule;
-    private volatile Finding found;
+    private volatile RuleFinding found;
     private volatile String failure = "";
     private volatile int scenarios;
     private volatile boolean closed;

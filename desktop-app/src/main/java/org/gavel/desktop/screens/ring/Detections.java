@@ -13,7 +13,6 @@ import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.desktop.screens.ring.Detection.Accuser;
 import org.gavel.desktop.screens.ring.Detection.Probe;
 import org.gavel.desktop.ui.RoleMark.Kind;
@@ -107,7 +106,7 @@ final class Detections {
             }
             episodes.add(episode);
         }
-        episode.crash |= ElectionEvidence.showsCrash(event) || event.isShutdownNotice();
+        episode.crash |= event.showsCrash();
         if (event.is(TraceKind.DEAD)) {
             episode.decidedMs = atMs;
         } else if (!event.is(TraceKind.SUSPECTED) && episode.probes.size() < FailureDetector.TRACED_PROBES_MAX) {

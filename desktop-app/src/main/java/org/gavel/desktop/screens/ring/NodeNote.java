@@ -3,9 +3,9 @@ package org.gavel.desktop.screens.ring;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.Health;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.LogCell;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Spares;
@@ -44,7 +44,7 @@ record NodeNote(String state, String detail) {
     }
 
     private static String state(NodeView node, Kind kind, ClusterView view) {
-        if (kind == Kind.SUSPECTED && node.health() == Health.LATE) {
+        if (kind == Kind.SUSPECTED && node.health() == NodeHealth.LATE) {
             return "Not responding";
         }
         if (kind == Kind.CRASHED && node.seenMsAgo() < node.downMs()) {
@@ -75,7 +75,7 @@ record NodeNote(String state, String detail) {
                         ? "was the " + node.role().word()
                         : "down for " + NodeWords.roughTime(node.downMs());
             case SUSPECTED, UNKNOWN ->
-                electing || node.health() == Health.SUSPECTED
+                electing || node.health() == NodeHealth.SUSPECTED
                         ? node.role().word()
                         : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
             case STARTING -> node.health().isLiving() ? phase(node) : "";

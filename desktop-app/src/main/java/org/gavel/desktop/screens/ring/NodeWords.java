@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.ring;
 
 import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Spares;
 import org.gavel.desktop.ui.RoleMark.Kind;
@@ -27,7 +27,7 @@ public final class NodeWords {
                     case STARTING -> ", starting";
                     case UNKNOWN -> ", state unknown";
                     case SUSPECTED ->
-                        (node.health() == Health.LATE ? ", two heartbeats missed" : ", suspected by another member")
+                        (node.health() == NodeHealth.LATE ? ", two heartbeats missed" : ", suspected by another member")
                                 + manager;
                     case CANDIDATE -> ", candidate" + manager;
                     case FOLLOWER ->

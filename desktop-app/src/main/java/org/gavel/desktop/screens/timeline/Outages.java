@@ -14,9 +14,8 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 
@@ -59,10 +58,10 @@ final class Outages {
         boolean changed = !living.equals(before);
         for (NodeView node : view.nodes()) {
             NodePower power = view.power().of(node.uid());
-            if (node.health() == Health.DEAD && power != NodePower.ABSENT) {
+            if (node.health() == NodeHealth.DEAD && power != NodePower.ABSENT) {
                 changed |= observeDown(
                         node, view.nowMs(), power == NodePower.OFF ? TraceKind.POWER_OFF : kind(node.why()));
-            } else if (node.health() != Health.DEAD && down.remove(node.uid()) != null) {
+            } else if (node.health() != NodeHealth.DEAD && down.remove(node.uid()) != null) {
                 observed.add(new Observation(node.uid(), view.nowMs(), TraceKind.RESTARTED));
             }
         }
@@ -151,7 +150,7 @@ final class Outages {
                 firstSignMs = Math.min(firstSignMs, entry.atMs());
                 if (entry.event().isShutdownNotice()) {
                     ended(TraceKind.SHUT_DOWN);
-                } else if (ElectionEvidence.showsCrash(entry.event())) {
+                } else if (entry.event().showsCrash()) {
                     ended(TraceKind.CRASHED);
                 }
             } else if (entry.is(TraceKind.CLEARED) && kind == null) {

@@ -97,8 +97,7 @@ final class Wording {
             if (event.is(TraceKind.TOKEN_PASSED)) {
                 return "Received " + id + " from " + peer + ".";
             }
-            if (event.is(TraceKind.TOKEN_SWALLOWED)
-                    && event.sentence().endsWith("lower than " + event.node().shortForm())) {
+            if (event.isDiscard(TraceEvent.Discard.OWN_ID_HIGHER)) {
                 return "Discarded " + id + " from " + peer + ": its own ID, "
                         + event.node().shortForm() + ", is higher.";
             }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.gavel.desktop.model.election.Flight.Fate;
+import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -85,7 +86,14 @@ class ScriptWriterTest {
     }
 
     private List<Step> steps(Uid leader) {
-        return new ScriptWriter(new ElectionEvidence(AUCTION, EMBER, leader, events), names).steps();
+        return new ScriptWriter(
+                        new ElectionEvidence(
+                                AUCTION,
+                                EMBER,
+                                leader,
+                                events.stream().map(new EarlierEvents()::next).toList()),
+                        names)
+                .steps();
     }
 
     private static List<String> headlines(List<Step> steps) {

@@ -14,11 +14,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
-import javafx.scene.control.ListView;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.SampleItems;
@@ -187,7 +186,7 @@ class LiveAuctionTest {
         await("the bid is on its way", () -> message().startsWith("Sending"));
         TestWindow.run(() -> live.window().window().open(ScreenId.CLUSTER));
         live.kill(active);
-        live.see("the active is dead", v -> health(v, active) == Health.DEAD);
+        live.see("the active is dead", v -> health(v, active) == NodeHealth.DEAD);
         assertThat(TestWindow.call(this::message)).startsWith("Sending");
         for (Uid uid : still) {
             signal("-CONT", uid);

@@ -129,8 +129,6 @@ class ActivityModelTest {
                 .isEqualTo("Highest ID of 3 candidates; " + view.nameOf(ids.get(5)) + " still counted as down");
         assertThat(detail(view, 77, Cause.ENDED, ids.get(0), ids.subList(1, 4)))
                 .isEqualTo("Highest ID of 3 candidates");
-        assertThat(detail(view, 77, Cause.ENDED, ids.get(0), List.of(ids.get(3), ids.get(2))))
-                .isEqualTo("Highest ID whose token returned");
     }
 
     private static String detail(ClusterView view, long group, Cause cause, Uid former, List<Uid> candidates) {

@@ -14,7 +14,7 @@ import javafx.scene.control.Spinner;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.testing.LiveWindow;
@@ -80,7 +80,7 @@ class FaultMenuTest {
         see(
                 "two sides whose nodes are all alive",
                 view -> view.sides().size() == 2
-                        && view.nodes().stream().allMatch(node -> node.health() == Health.ALIVE));
+                        && view.nodes().stream().allMatch(node -> node.health() == NodeHealth.ALIVE));
         assertThat(robot.lookup(".partition-line").queryAll()).hasSize(2);
         heal();
         assertThat(robot.lookup(".partition-line").queryAll()).isEmpty();

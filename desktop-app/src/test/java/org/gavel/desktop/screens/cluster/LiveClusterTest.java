@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import javafx.scene.control.Label;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.testing.LiveWindow;
@@ -40,7 +40,7 @@ class LiveClusterTest {
             ClusterView view = live.see("a gavel", v -> leading(v, Role.ACTIVE) != null && v.group(auction.auctionId()).isPresent());
             NodeView active = leading(view, Role.ACTIVE);
             live.kill(active);
-            view = live.see("the killed active hatched, another gavel", v -> health(v, active) == Health.DEAD && leading(v, Role.ACTIVE) != null
+            view = live.see("the killed active hatched, another gavel", v -> health(v, active) == NodeHealth.DEAD && leading(v, Role.ACTIVE) != null
                 && !leading(v, Role.ACTIVE).uid().equals(active.uid()));
 
             NodeView manager = leading(view, Role.INM);
@@ -66,11 +66,11 @@ class LiveClusterTest {
         NodeView paused = idle.get(0);
         live.feed().nodes().inject(Map.of(paused.uid(), InjectedFault.of(InjectedFault.Kind.PAUSE, FAULT_MS))).join();
         live.see("the paused one drawn as suspected", v -> v.node(paused.uid()).map(node -> RoleMark.Kind.of(node, v)).orElse(null) == RoleMark.Kind.SUSPECTED);
-        live.see("and cleared", v -> health(v, paused) == Health.ALIVE);
+        live.see("and cleared", v -> health(v, paused) == NodeHealth.ALIVE);
         NodeView isolated = idle.get(1);
         live.feed().nodes().inject(Map.of(isolated.uid(), InjectedFault.of(InjectedFault.Kind.ISOLATE, FAULT_MS))).join();
-        live.see("the isolated one suspected or late", v -> health(v, isolated) != Health.ALIVE);
-        live.see("and cleared", v -> health(v, isolated) == Health.ALIVE);
+        live.see("the isolated one suspected or late", v -> health(v, isolated) != NodeHealth.ALIVE);
+        live.see("and cleared", v -> health(v, isolated) == NodeHealth.ALIVE);
     }
 
     /** The ring goes grey, and comes back. */

@@ -156,7 +156,7 @@ final class ElectionChecks {
         higher.reasons().forEach((node, reason) -> {
             Predicate<SimulationTruth.Instant> supports = then -> switch (reason) {
                 case SPARE, BUSY -> !then.has(node, Role.IDLE);
-                case DEAD, UNRETURNED, OUTSIDE_RING ->
+                case DEAD, UNRETURNED, AHEAD, OUTSIDE_RING ->
                     !then.isMember(node) || !then.cutOff().isEmpty();
                 case OUTSIDE_AUCTION ->
                     !then.has(node, Role.FOLLOWER) || !then.cutOff().isEmpty();

@@ -9,7 +9,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Tick;
@@ -168,7 +168,7 @@ class ElectionPlayerTest {
         ClusterView view = cluster.presented();
         ElectionScript script = player.outcome().orElseThrow().script();
         String winner = view.nameOf(script.leader());
-        assertThat(view.node(killed).orElseThrow().health()).isEqualTo(Health.DEAD);
+        assertThat(view.node(killed).orElseThrow().health()).isEqualTo(NodeHealth.DEAD);
 
         ResultModel result = ResultModel.of(script, view, view.elections().of(script), "Lamp");
         assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " crashed. " + winner + " took over.");
@@ -254,7 +254,7 @@ class ElectionPlayerTest {
         awaitFinishedScript();
         player.goTo(Stage.CRASH);
         cluster.pass(10_000);
-        assertThat(cluster.presented().node(frozen).orElseThrow().health()).isEqualTo(Health.LATE);
+        assertThat(cluster.presented().node(frozen).orElseThrow().health()).isEqualTo(NodeHealth.LATE);
         assertThat(cluster.presented().responding()).isEqualTo(6);
         player.goTo(Stage.SUSPECTED);
         cluster.frame();

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.Health;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Successors;
@@ -186,7 +186,8 @@ final class FrameChecks {
                 }
             }
             // A silent node keeps its arrow until the verdict on it.
-            long ageMs = shown.node(from).orElseThrow().health() == Health.ALIVE ? NOTICE_MS : NOTICE_MS + VERDICT_MS;
+            long ageMs =
+                    shown.node(from).orElseThrow().health() == NodeHealth.ALIVE ? NOTICE_MS : NOTICE_MS + VERDICT_MS;
             if (!truth.ever(atMs - ageMs, atMs, then -> leadsTo(from, to, then, shown))) {
                 complain.accept("the arrow from " + shown.nameOf(from) + " does not point to its successor");
             }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.Role;
-import org.gavel.desktop.model.election.ElectionEvidence;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
@@ -103,7 +102,7 @@ final class SimulationTruth {
                 || event.is(TraceKind.LEFT)) {
             events.add(event);
         }
-        if (event.kind().equals("suspected") && ElectionEvidence.showsCrash(event)) {
+        if (event.kind().equals("suspected") && event.showsCrash()) {
             crashSuspicions.add(event);
         }
         if (event.protocol().equals("replication") && event.kind().equals("serving")) {

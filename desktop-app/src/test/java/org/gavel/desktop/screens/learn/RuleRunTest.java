@@ -22,8 +22,8 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.verification.mutation.BrokenRule;
-import org.gavel.node.verification.mutation.Finding;
 import org.gavel.node.verification.mutation.LogFrame;
+import org.gavel.node.verification.mutation.RuleFinding;
 import org.gavel.node.verification.mutation.RuleSearch;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +38,7 @@ class RuleRunTest {
 
     @Test
     void shouldMarkTheLostBidInReplicasAndMessages() {
-        Finding found = new RuleSearch(RULE, seed -> {}).repeat(2);
+        RuleFinding found = new RuleSearch(RULE, seed -> {}).repeat(2);
         ReplayFeed replay = ReplayFeed.of("lost", found.broken().recording());
         replay.play(false);
         replay.seek(replay.endMs());
@@ -60,7 +60,7 @@ class RuleRunTest {
 
     @Test
     void shouldDrawWhyAVoteLosesTheBid() {
-        Finding found = new RuleSearch(
+        RuleFinding found = new RuleSearch(
                         BrokenRule.named("vote-by-most-common-value").orElseThrow(), seed -> {})
                 .repeat(VOTE_SEED);
         String number = "#" + found.broken().bid().index();

@@ -14,7 +14,7 @@ import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.tools.demo.Ink;
 import org.gavel.node.verification.mutation.BrokenRule;
-import org.gavel.node.verification.mutation.Finding;
+import org.gavel.node.verification.mutation.RuleFinding;
 import org.gavel.node.verification.mutation.RuleSearch;
 import org.gavel.node.verification.mutation.ScenarioResult;
 import org.gavel.protocol.web.Computer;
@@ -72,7 +72,7 @@ public final class BreakRuleCommand implements Callable<Integer> {
         BrokenRule rule = rule();
         write(List.of()); // fails before the search if the file cannot be written
         RuleSearch search = new RuleSearch(rule, scenario -> {});
-        Finding found = seed == null ? search.search() : search.repeat(seed);
+        RuleFinding found = seed == null ? search.search() : search.repeat(seed);
         print(rule, found);
         write((keep ? found.sound() : found.broken()).recording());
         return found.broken().isWrong() ? ExitCode.DONE : ExitCode.REFUSED;
@@ -99,7 +99,7 @@ public final class BreakRuleCommand implements Callable<Integer> {
                                 .orElse("; 'gavel-node break-rule' lists them")));
     }
 
-    private void print(BrokenRule rule, Finding found) {
+    private void print(BrokenRule rule, RuleFinding found) {
         Ink ink = new Ink(context.interactive(), context.environment(), Computer.Platform.current());
         context.lines().out("The rule: " + rule.rule());
         if (!keep) {

@@ -63,6 +63,7 @@ public final class TraceFile {
     public static Recording read(Path file, long charsMax) throws IOException {
         long chars = 0;
         List<Moment> moments = new ArrayList<>();
+        EarlierEvents earlier = new EarlierEvents();
         String cluster = null;
         int number = 0;
         try (BufferedReader in = SavedText.lines(file)) {
@@ -85,6 +86,7 @@ public final class TraceFile {
                     cluster = head(line);
                 } else {
                     moments.add(moment(
+                            earlier,
                             line,
                             moments.isEmpty()
                                     ? Long.MIN_VALUE
@@ -110,8 +112,10 @@ public final class TraceFile {
     /** Parses a recording that this process has just produced. */
     public static Recording of(List<String> lines) throws MalformedException {
         List<Moment> moments = new ArrayList<>();
+        EarlierEvents earlier = new EarlierEvents();
         for (String line : lines.subList(1, lines.size())) {
             moments.add(moment(
+                    earlier,
                     line,
                     moments.isEmpty()
                             ? Long.MIN_VALUE
@@ -133,7 +137,7 @@ public final class TraceFile {
         return head.text("cluster", TEXT_CHARS_MAX);
     }
 
-    private static Moment moment(String text, long notBeforeMs) throws MalformedException {
+    private static Moment moment(EarlierEvents earlier, String text, long notBeforeMs) throws MalformedException {
         JsonFields line = JsonFields.ofFile(SavedJson.parseLine(text), "the line");
         long atMs = Math.max(notBeforeMs, line.number("atMs"));
         if (line.has("status")) {
@@ -143,7 +147,7 @@ public final class TraceFile {
         if (line.has("event")) {
             TraceEvent event = parseReport(line, "event", json -> MonitorJson.readEvents("[" + json + "]")
                     .get(0));
-            return Moment.of(atMs, EarlierEvents.completed(event));
+            return Moment.of(atMs, earlier.next(event));
         }
         if (line.has("lost")) {
             return Moment.lost(atMs, line.uid("lost").toString(), line.textOr("why", TEXT_CHARS_MAX, "not responding"));

@@ -45,9 +45,10 @@ public final class RuleSearch {
     }
 
     /**
-     * Returns the shortest of the first failing scenarios. If none fails, {@link Finding#broken} is a run that passed.
+     * Returns the shortest of the first failing scenarios. If none fails, {@link RuleFinding#broken} is a run that
+     * passed.
      */
-    public Finding search() {
+    public RuleFinding search() {
         long last = SEEDS_MAX;
         long best = 1;
         ScenarioResult shortest = null;
@@ -79,17 +80,17 @@ public final class RuleSearch {
     }
 
     /** Runs the scenario of one seed. */
-    public Finding repeat(long seed) {
+    public RuleFinding repeat(long seed) {
         ScenarioResult result = runPatched(input(seed, List.of()));
         return toFinding(seed, result.isWrong() ? result : null, 1);
     }
 
     /** @param failed the failing run of this seed with all its bids, or null if it did not fail */
-    private Finding toFinding(long seed, ScenarioResult failed, int tried) {
+    private RuleFinding toFinding(long seed, ScenarioResult failed, int tried) {
         ScenarioInput input = input(seed, failed == null ? List.of() : shrink(seed, failed));
         long passingRunMs = rule.faultScript().targetsStart() ? LONGEST_MS : PASSING_RUN_MS;
         ScenarioResult result = runPatched(input.recorded(failed == null ? passingRunMs : LONGEST_MS));
-        return new Finding(
+        return new RuleFinding(
                 seed,
                 tried,
                 result,

@@ -3,10 +3,16 @@ package org.gavel.node.tools.recording;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.ElectionRecord;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceEvent.Entry;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +32,36 @@ class EarlierEventsTest {
         assertThat(replayed("committed", "committed entry 9; kim leads with 55.00"))
                 .isEqualTo(new Entry(9, null, new Entry.HighBid("kim", 5_500)));
         assertThat(replayed("committed", "learns that entry 9 is committed")).isNull();
+    }
+
+    @Test
+    void shouldReadTheGroundsOfAVerdict() {
+        assertThat(EarlierEvents.completed(verdict("its port is gone (known ended)"))
+                        .finding())
+                .isEqualTo(new Finding(FailureCause.PORT_UNREACHABLE, true, true));
+        assertThat(EarlierEvents.completed(verdict("it said goodbye")).isShutdownNotice())
+                .isTrue();
+    }
+
+    @Test
+    void shouldGiveANominationItsRecord() {
+        Uid winner = new Uid(2);
+        Uid former = new Uid(3);
+        EarlierEvents earlier = new EarlierEvents();
+        earlier.next(new TraceEvent(1, winner, "replication", "led", 1, former, "").with(9, 1, 0, null));
+        earlier.next(verdict("silent for 6200 ms"));
+        TraceEvent nominated = new TraceEvent(150, winner, "election", "nominated", 1, winner, "")
+                .with(9, 2, 0, List.of(winner, former));
+
+        Finding silence = new Finding(FailureCause.HEARTBEATS_MISSED, false, false);
+        assertThat(earlier.next(nominated).facts().election())
+                .isEqualTo(new ElectionRecord(
+                        new ElectionCause(ElectionCause.Kind.FAILED, former, 1, winner, silence, 50, 149),
+                        Map.of(winner, Part.CANDIDATE, former, Part.DEAD)));
+    }
+
+    private static TraceEvent verdict(String reason) {
+        return new TraceEvent(100, new Uid(2), "heartbeat", "dead", 0, new Uid(3), "amber is dead: " + reason);
     }
 
     @Test

@@ -42,7 +42,7 @@ class BrokenRulesTest {
     @Test
     void shouldReproduceTheSameFailureFromASeed() {
         RuleSearch search = new RuleSearch(BrokenRule.named("answer-at-once").orElseThrow(), seed -> {});
-        Finding found = search.repeat(search.first());
+        RuleFinding found = search.repeat(search.first());
         assertThat(found.broken().wrong())
                 .contains(
                         found.broken().bid().bidder() + "'s bid",

@@ -7,7 +7,6 @@ import java.util.stream.Stream;
 import org.gavel.protocol.host.simulation.NetworkCounters;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
 
 /** Counts which recovery paths nodes and clients really took, as their traces tell, and what the network did. */
 final class Paths {
@@ -48,7 +47,7 @@ final class Paths {
         if (!COUNTED.contains(event.protocol())) {
             return;
         }
-        boolean ended = event.is(TraceKind.DEAD) && event.sentence().endsWith(TraceEvent.KNOWN_ENDED);
+        boolean ended = event.isProofOfEnd();
         boolean ofGroup = event.protocol().equals("election") || event.protocol().equals("replication");
         String group = !ofGroup ? "" : event.group() == Links.NODE_GROUP ? "founding " : event.group() == Links.RING_GROUP ? "ring " : "auction ";
         coverage.count(group + event.protocol() + " " + event.kind() + (ended ? ", known ended" : ""));

@@ -8,7 +8,7 @@ package org.gavel.node.verification.mutation;
  * @param broken the run without the rule; it shows no failure if none of the scenarios failed
  * @param sound the same scenario with every rule in place
  */
-public record Finding(long seed, int tried, ScenarioResult broken, ScenarioResult sound) {
+public record RuleFinding(long seed, int tried, ScenarioResult broken, ScenarioResult sound) {
     /** Describes the control experiment: the same scenarios with the rule in place. */
     public String control() {
         return "With the rule in place, nothing is lost or sold twice in "

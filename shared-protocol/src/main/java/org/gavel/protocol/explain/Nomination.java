@@ -1,0 +1,48 @@
+package org.gavel.protocol.explain;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.ElectionRecord.Part;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionCause;
+
+/** Reads an election's record from the event in which the nominee, or any other member, has kept it. */
+public record Nomination(TraceEvent event) {
+    /** Returns the latest record among the events. The nominee's own copy has the most exact times. */
+    static Optional<Nomination> latest(List<TraceEvent> events, Predicate<Nomination> isWanted) {
+        return events.stream()
+                .filter(event -> event.facts() != null && event.facts().election() != null)
+                .sorted(Comparator.comparingLong(TraceEvent::epoch).thenComparing(e -> e.is(TraceKind.NOMINATED)))
+                .map(Nomination::new)
+                .filter(isWanted)
+                .reduce((first, second) -> second);
+    }
+
+    /** Returns the latest nomination of this node. */
+    public static Optional<Nomination> of(Uid nominee, List<TraceEvent> events) {
+        return latest(events, found -> found.event.subject().equals(nominee));
+    }
+
+    public List<Uid> members(Part part) {
+        return event.facts().election().members(part);
+    }
+
+    public ElectionCause recorded() {
+        return event.facts().election().cause();
+    }
+
+    /** Returns what happened to the previous leader. */
+    public Cause cause() {
+        return switch (recorded().kind()) {
+            case NONE, NOT_LEADING -> Cause.UNKNOWN;
+            case STEPPED_DOWN -> Cause.YIELDED;
+            case FAILED ->
+                recorded().finding() != null && recorded().finding().showsCrash() ? Cause.ENDED : Cause.SILENT;
+        };
+    }
+}
