@@ -33,8 +33,6 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class RuleRunTest {
     private static final BrokenRule RULE = BrokenRule.named("answer-at-once").orElseThrow();
-    /** Without the rule, this scenario loses a bid. */
-    private static final long VOTE_SEED = 6;
 
     @Test
     void shouldMarkTheLostBidInReplicasAndMessages() {
@@ -60,9 +58,8 @@ class RuleRunTest {
 
     @Test
     void shouldDrawWhyAVoteLosesTheBid() {
-        RuleFinding found = new RuleSearch(
-                        BrokenRule.named("vote-by-most-common-value").orElseThrow(), seed -> {})
-                .repeat(VOTE_SEED);
+        RuleFinding found =
+                new RuleSearch(BrokenRule.named("vote-by-most-common-value").orElseThrow(), seed -> {}).search();
         String number = "#" + found.broken().bid().index();
         List<Diagram> frames =
                 found.broken().logs().stream().map(RuleLogs::draw).toList();

@@ -67,8 +67,9 @@ class DetectionsTest {
         SimulatedNode silent = machine.get(0);
         silent.pause(60_000);
         run(16_000);
+        // Each of the two rounds has a direct and a relayed probe.
         assertThat(frames.stream().map(frame -> frame.centre().price()).distinct())
-                .containsExactly("", "1 missed", "2 missed", "Probe 1", "Probe 2", "Probe 3", "Probe 4", "No answer");
+                .containsExactly("", "1 missed", "2 missed", "Probe 2", "Probe 4", "No answer");
         String manager = world.manager().name();
         assertThat(frames.stream().map(frame -> frame.centre().state()))
                 .containsSubsequence(
@@ -113,7 +114,7 @@ class DetectionsTest {
         run(16_000);
         Frame earlier = frames.stream()
                 .filter(frame -> frame.centre().price().equals("Probe 2"))
-                .findFirst()
+                .reduce((first, second) -> second)
                 .orElseThrow();
         assertThat(earlier.detected().get(silent).accusers().get(0).probes()).hasSize(2);
         assertThat(detections.at(earlier.view())).isEqualTo(earlier.detected());

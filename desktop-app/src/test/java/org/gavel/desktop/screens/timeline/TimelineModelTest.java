@@ -54,7 +54,9 @@ class TimelineModelTest {
 
     @Test
     void shouldNotDateAReceiptBeforeItsSending() {
-        add(new TraceEvent(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1));
+        add(new TraceEvent(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1)
+                .with(9, 1, 0, null)
+                .withDiscard(TraceEvent.Discard.OWN_ID_HIGHER));
         add(new TraceEvent(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1));
         model.wording().name(AMBER, "amber");
         model.wording().name(BIRCH, "birch");
