@@ -8,9 +8,9 @@ import java.util.Map;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.ElectionRecord;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.ElectionRecord;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Message.Trail;
 
 /**

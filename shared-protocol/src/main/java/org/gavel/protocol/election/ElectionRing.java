@@ -9,7 +9,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 
 /** The ring as one member sees it: order of the view, who stands for election, who is believed dead or was skipped. */
 final class ElectionRing {

@@ -4,11 +4,11 @@ import java.util.function.LongSupplier;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.ElectionRecord;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceEvent.Discard;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -10,9 +10,9 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
-import org.gavel.protocol.monitor.TraceEvent.Discard;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.FailureCause;
 
 /**

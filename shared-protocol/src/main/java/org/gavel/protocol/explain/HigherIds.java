@@ -11,9 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Worded;
 
 /**

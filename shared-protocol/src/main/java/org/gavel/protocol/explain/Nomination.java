@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 
 /** Reads an election's record from the event in which the nominee, or any other member, has kept it. */
 public record Nomination(TraceEvent event) {

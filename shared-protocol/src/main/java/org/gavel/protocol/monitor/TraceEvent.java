@@ -6,6 +6,8 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.ElectionRecord;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 
@@ -57,9 +59,6 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
             this(log, epoch, index, parties, null, null);
         }
     }
-
-    /** Why a member has discarded a token. */
-    public enum Discard { OWN_ID_HIGHER, CANDIDATE_DEAD, SUPERSEDED }
 
     /**
      * The log entry that an event concerns. Only the auctioneer's commit has more than the index.

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.testing.VirtualNetwork;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.junit.jupiter.api.Test;
 
 /** Checks the ring of the bootstrap election, whose members change although it has no view. */

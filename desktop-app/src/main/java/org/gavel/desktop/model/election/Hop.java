@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
 
 /** One token's way from a node to its successor. Either of its two events may be missing. */
 final class Hop {
@@ -67,7 +68,7 @@ final class Hop {
     }
 
     boolean isOfDeadCandidate() {
-        return receipt.isDiscard(TraceEvent.Discard.CANDIDATE_DEAD);
+        return receipt.isDiscard(Discard.CANDIDATE_DEAD);
     }
 
     Flight.Fate fate() {

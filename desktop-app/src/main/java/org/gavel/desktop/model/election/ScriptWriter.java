@@ -18,9 +18,9 @@ import org.gavel.protocol.explain.CausalOrder;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 
 /**
  * Writes the steps of an election from its trace events. Of several attempts it shows the first and the successful one,

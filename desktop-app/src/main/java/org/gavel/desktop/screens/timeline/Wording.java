@@ -10,6 +10,7 @@ import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
 
 /** Puts entries into words, with names in place of node IDs and amounts in the auction's currency. */
 final class Wording {
@@ -97,7 +98,7 @@ final class Wording {
             if (event.is(TraceKind.TOKEN_PASSED)) {
                 return "Received " + id + " from " + peer + ".";
             }
-            if (event.isDiscard(TraceEvent.Discard.OWN_ID_HIGHER)) {
+            if (event.isDiscard(Discard.OWN_ID_HIGHER)) {
                 return "Discarded " + id + " from " + peer + ": its own ID, "
                         + event.node().shortForm() + ", is higher.";
             }

@@ -11,6 +11,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.junit.jupiter.api.Test;
 
 /** Tests the order, the filters and the limits of the log. */
@@ -56,7 +57,7 @@ class TimelineModelTest {
     void shouldNotDateAReceiptBeforeItsSending() {
         add(new TraceEvent(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1)
                 .with(9, 1, 0, null)
-                .withDiscard(TraceEvent.Discard.OWN_ID_HIGHER));
+                .withDiscard(Discard.OWN_ID_HIGHER));
         add(new TraceEvent(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1));
         model.wording().name(AMBER, "amber");
         model.wording().name(BIRCH, "birch");

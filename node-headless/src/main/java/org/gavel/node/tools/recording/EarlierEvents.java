@@ -10,13 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.ElectionRecord;
-import org.gavel.protocol.monitor.ElectionRecord.Part;
 import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceEvent.Discard;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionCause.Kind;
+import org.gavel.protocol.wire.ElectionRecord;
+import org.gavel.protocol.wire.ElectionRecord.Discard;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 

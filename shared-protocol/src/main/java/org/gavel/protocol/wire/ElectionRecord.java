@@ -1,10 +1,9 @@
-package org.gavel.protocol.monitor;
+package org.gavel.protocol.wire;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.ElectionCause;
 
 /**
  * What the winning token of an election has collected (protocol.md section 6).
@@ -24,8 +23,15 @@ public record ElectionRecord(ElectionCause cause, Map<Uid, Part> parts) {
         AHEAD
     }
 
+    /** Why a member has discarded a token. Only that member's trace event says so. */
+    public enum Discard {
+        OWN_ID_HIGHER,
+        CANDIDATE_DEAD,
+        SUPERSEDED
+    }
+
     /** Returns false if the JSON from which this record was read lacks a field, or names an unknown constant. */
-    boolean isComplete() {
+    public boolean isComplete() {
         return cause != null
                 && cause.kind() != null
                 && cause.former() != null
