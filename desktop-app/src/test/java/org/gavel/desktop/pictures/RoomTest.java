@@ -160,7 +160,10 @@ class RoomTest {
         begin();
         say(SaleWord.bid("1", 45_00, 17));
         say(SaleWord.closeLots("1"));
-        Ledger ledger = studio.answer(house.ledger());
+        Ledger ledger;
+        do { // The ledger learns of a sold lot after the auctioneer has answered.
+            ledger = studio.answer(house.ledger());
+        } while (ledger.bills().stream().noneMatch(bill -> bill.totalCents() > 0));
         studio.answer(house.record(ledger.changes().collect(ledger.guest("17")), ""));
         studio.press(Ids.Sale.part("results"));
         studio.awaitText("#" + Ids.Sale.RESULTS, "€45");
