@@ -33,6 +33,7 @@ public final class Trial {
             case "guests" -> told(Run.of(new RunSpec(seed, SALES_MS, 9, 1, 2, null, 1, 0, false, true, Mode.FAULTS, false)));
             case "catalogue" -> told(Run.of(new RunSpec(seed, DURATION_MS, 7, 1, 3, null, 0, 0, true, false, Mode.FAULTS, false)));
             case "liveness" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 9, 1, 2, null, 0, 3, false, false, Mode.LIVENESS, false)));
+            case "five-machines" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 5, 1, 1, null, 0, 1, false, false, Mode.LIVENESS, false)));
             case "events" -> told(Run.of(new RunSpec(seed, DURATION_MS, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false)));
             case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, Mode.DISASTERS, false)));
             default -> throw new IllegalArgumentException("there is no profile '" + profile + "'");
