@@ -76,13 +76,17 @@ final class DamagedEvent {
         }
     }
 
-    /** Tells the user of damage that the others will repair. It must follow {@link #requireResumable}. */
-    static void prepareRefill(EventFolder folder, boolean moved) {
-        find(folder).ifPresent(damaged -> damaged.prepareRefill(moved));
+    /**
+     * Tells the user of damage that the others will repair. It must follow {@link #requireResumable}.
+     *
+     * @param mayGiveUpCopy whether another computer is answering, and the user has not vouched for these files
+     */
+    static void prepareRefill(EventFolder folder, boolean mayGiveUpCopy) {
+        find(folder).ifPresent(damaged -> damaged.prepareRefill(mayGiveUpCopy));
     }
 
-    private void prepareRefill(boolean moved) {
-        boolean isCutShort = files.isBehindCheckpoint() && !moved;
+    private void prepareRefill(boolean mayGiveUpCopy) {
+        boolean isCutShort = files.isBehindCheckpoint() && mayGiveUpCopy;
         if (isCutShort) {
             // A node would refuse the file as a copy. Without it, the node gives up its votes and catches up.
             try {

@@ -307,13 +307,15 @@ public final class Events {
     private static void prepareReturn(EventFolder folder, List<ClusterListing> answering, boolean moved)
             throws InterruptedException {
         folder.clearNotices();
-        if (answering.stream().anyMatch(listing -> listing.name().equals(folder.name()))
+        boolean othersAnswer =
+                answering.stream().anyMatch(listing -> listing.name().equals(folder.name()));
+        if (othersAnswer
                 && currentProfile(folder)
                         .filter(profile -> wasRemoved(folder, profile))
                         .isPresent()) {
             folder.addNotice(LocalChecks.OLD_COPIES);
         } else {
-            DamagedEvent.prepareRefill(folder, moved);
+            DamagedEvent.prepareRefill(folder, othersAnswer && !moved);
         }
     }
 

@@ -424,6 +424,10 @@ class DamagedEventTest {
         loseTheLatestFact();
 
         new NodeStarter(folder, folder.read(), "loopback", false, line -> {}).prepare(1, true);
+        assertThat(LeftoverFiles.setAside(logs()))
+                .as("while no other computer answers")
+                .isEmpty();
+        DamagedEvent.prepareRefill(folder, true);
 
         write(store -> assertThat(store.recover(Links.RING_GROUP))
                 .as("a log that may lack promises")

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.ElectionRecord.Part;
@@ -22,7 +23,7 @@ import org.gavel.protocol.wire.Message.Trail;
 final class ElectionRecorder {
     private static final int TAG_CHARS = 4;
     private static final int MARK_CHARS = TAG_CHARS + 1;
-    private static final int MARKS_MAX = 100;
+    private static final int MARKS_MAX = RingView.MEMBERS_MAX;
     private static final int LARGEST_24_BIT_PRIME = 16_777_213;
 
     private final Uid self;
@@ -55,7 +56,7 @@ final class ElectionRecorder {
 
     /** Continues the marks of a token. */
     void follow(Trail trail) {
-        marks = trail == null ? "" : trail.marks();
+        marks = trail == null ? "" : bounded(trail.marks());
     }
 
     /** Takes the finished record as it is. */
@@ -81,7 +82,7 @@ final class ElectionRecorder {
         StringBuilder all = new StringBuilder(marks);
         all.append(tag(self)).append((isCandidate ? Part.CANDIDATE : Part.RELAY).ordinal());
         ring.passedOver().forEach((uid, part) -> all.append(tag(uid)).append(part.ordinal()));
-        return new Trail(trail().cause(), all.substring(0, Math.min(all.length(), MARKS_MAX * MARK_CHARS)));
+        return new Trail(trail().cause(), bounded(all.toString()));
     }
 
     /** Returns the trail as it stands, or null if no record is kept. */
@@ -108,5 +109,9 @@ final class ElectionRecorder {
         byte[] bytes =
                 ByteBuffer.allocate(Integer.BYTES).putInt(hash << Byte.SIZE).array();
         return Base64.getEncoder().encodeToString(bytes).substring(0, TAG_CHARS);
+    }
+
+    private static String bounded(String marks) {
+        return marks.substring(0, Math.min(marks.length(), MARKS_MAX * MARK_CHARS));
     }
 }

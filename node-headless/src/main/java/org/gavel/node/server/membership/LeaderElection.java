@@ -292,6 +292,8 @@ public abstract class LeaderElection {
         public void beforeRetry(Runnable retry) {
             if (group.isServing() || !lcr.isRunning() && leader() != null) {
                 stop();
+                last = new LastLeader(context, leader, group.epoch()); // It has kept its office.
+
             } else if (lcr.isRunning() || !preVote.isWaiting()) {
                 preVote.request(() -> {
                     installRing();

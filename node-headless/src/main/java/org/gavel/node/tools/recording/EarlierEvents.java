@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,7 +60,12 @@ public final class EarlierEvents {
         if (event.finding() != null || event.is(TraceKind.DRAINING)) {
             signs(event.finding() == null ? event.node() : event.subject()).add(event);
         } else if (event.is(TraceKind.CLEARED) || event.is(TraceKind.FOLLOWS)) {
-            signs(event.subject()).removeIf(sign -> sign.node().equals(event.node()));
+            // A leader that has crashed answers probes after its restart, but no longer leads.
+            signs(event.subject())
+                    .removeIf(sign -> sign.node().equals(event.node())
+                            && (event.is(TraceKind.FOLLOWS)
+                                    || !sign.is(TraceKind.DEAD)
+                                    || !sign.finding().crashed()));
         } else if (facts != null && (event.is(TraceKind.SERVING) || event.is(TraceKind.LED))) {
             leaders.merge(facts.log(), event, (known, next) -> next.epoch() > known.epoch() ? next : known);
         } else if (facts != null && event.is(TraceKind.NOMINATED) && facts.election() == null) {
@@ -101,7 +107,7 @@ public final class EarlierEvents {
     }
 
     private static <T> Stream<T> listed(List<T> orNull) {
-        return Stream.ofNullable(orNull).flatMap(List::stream);
+        return Stream.ofNullable(orNull).flatMap(List::stream).filter(Objects::nonNull);
     }
 
     /** Returns the event with the facts that only its sentence names. */

@@ -2,6 +2,7 @@ package org.gavel.node.tools.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
@@ -58,6 +59,20 @@ class EarlierEventsTest {
                 .isEqualTo(new ElectionRecord(
                         new ElectionCause(ElectionCause.Kind.FAILED, former, 1, winner, silence, 50, 149),
                         Map.of(winner, Part.CANDIDATE, former, Part.DEAD)));
+    }
+
+    @Test
+    void shouldKeepTheCrashOfALeaderThatAnswersAfterItsRestart() {
+        Uid winner = new Uid(2);
+        Uid former = new Uid(3);
+        EarlierEvents earlier = new EarlierEvents();
+        earlier.next(new TraceEvent(1, winner, "replication", "led", 1, former, "").with(9, 1, 0, null));
+        earlier.next(verdict("its port is unreachable"));
+        earlier.next(new TraceEvent(120, winner, "heartbeat", "cleared", 0, former, ""));
+        TraceEvent nominated = new TraceEvent(150, winner, "election", "nominated", 1, winner, "")
+                .with(9, 2, 0, Arrays.asList(winner, null));
+
+        assertThat(earlier.next(nominated).facts().election().cause().kind()).isEqualTo(ElectionCause.Kind.FAILED);
     }
 
     private static TraceEvent verdict(String reason) {
