@@ -12,11 +12,11 @@ import org.gavel.protocol.link.Links;
 /** The adaptive timeout: how long this node waits for a peer's answer (protocol.md section 5, rule 7). */
 final class Patience {
     /** The next stall may be this much longer than those that were seen. */
-    private static final int FACTOR = 4;
+    private static final int FACTOR = 5;
 
     private static final int BUSY_FACTOR = 16;
 
-    private static final int ROUND_TRIPS = 4;
+    private static final int ROUND_TRIPS = 2;
     private static final int PEERS_MAX = 256;
     private static final long OWN_HALF_LIFE_MS = 10_000;
 

@@ -129,7 +129,7 @@ final class Suspicion {
 
     /**
      * The witnesses are asked at the start, so that they probe at the same time, and at the end for their answers. A
-     * second-hand suspicion is not passed on at the start, or two nodes would keep raising it in each other.
+     * witness's suspicion is not passed on at the start, or two nodes would keep raising it in each other.
      */
     boolean asksWitnesses() {
         return evidence == Evidence.OVERDUE

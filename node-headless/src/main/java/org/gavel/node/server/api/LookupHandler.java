@@ -13,6 +13,7 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.RingView;
@@ -29,6 +30,9 @@ public final class LookupHandler {
     private static final int SERVERS_PER_REPLY = 4;
     /** This many lookups that another node had to answer are remembered. */
     private static final int MAX_UNANSWERED = 256;
+
+    /** No client repeats a lookup this soon, so the copies have piled up during a stall, and one reply serves all. */
+    private static final long BACKLOG_MS = 20;
 
     /** The state of an auction, as a lookup reply reports it. */
     private enum State implements Worded {
@@ -58,6 +62,11 @@ public final class LookupHandler {
     private final ReplicaReports replicas;
     /** The clients whose lookups this node did not answer, by request ID. */
     private final Map<Long, NodeRef> unanswered = BoundedCollections.map(MAX_UNANSWERED);
+
+    private record Search(PeerId sender, long requestId) {}
+
+    /** When each search was last answered. */
+    private final Map<Search, Long> answeredMs = BoundedCollections.map(MAX_UNANSWERED);
 
     private final ForwardingBudget budget = new ForwardingBudget();
     private long nextAuctioneerForwardMs = Long.MIN_VALUE;
@@ -134,6 +143,12 @@ public final class LookupHandler {
 
     /** Replies along the path that the lookup took, because a client's firewall admits only nodes that it contacted. */
     private void reply(NodeRef sender, Message.Lookup lookup, Location auction) {
+        Search search = new Search(sender.peer(), lookup.requestId());
+        long nowMs = context.host().nowMs();
+        if (answeredMs.getOrDefault(search, Long.MIN_VALUE) > nowMs - BACKLOG_MS) {
+            return;
+        }
+        answeredMs.put(search, nowMs);
         RingView view = current.view();
         context.links()
                 .sendUnreliable(

@@ -45,7 +45,7 @@ class SlowMachinesTest {
                 failures.add("\n-Dgavel.seed=" + seed + " -Dgavel.seeds=1: " + e.getMessage());
             }
         }
-        System.out.println(failures.size() + " of " + seeds + " seeds failed " + failures);
+        System.out.println(failures.size() + " of " + seeds + " seeds failed");
         assertThat(failures).hasSizeLessThanOrEqualTo(seeds == 1 ? 0 : (int) (seeds + 99) / 100);
     }
 

@@ -36,7 +36,7 @@ final class OverdueAnswers {
     void onSent() {
         if (check == null) {
             heard = true; // The first interval is a grace, because the command has yet to reach the disks.
-            schedule();
+            check = host.schedule(CHECK_MIN_MS, this::onCheck);
         }
     }
 
