@@ -113,6 +113,7 @@ public final class EventFolder {
     void create(SavedEvent event, Phrase passphrase) {
         try {
             createDirectory();
+            setListed(false);
             AtomicFile.write(passphraseFile(), passphrase + "\n");
         } catch (IOException e) {
             throw unwritable(e);
@@ -219,6 +220,27 @@ public final class EventFolder {
         } catch (IOException e) {
             throw unwritable(e);
         }
+    }
+
+    /** Returns true if the event has listed this computer, which is still joining. */
+    boolean isListed() {
+        return Files.exists(listedFile());
+    }
+
+    void setListed(boolean listed) {
+        try {
+            if (listed && !isListed()) {
+                AtomicFile.write(listedFile(), "");
+            } else if (!listed && isListed()) {
+                FileNames.delete(listedFile());
+            }
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private Path listedFile() {
+        return path.resolve("listed");
     }
 
     void clearNotices() {

@@ -161,6 +161,7 @@ public final class EventService {
             }
             Enrolment enrolment = new Enrolment(
                     event.computer(), platform, own.ids(), event.role(), event.title(), event.currency(), photos);
+            enrolment.resume(folder.isListed());
             latestEnrolment = enrolment;
             while (event.runsNodes()) {
                 try (GavelClient client = EventClients.open(event.name(), key(), event.network(), bind)) {
@@ -213,6 +214,7 @@ public final class EventService {
             folder.write(folder.read().withRole(wanted.role()).describedAs(wanted.title(), wanted.currency()));
             event = wanted;
         }
+        folder.setListed(enrolment.isListed());
         own.retire(enrolment.stoppedNodes());
     }
 

@@ -138,6 +138,11 @@ public final class FailureDetector {
         }
     }
 
+    /** Finds out whether a node that is sending, but is no member yet, also receives. */
+    public void check(NodeRef node) {
+        suspect(table.findOrAdd(node), FailureCause.DEAF, Evidence.OVERDUE, Source.QUESTION);
+    }
+
     private void suspectSilentPeers() {
         long limitMs = host.nowMs() - settings.silenceMs();
         table.rows(peer -> peer.monitored && peer.lastHeardMs <= limitMs)

@@ -72,6 +72,19 @@ public final class Enrolment {
         return role;
     }
 
+    /**
+     * Returns true if the event has listed this joining computer. Its owner saves that, or a restart would undo a
+     * removal.
+     */
+    public boolean isListed() {
+        return listed && role == ComputerRole.JOINING;
+    }
+
+    /** Continues with what {@link #isListed} returned before a restart. */
+    public void resume(boolean wasListed) {
+        listed = wasListed;
+    }
+
     public String title() {
         return title;
     }

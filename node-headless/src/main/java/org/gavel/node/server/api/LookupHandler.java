@@ -220,9 +220,13 @@ public final class LookupHandler {
                 .toList();
         // They take the place of their machines' other nodes, so that the page still names the other machines.
         List<MachineId> named = followers.stream().map(context::machineOf).toList();
-        return Stream.concat(
-                        followers.stream(),
-                        servers.stream().filter(server -> !named.contains(context.machineOf(server))))
+        // The first page has one node of each machine, and a search stays on its own page.
+        Stream<NodeRef> others = Stream.concat(servers.stream(), servers(current.view(), 0).stream())
+                .filter(server -> !named.contains(context.machineOf(server)))
+                .sorted(Comparator.comparing(
+                        server -> context.machineOf(server).equals(context.machineOf(auction.auctioneer()))));
+        return Stream.concat(followers.stream(), others)
+                .distinct()
                 .limit(SERVERS_PER_REPLY)
                 .toList();
     }

@@ -77,6 +77,13 @@ public final class RingHealth {
     public void onHello(Message.Hello hello) {
         greetings.put(
                 hello.node().uid(), new Greeting(hello.node(), context.host().nowMs()));
+        if (current.view() != null) {
+            current.view()
+                    .member(hello.node().uid())
+                    .flatMap(member -> awaitingRefill(member.node()))
+                    .filter(node -> !context.isSelf(node))
+                    .ifPresent(context.detector()::check);
+        }
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())
                 && !hello.node().uid().equals(context.self().uid())) {
@@ -132,7 +139,8 @@ public final class RingHealth {
         return Optional.ofNullable(greetings.get(member.uid()))
                 .filter(greeting -> context.hasFixedVoters() && !isManagerWithQuorum() && isRecent(greeting.atMs))
                 .map(Greeting::node)
-                .filter(node -> node.incarnation() > member.incarnation());
+                .filter(node -> node.incarnation() > member.incarnation())
+                .filter(node -> !context.health().isDead(node));
     }
 
     /** Describes the cluster to a stranger. A node without a ring counts only itself. */

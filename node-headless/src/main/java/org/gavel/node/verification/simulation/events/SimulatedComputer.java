@@ -85,6 +85,7 @@ final class SimulatedComputer {
     private boolean lost;
     private boolean removed;
     private boolean rejoining;
+    private boolean listed;
     private boolean damaged;
     private long slowdown = 1;
     private long busyUntilMs;
@@ -229,7 +230,7 @@ final class SimulatedComputer {
     /** Starts or resumes the event here. */
     void switchOn() {
         world.network().note(machine + " is switched on");
-        if (role == ComputerRole.JOINING && removed) {
+        if (role == ComputerRole.JOINING && removed && !listed) {
             // A user who resumes a join that never ended asks to join again.
             rejoining = true;
             venue.electorate().onChange(this);
@@ -244,6 +245,7 @@ final class SimulatedComputer {
                 nodeIds.stream().filter(node -> !deletedNodes.contains(node)).toList();
         enrolment =
                 new Enrolment(id, Computer.Platform.LINUX, present, role, "Fair", "€", new PhotoHandover(page, page));
+        enrolment.resume(listed);
         stoppedNodes = List.of();
         if (nodes().isEmpty()) {
             world.letNodesBootstrap(role == ComputerRole.CREATING);
@@ -416,6 +418,7 @@ final class SimulatedComputer {
 
     private void follow(Runnable nextCheck) {
         role = enrolment.role();
+        listed = enrolment.isListed();
         if (rejoining && role != ComputerRole.JOINING) {
             rejoining = false;
             removed = role == ComputerRole.DESK;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.MachineFault;
@@ -351,5 +352,35 @@ class EventVotersTest {
         CompletableFuture<ClusterStatus> status = house.status();
         evening.await(status::isDone);
         assertThat(status.join().quorums().writable()).isTrue();
+    }
+
+    @Test
+    void shouldNotJoinAgainAfterItsUnfinishedJoinWasRemoved() {
+        Evening evening = Evening.on(1, 1);
+        SimulatedComputer first = evening.desks.get(0);
+        SimulatedComputer joining = evening.venue.add(evening.random, any -> {});
+        joining.node().pause(Evening.PATIENCE_MS);
+        evening.await(first, Protection.Kind.JOINING);
+        joining.cutPower();
+        evening.remove(first, 1);
+
+        joining.switchOn();
+
+        evening.await(() -> joining.role() != ComputerRole.JOINING);
+        assertThat(joining.role()).isEqualTo(ComputerRole.DESK);
+    }
+
+    @Test
+    void shouldNameADeafComputerThatAwaitsItsRefill() {
+        Evening evening = Evening.on(4, 1);
+        SimulatedComputer deaf = evening.desks.get(2);
+        evening.desks.get(3).cutPower();
+        deaf.damage(-1);
+        deaf.impair(MachineFault.DEAF, evening.random);
+        deaf.switchOn();
+        evening.world.run(20_000);
+
+        assertThat(evening.await(evening.desks.get(0), Protection.Kind.BIDDING_PAUSED))
+                .containsExactly("Desk 3", "Desk 4");
     }
 }
