@@ -312,7 +312,7 @@ public final class FailureDetector {
         }
     }
 
-    /** Makes the peer alive, and returns true if anybody was told otherwise. */
+    /** Makes the peer alive, and returns true if it was suspected or dead. */
     private boolean acquit(Peer peer) {
         boolean wasReported = peer.health.compareTo(Health.SUSPECTED) >= 0;
         peer.lastHeardMs = host.nowMs();

@@ -3,7 +3,7 @@ package org.gavel.protocol.heartbeat;
 /** What a node believes about one incarnation of a peer. protocol.md section 5 has the state diagram. */
 public enum Health {
     ALIVE,
-    /** It is being probed, but is probably just late, so nobody is told yet. */
+    /** It is being probed, but is probably just late, so no suspicion is reported yet. */
     OVERDUE,
     SUSPECTED,
     /** This may be a mistake, so its vote still counts. */

@@ -8,7 +8,7 @@ package org.gavel.protocol.wire;
  * @param exited whether the process is known to have exited
  */
 public record Finding(FailureCause cause, boolean crashed, boolean exited) {
-    /** Returns true if people are told that the process has ended. An operator may also forget a running node. */
+    /** Returns true if messages may say that the process has ended. An operator may also forget a running node. */
     public boolean showsCrash() {
         return exited || crashed && cause != FailureCause.FORGOTTEN;
     }

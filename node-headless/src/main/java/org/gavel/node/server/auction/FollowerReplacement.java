@@ -309,7 +309,7 @@ final class FollowerReplacement implements Staffing {
                 || log.configurations().stream().anyMatch(c -> c.contains(member.uid()));
     }
 
-    /** The manager is told node IDs, and must not take a follower for another incarnation that it has assigned. */
+    /** The manager receives node IDs, and must not take a follower for another incarnation that it has assigned. */
     private boolean isSuperseded(NodeRef member) {
         return !context.isSelf(member)
                 && directory.assignedNodes().stream()

@@ -134,7 +134,7 @@ public abstract class LeaderElection {
 
     /**
      * Gives up the leader, if there is one, and starts an election if this node is a candidate. An election that is
-     * running goes on, because a higher epoch would only depose its winner.
+     * running continues, because a higher epoch would only depose its winner.
      */
     public final void elect(String reason) {
         boolean hadLeader = !leader.isNobody();

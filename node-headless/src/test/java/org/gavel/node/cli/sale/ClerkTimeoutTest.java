@@ -11,7 +11,7 @@ import org.gavel.protocol.client.NoClusterException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what the clerk is told when the sale does not answer. */
+/** Tests what the clerk sees when the sale does not answer. */
 class ClerkTimeoutTest {
     private final Program program = new Program();
 

@@ -46,7 +46,7 @@ class SlowMachinesTest {
             }
         }
         System.out.println(failures.size() + " of " + seeds + " seeds failed");
-        assertThat(failures).hasSizeLessThanOrEqualTo(seeds == 1 ? 0 : (int) (seeds + 99) / 100);
+        assertThat(failures).hasSizeLessThanOrEqualTo((int) seeds / 100);
     }
 
     @Test
