@@ -79,8 +79,14 @@ record Presence(ClusterStatus status) {
                         .add(id(node));
             }
         }
-        unlisted.forEach((machine, nodes) ->
-                all.add(new Computer(nodes.get(0), "Computer " + machine, Computer.Platform.LINUX, nodes, false)));
+        List<String> removed = StrayCopies.removed(profile);
+        boolean isNameKnown = removed.size() == 1 && unlisted.size() == 1;
+        unlisted.forEach((machine, nodes) -> all.add(new Computer(
+                nodes.get(0),
+                isNameKnown ? removed.get(0) : "Computer " + machine,
+                Computer.Platform.LINUX,
+                nodes,
+                false)));
         return List.copyOf(all);
     }
 

@@ -321,7 +321,11 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
 
     private void onTimer(TimerKey key) {
         switch (key) {
-            case TAKE_OVER -> becomeFailed("no majority within " + promisesTimeoutMs + " ms: " + takeOver.missing());
+            case TAKE_OVER -> {
+                if (!takeOver.skipRefills()) {
+                    becomeFailed("no majority within " + promisesTimeoutMs + " ms: " + takeOver.missing());
+                }
+            }
             case COMMIT -> leadership.tellCommit();
             case SPARE -> wake();
             case STALL -> {

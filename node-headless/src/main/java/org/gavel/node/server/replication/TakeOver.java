@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -59,6 +60,7 @@ final class TakeOver {
     private final Map<Uid, NodeRef> asked = new LinkedHashMap<>();
     private final Set<Uid> unsent = new LinkedHashSet<>();
     private final Set<Uid> refused = new HashSet<>();
+    private final Set<Uid> refilling = new HashSet<>();
     private final GroupSettings settings;
     /** Whose log parts from what is known committed. */
     private final Set<Uid> foreign = new HashSet<>();
@@ -109,11 +111,34 @@ final class TakeOver {
             NodeRef node = links.newest(acceptor.node());
             // A change may name a later start of one whose former start was asked in vain.
             boolean due = !asked.containsKey(node.uid()) || asked.get(node.uid()).incarnation() < node.incarnation() && !replies.containsKey(node.uid());
-            if (!node.uid().equals(self.uid()) && due && !quorum.leavesOut(Set.of(acceptor.logId()))) {
+            if (!node.uid().equals(self.uid()) && due && (isRefilling(acceptor) || !quorum.leavesOut(Set.of(acceptor.logId())))) {
+                if (isRefilling(acceptor)) {
+                    refilling.add(node.uid());
+                }
                 asked.put(node.uid(), node);
                 prepare(node);
             }
         }
+    }
+
+    /** Returns true if an event gives up this acceptor's log while its node is running. That node's new log may have entries that no acceptor has. */
+    private boolean isRefilling(Acceptor acceptor) {
+        return listener.survivesLostLog() && quorum.leavesOut(Set.of(acceptor.logId())) && links.isDropped(acceptor.logId()) && links.isUp(acceptor.node());
+    }
+
+    /** Stops waiting for nodes that are being refilled, because one without any replica never answers. Returns false if none was awaited. */
+    boolean skipRefills() {
+        if (!awaitsRefill()) {
+            return false;
+        }
+        refilling.stream().filter(node -> !replies.containsKey(node)).forEach(refused::add);
+        outcome.fetchedMore();
+        decide();
+        return true;
+    }
+
+    private boolean awaitsRefill() {
+        return refilling.stream().anyMatch(node -> !replies.containsKey(node) && !refused.contains(node));
     }
 
     private void prepare(NodeRef node) {
@@ -153,6 +178,11 @@ final class TakeOver {
     void onPromise(PeerId from, Message.Promise m) {
         NodeRef node = asked.get(from.uid());
         if (m.epoch() != epoch || node == null || node.incarnation() != from.incarnation() || replies.containsKey(from.uid())) {
+            return;
+        }
+        if (refilling.contains(from.uid()) && EpochGeneration.of(m.lastEpoch()) != EpochGeneration.of(replica.log().lastEpoch())) {
+            refused.add(from.uid()); // The committed entries of two generations may contradict each other.
+            decide();
             return;
         }
         try {
@@ -216,7 +246,7 @@ final class TakeOver {
                 before = later;
             }
         }
-        if (enough) {
+        if (enough && !awaitsRefill()) {
             Reply ahead = furthestCommitted();
             if (ahead.commitIndex() > Math.max(replica.committedIndex(), best.commitIndex())) {
                 fetch(ahead, ahead.commitIndex(), true);

@@ -78,6 +78,12 @@ final class Evening {
         return desk;
     }
 
+    /** Restarts a computer without the log of one group. */
+    static void loseLog(SimulatedComputer desk, long group) {
+        desk.damage(desk.node().host().storedGroups().stream().sorted().toList().indexOf(group));
+        desk.switchOn();
+    }
+
     /** Removes the computer in this row of the Overview. */
     void remove(SimulatedComputer desk, int row) {
         organiser.remove(

@@ -308,9 +308,7 @@ class EventVotersTest {
         Evening evening = Evening.pairWithHigherId(1);
         SimulatedComputer damaged = evening.desks.get(1);
         List<Number> contents = evening.contents();
-        damaged.damage(
-                damaged.node().host().storedGroups().stream().sorted().toList().indexOf(Links.RING_GROUP));
-        damaged.switchOn();
+        Evening.loseLog(damaged, Links.RING_GROUP);
         evening.world.run(300);
         assertThat(damaged.node().inside().view()).isNotNull();
         assertThat(damaged.node().inside().isMember()).isFalse();
@@ -382,5 +380,56 @@ class EventVotersTest {
 
         assertThat(evening.await(evening.desks.get(0), Protection.Kind.BIDDING_PAUSED))
                 .containsExactly("Desk 3", "Desk 4");
+    }
+
+    /** The refill cannot be completed without a majority, but it has brought everything that the lost computer had. */
+    @Test
+    void shouldKeepWhatAnUnfinishedRefillHasCopiedWhenItsSourceIsGivenUp() {
+        for (int seed = 1; seed <= 4; seed++) {
+            Evening evening = Evening.on(3, seed);
+            SimulatedComputer stale = evening.desks.get(1);
+            SimulatedComputer refilled = evening.desks.get(2);
+            stale.cutPower();
+            assertThat(evening.sales.start(refilled)).isTrue();
+            evening.assertWorks(refilled, RESUME_MS);
+            List<Number> contents = evening.contents();
+            Evening.loseLog(refilled, Links.RING_GROUP);
+            evening.world.run(15_000);
+            evening.desks.get(0).lose();
+            stale.switchOn();
+            evening.world.run(15_000);
+
+            evening.remove(stale, 0);
+
+            evening.awaitVotes();
+            assertThat(evening.contents()).isEqualTo(contents);
+            evening.assertWorks(stale, RESUME_MS);
+        }
+    }
+
+    /** The first removal is planned before the auctioneer knows that only two of the sale's four logs are left. */
+    @Test
+    void shouldGiveUpAComputerWhoseRemovalALostLogHasInterrupted() {
+        Evening evening = Evening.on(4, 1);
+        SimulatedComputer first = evening.desks.get(0);
+        List<Number> contents = evening.contents();
+        evening.desks.get(2).cutPower();
+        evening.world.run(15_000);
+        Evening.loseLog(
+                evening.desks.get(3),
+                first.node()
+                        .inside()
+                        .ringState()
+                        .auction(Evening.SALE)
+                        .orElseThrow()
+                        .assignment()
+                        .group());
+        evening.remove(first, 2);
+        assertThat(evening.await(first, Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 3");
+
+        evening.remove(first, 3);
+
+        evening.await(first, Protection.Kind.PROTECTED);
+        assertThat(evening.contents()).isEqualTo(contents);
     }
 }
