@@ -17,6 +17,7 @@ final class DetectorPair {
         final FailureDetector detector;
         final List<NodeRef> beatsTo = new ArrayList<>();
         final List<String> told = new ArrayList<>();
+        final List<Message.Verdict> announced = new ArrayList<>();
         int beats;
 
         Member(VirtualNetwork.Party party, HeartbeatSettings settings) {
@@ -45,6 +46,11 @@ final class DetectorPair {
 
         @Override public void onSuspicionChanged(NodeRef peer) {
             told.add((detector.table().isSuspected(peer) ? "suspected " : "cleared ") + peer.uid().value());
+        }
+
+        @Override
+        public void announce(Message.Verdict notice) {
+            announced.add(notice);
         }
 
         @Override public void onAlive(NodeRef peer) {

@@ -2,6 +2,7 @@ package org.gavel.node.client.event;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,12 +158,23 @@ final class RemovalAttempts {
     }
 
     private CompletableFuture<Void> unlist() {
-        CompletableFuture<Void> done = house.currentWebDirectory()
-                .thenCompose(
-                        directory -> house.changeEvent(StrayCopies.adding(directory.event(), removal.computers())));
-        for (Computer computer : removal.computers()) {
-            done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
-        }
-        return done;
+        return house.currentWebDirectory().thenCompose(directory -> {
+            List<Computer> listed = removal.computers().stream()
+                    .map(one -> asListed(one, directory.event()))
+                    .toList();
+            CompletableFuture<Void> done = house.changeEvent(StrayCopies.adding(directory.event(), listed));
+            for (Computer computer : listed) {
+                done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
+            }
+            return done;
+        });
+    }
+
+    /** A plan that was made from an outdated profile knows a computer only by its node. */
+    private static Computer asListed(Computer planned, EventProfile profile) {
+        return profile.computers().stream()
+                .filter(one -> !Collections.disjoint(one.nodes(), planned.nodes()))
+                .findFirst()
+                .orElse(planned);
     }
 }

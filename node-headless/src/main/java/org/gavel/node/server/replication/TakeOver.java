@@ -180,7 +180,8 @@ final class TakeOver {
         if (m.epoch() != epoch || node == null || node.incarnation() != from.incarnation() || replies.containsKey(from.uid())) {
             return;
         }
-        if (refilling.contains(from.uid()) && EpochGeneration.of(m.lastEpoch()) != EpochGeneration.of(replica.log().lastEpoch())) {
+        boolean isAcceptor = replica.configurations().all().stream().anyMatch(c -> c.contains(from.uid(), m.logId()));
+        if (refilling.contains(from.uid()) && !isAcceptor && EpochGeneration.of(m.lastEpoch()) != EpochGeneration.of(replica.log().lastEpoch())) {
             refused.add(from.uid()); // The committed entries of two generations may contradict each other.
             decide();
             return;
@@ -230,6 +231,11 @@ final class TakeOver {
         if (over || source != null || !replies.containsKey(self.uid())) {
             return;
         }
+        Reply ahead = furthestCommitted();
+        if (refilling.contains(ahead.node().uid())) {
+            fetch(ahead, ahead.commitIndex(), true); // This needs no quorum, and may name further acceptors to forget.
+            return;
+        }
         findKnown();
         Reply best = best();
         boolean enough = quorum.reached(known.acceptors(), this::answered);
@@ -247,7 +253,6 @@ final class TakeOver {
             }
         }
         if (enough && !awaitsRefill()) {
-            Reply ahead = furthestCommitted();
             if (ahead.commitIndex() > Math.max(replica.committedIndex(), best.commitIndex())) {
                 fetch(ahead, ahead.commitIndex(), true);
             } else {
@@ -412,6 +417,11 @@ final class TakeOver {
     }
 
     private void sourceLost(String reason) {
+        if (refilling.contains(source.node().uid())) {
+            over = true; // The next attempt asks again, because no other log may have those entries.
+            outcome.failed("the log of " + source.node() + " did not arrive: " + reason);
+            return;
+        }
         replies.remove(source.node().uid());
         refused.add(source.node().uid());
         String name = source.node().toString();

@@ -6,9 +6,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -95,5 +98,29 @@ class LastingFaultTest {
             assertThat(auctioneer.inside().isActive()).isTrue();
             assertThat(auctioneer.inside().auctionGroup().epoch()).isEqualTo(epoch);
         }
+    }
+
+    /** The only node that the clients reach is on one of the reply's three pages of members, and has no replica. */
+    @Test
+    void shouldRelayThroughAMachineWithoutAFollower() {
+        Computers event = new Computers(SEED, false, List.of("olive", "pearl"));
+        World world = event.world;
+        SimulatedNode relay = world.startNode(new Uid(1), "quartz");
+        assertThat(world.runUntil(() -> relay.inside().isMember(), Computers.PATIENCE_MS))
+                .isTrue();
+        world.network().cutWhen((from, to) -> {
+            List<String> machines = List.of(from.process().host(), to.process().host());
+            return machines.contains("ruby") && !machines.contains("quartz");
+        });
+
+        List<CompletableFuture<?>> bids = new ArrayList<>();
+        for (int guest = 1; guest <= 6; guest++) {
+            bids.add(event.clientOn("ruby").bid(event.auctionId, 100_000L * guest));
+        }
+
+        assertThat(world.runUntil(() -> bids.stream().allMatch(CompletableFuture::isDone), 10_000))
+                .isTrue();
+        assertThat(bids).noneMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(relay.inside().auctionId()).isNull();
     }
 }

@@ -89,12 +89,13 @@ final class Organiser {
         CompletableFuture<StrandedSales> done = removal.run(house, desk::timer);
         desk.whenDone(done, nothing -> venue.count("removals done: " + removal.kind()), failure -> {
             // A failure or a lost log that the plan could not know of yet may take the quorum away.
-            if (venue
-                    .computers(one ->
-                            (!one.isWorking() || one.isDamaged() && removal.kind() != ComputerRemoval.Kind.GIVE_UP)
-                                    && one.role() != ComputerRole.DESK)
-                    .stream()
-                    .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one))) {
+            boolean lacksLogs = removal.kind() != ComputerRemoval.Kind.GIVE_UP
+                    && !venue.computers(SimulatedComputer::isDamaged).isEmpty()
+                    && !venue.electorate().isMajority(venue.computers(SimulatedComputer::isWorking));
+            if (!lacksLogs
+                    && venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
+                            .allMatch(
+                                    one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one))) {
                 throw violation(what + " failed with " + failure);
             }
             venue.count("removals interrupted");

@@ -432,4 +432,33 @@ class EventVotersTest {
         evening.await(first, Protection.Kind.PROTECTED);
         assertThat(evening.contents()).isEqualTo(contents);
     }
+
+    @Test
+    void shouldGiveUpAComputerThatOnlyAnUnfinishedRefillKnows() {
+        for (int seed = 1; seed <= 4; seed++) {
+            Evening evening = Evening.on(3, seed);
+            SimulatedComputer stale = evening.desks.get(1);
+            stale.cutPower();
+            SimulatedComputer late = evening.join();
+            evening.awaitVotes();
+            evening.assertWorks(late, RESUME_MS);
+            List<Number> contents = evening.contents();
+            Evening.loseLog(evening.desks.get(2), Links.RING_GROUP);
+            evening.world.run(15_000);
+            evening.desks.get(0).lose();
+            late.lose();
+            stale.switchOn();
+            evening.world.run(15_000);
+
+            evening.remove(stale, 0);
+            if (evening.world.manager() == null) {
+                // The question came from the older log, so the organiser has not been asked about the fourth computer.
+                assertThat(evening.await(stale, Protection.Kind.BIDDING_PAUSED)).contains("Desk 4");
+                evening.remove(stale, 0);
+            }
+
+            evening.await(stale, Protection.Kind.TWO_COMPUTERS);
+            assertThat(evening.contents()).isEqualTo(contents);
+        }
+    }
 }

@@ -1,0 +1,59 @@
+package org.gavel.protocol.heartbeat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Message;
+import org.junit.jupiter.api.Test;
+
+/** Checks who announces a verdict (protocol.md section 5, rule 6). */
+class FailureNoticeTest {
+    private final DetectorPair pair = new DetectorPair(3);
+    private final DetectorPair.Member monitor = pair.member(1);
+    private final NodeRef crashed = pair.member(2).ref();
+
+    private void suspectACrashedPeer() {
+        pair.watch(2);
+        pair.network.runFor(100);
+        pair.member(2).party.crash();
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
+    }
+
+    private void awaitVerdict() {
+        pair.network.runFor(10_000);
+        assertThat(monitor.told).containsExactly("suspected 2", "dead 2");
+    }
+
+    @Test
+    void shouldAnnounceItsOwnVerdictOnce() {
+        suspectACrashedPeer();
+
+        awaitVerdict();
+
+        assertThat(monitor.announced).extracting(Message.Verdict::dead).containsExactly(crashed);
+    }
+
+    @Test
+    void shouldAnnounceNothingAfterAnotherMembersNotice() {
+        suspectACrashedPeer();
+
+        monitor.party.pass(() -> monitor.detector.onNotice(
+                new Message.Verdict(crashed, FailureCause.PORT_UNREACHABLE, true, List.of(pair.peer(3)))));
+
+        awaitVerdict();
+        assertThat(monitor.announced).isEmpty();
+    }
+
+    @Test
+    void shouldReachAVerdictSilentlyOnAPeerThatItNoLongerMonitors() {
+        suspectACrashedPeer();
+
+        monitor.party.pass(() -> monitor.detector.monitor(
+                List.of(), List.of(crashed, pair.member(3).ref())));
+
+        awaitVerdict();
+        assertThat(monitor.announced).isEmpty();
+    }
+}
