@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.junit.jupiter.api.Tag;
@@ -100,7 +103,7 @@ class LastingFaultTest {
         }
     }
 
-    /** The only node that the clients reach is on one of the reply's three pages of members, and has no replica. */
+    /** The only relay to the auctioneer is on one of the reply's three pages of members, and has no replica. */
     @Test
     void shouldRelayThroughAMachineWithoutAFollower() {
         Computers event = new Computers(SEED, false, List.of("olive", "pearl"));
@@ -108,9 +111,21 @@ class LastingFaultTest {
         SimulatedNode relay = world.startNode(new Uid(1), "quartz");
         assertThat(world.runUntil(() -> relay.inside().isMember(), Computers.PATIENCE_MS))
                 .isTrue();
+        SimulatedHost manager = world.manager().host();
+        SimulatedHost auctioneer = world.active(event.auctionId).host();
+        Set<SimulatedHost> introduced = new HashSet<>();
+        world.network().onSend(sent -> relay.host().address().equals(sent.to()), sent -> introduced.add(sent.from()));
+        // The relay hears no broadcast of a client that has not been given its address.
+        world.network()
+                .cutWhen((from, to) ->
+                        to == relay.host() && from.process().host().equals("ruby") && !introduced.contains(from));
         world.network().cutWhen((from, to) -> {
-            List<String> machines = List.of(from.process().host(), to.process().host());
-            return machines.contains("ruby") && !machines.contains("quartz");
+            List<SimulatedHost> ends = List.of(from, to);
+            boolean isClient =
+                    ends.stream().anyMatch(end -> end.process().host().equals("ruby"));
+            return isClient
+                    ? !ends.contains(relay.host()) && !ends.contains(manager)
+                    : ends.containsAll(List.of(auctioneer, manager));
         });
 
         List<CompletableFuture<?>> bids = new ArrayList<>();
@@ -118,9 +133,10 @@ class LastingFaultTest {
             bids.add(event.clientOn("ruby").bid(event.auctionId, 100_000L * guest));
         }
 
-        assertThat(world.runUntil(() -> bids.stream().allMatch(CompletableFuture::isDone), 10_000))
+        assertThat(world.runUntil(() -> bids.stream().allMatch(CompletableFuture::isDone), 3_000))
                 .isTrue();
         assertThat(bids).noneMatch(CompletableFuture::isCompletedExceptionally);
         assertThat(relay.inside().auctionId()).isNull();
+        assertThat(world.active(event.auctionId).host()).isSameAs(auctioneer);
     }
 }
