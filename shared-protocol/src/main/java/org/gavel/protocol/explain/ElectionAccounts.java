@@ -290,7 +290,7 @@ public final class ElectionAccounts {
         messages.removeAll(hops(election.stream().filter(e -> e.atMs() < sinceMs)));
         election = election.stream().filter(e -> e.atMs() >= sinceMs).toList();
         int rounds = (int) election.stream()
-                .filter(e -> e.is(TraceKind.NOMINATED))
+                .filter(e -> e.is(TraceKind.NOMINATED) || e.is(TraceKind.ELECTED))
                 .mapToLong(TraceEvent::epoch)
                 .distinct()
                 .count();

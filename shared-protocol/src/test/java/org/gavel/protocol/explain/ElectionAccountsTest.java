@@ -436,4 +436,17 @@ class ElectionAccountsTest {
                 .containsExactly("cedar stepped down. fjord (b04f) took over as manager in 4 ms"
                         + " (highest ID of 2 candidates, at least 2 messages).");
     }
+
+    @Test
+    void shouldCountTheRoundOfAWinnerWhoseOwnEventsAreLost() {
+        amberLeadsFirst();
+        epoch = 2;
+        verdict(CEDAR, AMBER, CRASH);
+        happens(CEDAR, "election", "elected", FJORD, FJORD, 1, 0, FJORD, CEDAR);
+        happens(CEDAR, "replication", "led", FJORD, Uid.NOBODY, 0, 13);
+
+        assertThat(accounts.take(nowMs + ElectionAccounts.LEADER_REPORT_WAIT_MS))
+                .extracting(ElectionAccount::rounds)
+                .containsExactly(1);
+    }
 }

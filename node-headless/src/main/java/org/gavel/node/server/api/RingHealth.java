@@ -27,6 +27,9 @@ public final class RingHealth {
     /** When each node, this one included, was last seen to have an earlier view than another. */
     private final Map<Uid, Long> outdatedAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
 
+    /** When each voter of an event last named its view in a heartbeat. */
+    private final Map<Uid, Long> heartbeatAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
+
     private record Greeting(NodeRef node, long atMs) {}
 
     /** The last {@code Hello} of each node. */
@@ -93,6 +96,7 @@ public final class RingHealth {
 
     /** Compares the views of two voters of an event. One that has slept through a change sends no {@code Hello}. */
     public void onHeartbeat(NodeRef sender, Message.Heartbeat heartbeat) {
+        heartbeatAtMs.put(sender.uid(), context.host().nowMs());
         RingView view = current.view();
         if (context.hasFixedVoters() && view != null && !view.id().equals(heartbeat.view())) {
             NodeRef outdated = view.id().isNewerThan(heartbeat.view()) ? sender : context.self();
@@ -174,8 +178,13 @@ public final class RingHealth {
         return view.nodes().stream().filter(node -> !isReachable(node)).toList();
     }
 
+    /** A voter that answers probes but sends no heartbeats here has a view from before this node joined. */
     private boolean isOutdated(NodeRef node) {
-        return isRecent(outdatedAtMs.get(node.uid()));
+        long silentMs = context.host().nowMs() - heartbeatAtMs.getOrDefault(node.uid(), startedMs);
+        return isRecent(outdatedAtMs.get(node.uid()))
+                || context.hasFixedVoters()
+                        && !context.isSelf(node)
+                        && silentMs > context.settings().timeouts().silenceMs();
     }
 
     private boolean isRecent(Long atMs) {

@@ -216,7 +216,7 @@ public abstract class LeaderElection {
     }
 
     /** Notices a leader whose first append arrived after its verdict, and which has answered no probe since. */
-    public final void beat() {
+    public void beat() {
         NodeRef current = leader();
         if (current != null && health.isDead(current)) {
             elect(current + " is dead: it was declared dead earlier");

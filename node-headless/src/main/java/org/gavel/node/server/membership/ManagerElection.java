@@ -11,6 +11,7 @@ import org.gavel.protocol.ring.RingView;
 /** Says who takes part in the election of a ring's manager. */
 public final class ManagerElection extends LeaderElection {
     private final RingGroup ring;
+    private boolean wasLeaderQuiet;
     private NodeRef ahead;
     private ViewId viewAhead = ViewId.NONE;
 
@@ -44,6 +45,26 @@ public final class ManagerElection extends LeaderElection {
             ahead = sender;
             viewAhead = view;
         }
+    }
+
+    /**
+     * A manager that has left the event while this node slept still answers probes, but sends no heartbeat. This takes
+     * two beats, because the first may come right after the sleep.
+     */
+    @Override
+    public void beat() {
+        super.beat();
+        NodeRef manager = leader();
+        boolean isQuiet = context().hasFixedVoters()
+                && ring.hasThisNode()
+                && manager != null
+                && !context().isSelf(manager)
+                && !hasRecentLeader()
+                && !context().health().isSuspected(manager);
+        if (isQuiet && wasLeaderQuiet) {
+            elect(manager + " is no longer the manager");
+        }
+        wasLeaderQuiet = isQuiet;
     }
 
     /** Returns a member that knows a later view of this ring, or null. */

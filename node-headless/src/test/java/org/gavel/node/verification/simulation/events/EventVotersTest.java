@@ -461,4 +461,50 @@ class EventVotersTest {
             assertThat(evening.contents()).isEqualTo(contents);
         }
     }
+
+    /** The sleeper sends no heartbeat to a computer that it does not know, and so never names its older view. */
+    @Test
+    void shouldNotLeaveTheAnswerToAComputerThatSleptThroughItsJoin() {
+        for (int seed = 1, cases = 0; cases < 2; seed++) {
+            Evening evening = Evening.on(3, seed);
+            evening.desks.get(2).sleep(30_000);
+            SimulatedComputer late = evening.join();
+            if (late.node().uid().compareTo(evening.desks.get(2).node().uid()) > 0) {
+                continue; // Only a higher ID is expected to answer.
+            }
+            cases++;
+            evening.world.run(5_000);
+            evening.desks.subList(0, 2).forEach(SimulatedComputer::lose);
+            evening.world.run(45_000);
+
+            assertThat(evening.await(late, Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 1", "Desk 2");
+            evening.remove(late, 0);
+            evening.await(late, Protection.Kind.TWO_COMPUTERS);
+        }
+    }
+
+    /** The former manager answers the sleeper's probes, but is no member any more and sends it no heartbeat. */
+    @Test
+    void shouldNotKeepFollowingAManagerThatLeftWhileItSlept() {
+        Evening evening = Evening.on(4, 1);
+        SimulatedComputer leaving = evening.desks.get(0);
+        evening.desks.get(1).sleep(30_000);
+        evening.world.run(15_000);
+        leaving.open("")
+                .changeEvent(new EventChange.PutComputer(
+                        leaving.id(),
+                        Computer.Platform.LINUX,
+                        List.of(leaving.node().uid()),
+                        true));
+        assertThat(evening.world.runUntil(
+                        () -> !leaving.node().inside().isMember()
+                                && leaving.node().inside().ringGroup() != null,
+                        10_000))
+                .isTrue();
+        evening.venue.computers(one -> one.node() == evening.world.manager()).forEach(SimulatedComputer::lose);
+        evening.await(evening.desks.get(1)::isAwake);
+        assertThat(leaving.node().isAlive()).isTrue();
+
+        evening.assertWorks(evening.desks.get(1), 10_000);
+    }
 }
