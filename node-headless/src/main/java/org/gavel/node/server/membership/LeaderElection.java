@@ -156,10 +156,12 @@ public abstract class LeaderElection {
 
     /** Starts an election without a pre-vote, which a leader may do in order to step down. */
     public final void start(String reason) {
+        installRing();
         if (!lcr.isRunning()) {
             last.onSteppingDown();
+            // An earlier attempt may have used its epoch up without this node being asked for a promise.
+            lcr.start(Math.max(group.highestEpoch(), status().epoch()) + 1, reason);
         }
-        begin(reason);
     }
 
     private void begin(String reason) {

@@ -17,7 +17,7 @@ import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.web.Computer;
 
-/** Removes computers as a careful organiser does, who gives up only those that are really off. */
+/** Removes computers as a careful organiser does, who gives up only those that run no node. */
 final class Organiser {
     /** Planning takes a few requests of up to 15 s each. */
     private static final long PLAN_MS = 60_000;
@@ -70,7 +70,10 @@ final class Organiser {
 
     private boolean isSensible(ComputerRemoval removal) {
         return removal.kind() != ComputerRemoval.Kind.GIVE_UP
-                || removal.computers().stream().map(venue::behind).noneMatch(SimulatedComputer::isOn);
+                || removal.computers().stream()
+                        .map(venue::behind)
+                        .flatMap(one -> one.nodes().stream())
+                        .noneMatch(SimulatedNode::isAlive);
     }
 
     private void run(SimulatedComputer desk, AuctionHouse house, ComputerRemoval removal) {

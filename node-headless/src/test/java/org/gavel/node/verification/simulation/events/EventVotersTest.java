@@ -507,4 +507,26 @@ class EventVotersTest {
 
         evening.assertWorks(evening.desks.get(1), 10_000);
     }
+
+    /** No promise is stored in time, and without a bid the auctioneer never hears of the epoch that was used up. */
+    @Test
+    void shouldHandOverAgainAfterItsSuccessorsFirstAttemptHasFailed() {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer leaving = evening.desks.get(0);
+        List<TraceEvent> elections = new ArrayList<>();
+        evening.world.network().onTrace(event -> event.is(TraceKind.STARTED), elections::add);
+        leaving.open("")
+                .changeEvent(new EventChange.PutComputer(
+                        leaving.id(),
+                        Computer.Platform.LINUX,
+                        List.of(leaving.node().uid()),
+                        true));
+        assertThat(evening.world.runUntil(() -> !elections.isEmpty(), Evening.PATIENCE_MS))
+                .isTrue();
+
+        evening.desks.subList(1, 3).forEach(desk -> desk.node().host().stallDisk(1_500));
+
+        evening.await(evening.desks.get(1), Protection.Kind.TWO_COMPUTERS);
+        evening.await(() -> !leaving.isOn());
+    }
 }
