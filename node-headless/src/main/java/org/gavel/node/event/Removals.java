@@ -82,7 +82,10 @@ public final class Removals {
         Stream<String> lost = sales.lost().stream()
                 .map(sale -> "'" + sale.title() + "' cannot continue, because no computer that is on has a copy of it."
                         + " Its bids are lost.");
-        return Stream.concat(survivors, lost)
+        Stream<String> unlisted = sales.unlisted().stream()
+                .map(replica -> "'" + replica.title()
+                        + "' may be lost with its bids, because the remaining list of sales is older than it.");
+        return Stream.concat(Stream.concat(survivors, lost), unlisted)
                 .map(text -> "\n\n" + PlainText.line(text))
                 .collect(Collectors.joining());
     }

@@ -12,8 +12,9 @@ import org.gavel.protocol.client.SurvivingReplica;
  *
  * @param survivors the best replica of each sale that still has one
  * @param lost the sales of which no running computer has a replica
+ * @param unlisted the replicas of sales that are newer than what is left of the ring's log
  */
-public record StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> lost) {
+public record StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> lost, List<SurvivingReplica> unlisted) {
     public static final StrandedSales NONE = new StrandedSales(List.of(), List.of());
 
     /** A replica needs up to four heartbeats to find out that its sale has no quorum. */
@@ -21,8 +22,12 @@ public record StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> 
 
     private static final long PAUSE_MS = 1_000;
 
+    public StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> lost) {
+        this(survivors, lost, List.of());
+    }
+
     public boolean isEmpty() {
-        return survivors.isEmpty() && lost.isEmpty();
+        return survivors.isEmpty() && lost.isEmpty() && unlisted.isEmpty();
     }
 
     /** Asks the nodes, and gives a sale a few seconds if it is not clear yet whether it has a quorum. */
@@ -41,12 +46,15 @@ public record StrandedSales(List<SurvivingReplica> survivors, List<AuctionInfo> 
                     && others.stream().anyMatch(sale -> !presence.hasQuorum(sale) && !Presence.hasNoAcceptor(sale))) {
                 return timer.apply(PAUSE_MS).thenCompose(nothing -> find(house, timer, look + 1));
             }
-            // The surviving part of the ring may be older than a sale, and cannot continue one that it does not know.
+
             return CompletableFuture.completedFuture(new StrandedSales(
                     replicas.stream()
                             .filter(replica -> presence.sales().stream().anyMatch(sale -> isOf(replica, sale)))
                             .toList(),
-                    others.stream().filter(Presence::hasNoAcceptor).toList()));
+                    others.stream().filter(Presence::hasNoAcceptor).toList(),
+                    replicas.stream()
+                            .filter(replica -> status.auctions().stream().noneMatch(sale -> isOf(replica, sale)))
+                            .toList()));
         }));
     }
 

@@ -9,6 +9,7 @@ import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.RemovalException;
 import org.gavel.node.client.event.StrandedSales;
+import org.gavel.node.server.NodeInspection;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
@@ -60,12 +61,19 @@ final class Organiser {
         return failure instanceof RemovalException refusal ? refusal.obstacle().toString() : "no answer";
     }
 
+    /** A sale needs its own log, and the entry of the ring's log that began it. */
     private boolean hasOpenedOnARunningComputer(String sale) {
-        return venue.computers(SimulatedComputer::canTalk).stream()
+        List<NodeInspection> nodes = venue.computers(SimulatedComputer::canTalk).stream()
                 .flatMap(computer -> computer.nodes().stream())
                 .filter(SimulatedNode::isAlive)
-                .flatMap(node -> node.inside().auction(sale).stream())
-                .anyMatch(replica -> replica.group().lastIndex() >= sales.openedAtIndex(sale));
+                .map(SimulatedNode::inside)
+                .toList();
+        return nodes.stream()
+                        .anyMatch(node -> node.view() != null
+                                && node.ringState().auction(sale).isPresent())
+                && nodes.stream()
+                        .flatMap(node -> node.auction(sale).stream())
+                        .anyMatch(replica -> replica.group().lastIndex() >= sales.openedAtIndex(sale));
     }
 
     private boolean isSensible(ComputerRemoval removal) {

@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.Removals;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -528,5 +531,28 @@ class EventVotersTest {
 
         evening.await(evening.desks.get(1), Protection.Kind.TWO_COMPUTERS);
         evening.await(() -> !leaving.isOn());
+    }
+
+    @Test
+    void shouldWarnOfASaleThatNoRemainingLogOfTheRingLists() {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer stale = evening.desks.get(1);
+        stale.cutPower();
+        assertThat(evening.sales.start(evening.desks.get(0))).isTrue();
+        evening.desks.get(0).lose();
+        Evening.loseLog(evening.desks.get(2), Links.RING_GROUP);
+        stale.switchOn();
+        evening.world.run(15_000);
+
+        CompletableFuture<ComputerRemoval> plan = ComputerRemoval.plan(
+                stale.open(""),
+                stale.report().orElseThrow().health().computers().get(0).computer(),
+                stale::timer);
+
+        evening.await(plan::isDone);
+        assertThat(plan.join().sales().unlisted())
+                .extracting(SurvivingReplica::auctionId)
+                .containsExactly("sale2-2");
+        assertThat(Removals.consequences(plan.join())).contains("may be lost with its bids");
     }
 }
