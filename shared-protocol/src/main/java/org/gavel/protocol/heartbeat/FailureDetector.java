@@ -138,7 +138,7 @@ public final class FailureDetector {
         }
     }
 
-    /** Finds out whether a node that is sending, but is no member yet, also receives. */
+    /** Finds out whether a node that is searching for its ring also receives. */
     public void check(NodeRef node) {
         suspect(table.findOrAdd(node), FailureCause.DEAF, Evidence.OVERDUE, Source.QUESTION);
     }

@@ -83,8 +83,11 @@ public final class RingHealth {
         if (current.view() != null) {
             current.view()
                     .member(hello.node().uid())
-                    .flatMap(member -> awaitingRefill(member.node()))
-                    .filter(node -> !context.isSelf(node))
+                    .map(member -> hello.node())
+                    .filter(node -> context.hasFixedVoters()
+                            && !isManagerWithQuorum()
+                            && hello.view().isNone()
+                            && !context.isSelf(node))
                     .ifPresent(context.detector()::check);
         }
         if (current.view() != null

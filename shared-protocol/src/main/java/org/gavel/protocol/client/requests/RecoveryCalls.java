@@ -36,7 +36,7 @@ public final class RecoveryCalls {
 
     /** Returns the best reachable replica of each auction that has no quorum, in the order of the auctions' IDs. */
     public CompletableFuture<List<SurvivingReplica>> find(ClusterStatus status) {
-        return polls.ask(status, "survivor", "{}", WAIT_MS).thenApply(RecoveryCalls::bestOfEachAuction);
+        return polls.ask(status, "survivor", "{}", WAIT_MS).thenApply(replies -> bestOfEachAuction(replies, status));
     }
 
     public CompletableFuture<Void> recover(SurvivingReplica replica) {
@@ -49,7 +49,7 @@ public final class RecoveryCalls {
         return calls.call("recover", argument).thenApply(body -> null);
     }
 
-    private static List<SurvivingReplica> bestOfEachAuction(NodePolls.Replies replies) {
+    private static List<SurvivingReplica> bestOfEachAuction(NodePolls.Replies replies, ClusterStatus status) {
         if (!replies.silent().isEmpty()) {
             throw new NoAnswerException("part of the cluster has stopped responding, and may have the latest bids;"
                     + " try again in a moment");
@@ -59,10 +59,20 @@ public final class RecoveryCalls {
                 .collect(Collectors.groupingBy(
                         answer -> answer.replica().auctionId(), TreeMap::new, Collectors.toList()));
         return byAuction.values().stream()
-                .filter(answers -> any(answers, ReplicaSummary.Quorum.LOST))
+                .filter(answers -> any(answers, ReplicaSummary.Quorum.LOST)
+                        || isUnlisted(answers.get(0).replica(), status))
                 .filter(answers -> !any(answers, ReplicaSummary.Quorum.PRESENT))
                 .map(RecoveryCalls::best)
                 .toList();
+    }
+
+    /**
+     * A ring without a quorum cannot learn of a newer auction, whose other acceptors then wait in vain to read of it.
+     */
+    private static boolean isUnlisted(ReplicaSummary replica, ClusterStatus status) {
+        return !status.quorums().writable()
+                && status.auctions().stream()
+                        .noneMatch(auction -> auction.auctionId().equals(replica.auctionId()));
     }
 
     private static boolean any(List<Answer> answers, ReplicaSummary.Quorum quorum) {

@@ -555,4 +555,18 @@ class EventVotersTest {
                 .containsExactly("sale2-2");
         assertThat(Removals.consequences(plan.join())).contains("may be lost with its bids");
     }
+
+    @Test
+    void shouldNameADeafComputerThatHasLostOnlyTheLogOfTheRing() {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer deaf = evening.desks.get(2);
+        evening.desks.subList(0, 2).forEach(SimulatedComputer::cutPower);
+        Evening.loseLog(deaf, Links.RING_GROUP);
+        deaf.impair(MachineFault.DEAF, evening.random);
+        evening.world.run(30_000);
+        evening.desks.get(0).switchOn();
+        evening.world.run(20_000);
+
+        evening.await(evening.desks.get(0), Protection.Kind.CUT_OFF);
+    }
 }
