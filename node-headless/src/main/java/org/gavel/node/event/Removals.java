@@ -58,7 +58,7 @@ public final class Removals {
                         + ". Do this only if nobody is using Gavel there, or the event splits in two."
                         + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect "
                         + names + " instead, or save the results first."
-                        + describe(removal.sales(), "will continue")
+                        + describe(removal.sales(), "will continue", "may be")
                         + (removal.alsoOff().isEmpty()
                                 ? ""
                                 : "\n\nLater bids may also be on " + EventSentences.names(removal.alsoOff())
@@ -72,19 +72,19 @@ public final class Removals {
             return consequences(removal);
         }
         return EventSentences.names(removal.computers()) + (removal.computers().size() == 1 ? " was" : " were")
-                + " removed. The event continues." + describe(sales, "continues");
+                + " removed. The event continues." + describe(sales, "continues", "is");
     }
 
     /** Gives each sale a paragraph of its own. */
-    private static String describe(StrandedSales sales, String continues) {
+    private static String describe(StrandedSales sales, String continues, String is) {
         Stream<String> survivors = sales.survivors().stream()
                 .map(replica -> "'" + replica.title() + "' " + continues + ". " + replica.describe());
         Stream<String> lost = sales.lost().stream()
                 .map(sale -> "'" + sale.title() + "' cannot continue, because no computer that is on has a copy of it."
                         + " Its bids are lost.");
         Stream<String> unlisted = sales.unlisted().stream()
-                .map(replica -> "'" + replica.title()
-                        + "' may be lost with its bids, because the remaining list of sales is older than it.");
+                .map(replica -> "'" + replica.title() + "' " + is
+                        + " lost with its bids, because the remaining list of sales is older than it.");
         return Stream.concat(Stream.concat(survivors, lost), unlisted)
                 .map(text -> "\n\n" + PlainText.line(text))
                 .collect(Collectors.joining());

@@ -81,7 +81,7 @@ final class ComputerDialogs {
 
     private static Notice outcome(ComputerRemoval removal, StrandedSales sales) {
         String text = Removals.outcome(removal, sales);
-        return sales.lost().isEmpty()
+        return sales.lost().isEmpty() && sales.unlisted().isEmpty()
                 ? Notice.of("The removal is complete", text)
                 : Notice.warning("A sale cannot continue", text);
     }

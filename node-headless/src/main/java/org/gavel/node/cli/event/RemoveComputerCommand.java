@@ -57,9 +57,14 @@ final class RemoveComputerCommand extends SavedEventCommand {
             StrandedSales sales = Waiting.on(Removals.run(client, removal));
             print(
                     Json.object(
-                            "removed", Json.array(removal.computers(), Computer::name),
-                            "recovered", Json.array(sales.survivors(), SurvivingReplica::auctionId),
-                            "lost", Json.array(sales.lost(), AuctionInfo::auctionId)),
+                            "removed",
+                            Json.array(removal.computers(), Computer::name),
+                            "recovered",
+                            Json.array(sales.survivors(), SurvivingReplica::auctionId),
+                            "lost",
+                            Json.array(sales.lost(), AuctionInfo::auctionId),
+                            "unlisted",
+                            Json.array(sales.unlisted(), SurvivingReplica::auctionId)),
                     Removals.outcome(removal, sales).lines().toArray(String[]::new));
         }
     }

@@ -36,17 +36,20 @@ final class RemovalAttempts {
     private final CompletableFuture<Void> deadline;
     private final Map<String, SurvivingReplica> continued = new LinkedHashMap<>();
     private List<AuctionInfo> lost = List.of();
+    private List<SurvivingReplica> unlisted = List.of();
+    private List<Computer> removed;
 
     RemovalAttempts(ComputerRemoval removal, AuctionHouse house, LongFunction<CompletableFuture<Void>> timer) {
         this.removal = removal;
         this.house = house;
+        removed = removal.computers();
         this.timer = timer;
         deadline = timer.apply(TIMEOUT_MS);
     }
 
     CompletableFuture<StrandedSales> run() {
         return attempt()
-                .thenApply(nothing -> new StrandedSales(List.copyOf(continued.values()), lost))
+                .thenApply(nothing -> new StrandedSales(List.copyOf(continued.values()), lost, unlisted))
                 .exceptionallyCompose(failure -> {
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                     if (!(cause instanceof ClientException)) {
@@ -105,6 +108,11 @@ final class RemovalAttempts {
                                             removal.sales().lost().stream().filter(presence::hasEnded),
                                             found.lost().stream())
                                     .toList();
+                            unlisted = removal.sales().unlisted().stream()
+                                    .filter(replica -> presence.status().auctions().stream()
+                                            .noneMatch(sale -> sale.auctionId().equals(replica.auctionId())))
+                                    .toList();
+                            identify(directory.event());
                             return recover(found, isAnotherOff(presence, directory.event()));
                         })));
     }
@@ -122,8 +130,7 @@ final class RemovalAttempts {
     private boolean isAnotherOff(Presence presence, EventProfile profile) {
         return profile.computers().stream()
                 .filter(one -> !presence.isUp(one))
-                .anyMatch(one -> removal.computers().stream()
-                        .noneMatch(removed -> removed.id().equals(one.id())));
+                .anyMatch(one -> removed.stream().map(Computer::id).noneMatch(one.id()::equals));
     }
 
     /** A sale that the user was not asked about keeps waiting as long as a computer that stays might restore it. */
@@ -159,11 +166,9 @@ final class RemovalAttempts {
 
     private CompletableFuture<Void> unlist() {
         return house.currentWebDirectory().thenCompose(directory -> {
-            List<Computer> listed = removal.computers().stream()
-                    .map(one -> asListed(one, directory.event()))
-                    .toList();
-            CompletableFuture<Void> done = house.changeEvent(StrayCopies.adding(directory.event(), listed));
-            for (Computer computer : listed) {
+            identify(directory.event());
+            CompletableFuture<Void> done = house.changeEvent(StrayCopies.adding(directory.event(), removed));
+            for (Computer computer : removed) {
                 done = done.thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(computer.id())));
             }
             return done;
@@ -171,10 +176,12 @@ final class RemovalAttempts {
     }
 
     /** A plan that was made from an outdated profile knows a computer only by its node. */
-    private static Computer asListed(Computer planned, EventProfile profile) {
-        return profile.computers().stream()
-                .filter(one -> !Collections.disjoint(one.nodes(), planned.nodes()))
-                .findFirst()
-                .orElse(planned);
+    private void identify(EventProfile profile) {
+        removed = removed.stream()
+                .map(planned -> profile.computers().stream()
+                        .filter(one -> !Collections.disjoint(one.nodes(), planned.nodes()))
+                        .findFirst()
+                        .orElse(planned))
+                .toList();
     }
 }

@@ -61,16 +61,19 @@ final class Organiser {
         return failure instanceof RemovalException refusal ? refusal.obstacle().toString() : "no answer";
     }
 
-    /** A sale needs its own log, and the entry of the ring's log that began it. */
-    private boolean hasOpenedOnARunningComputer(String sale) {
+    /** A sale needs its own log, and the ring's entry that began it. The question must warn if that is missing. */
+    private boolean canContinue(String sale, ComputerRemoval removal) {
         List<NodeInspection> nodes = venue.computers(SimulatedComputer::canTalk).stream()
                 .flatMap(computer -> computer.nodes().stream())
                 .filter(SimulatedNode::isAlive)
                 .map(SimulatedNode::inside)
                 .toList();
-        return nodes.stream()
-                        .anyMatch(node -> node.view() != null
-                                && node.ringState().auction(sale).isPresent())
+        boolean isListed = nodes.stream()
+                .anyMatch(node ->
+                        node.view() != null && node.ringState().auction(sale).isPresent());
+        boolean isWarnedOf = removal.sales().unlisted().stream()
+                .anyMatch(replica -> replica.auctionId().equals(sale));
+        return (isListed || !isWarnedOf)
                 && nodes.stream()
                         .flatMap(node -> node.auction(sale).stream())
                         .anyMatch(replica -> replica.group().lastIndex() >= sales.openedAtIndex(sale));
@@ -93,7 +96,7 @@ final class Organiser {
         if (removal.kind() == ComputerRemoval.Kind.GIVE_UP) {
             onGiveUp.run();
             venue.electorate().onRecovery();
-            sales.keepOnly(this::hasOpenedOnARunningComputer);
+            sales.keepOnly(sale -> canContinue(sale, removal));
             // Together they could run the event separately, and the question warns of that.
             removed.stream().skip(1).forEach(SimulatedComputer::lose);
         }

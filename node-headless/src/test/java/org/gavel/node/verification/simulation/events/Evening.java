@@ -23,6 +23,7 @@ final class Evening {
     static final long PATIENCE_MS = 30_000;
 
     final World world;
+    final Invariants invariants;
     final Venue venue;
     final Sales sales;
     final Organiser organiser;
@@ -32,7 +33,7 @@ final class Evening {
     private Evening(long seed, int computers, boolean upgraded) {
         world = new World(seed, EventScenario.settings());
         world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        Invariants invariants = new Invariants(world);
+        invariants = new Invariants(world);
         invariants.disturbed(true);
         random = new SplittableRandom(seed);
         venue = new Venue(world, what -> {});

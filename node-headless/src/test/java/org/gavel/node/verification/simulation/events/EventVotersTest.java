@@ -10,6 +10,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.event.Removals;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.MachineFault;
@@ -554,6 +555,10 @@ class EventVotersTest {
                 .extracting(SurvivingReplica::auctionId)
                 .containsExactly("sale2-2");
         assertThat(Removals.consequences(plan.join())).contains("may be lost with its bids");
+        evening.invariants.suspend(); // Giving up a computer discards committed entries.
+        CompletableFuture<StrandedSales> done = plan.join().run(stale.open(""), stale::timer);
+        evening.await(done::isDone);
+        assertThat(Removals.outcome(plan.join(), done.join())).contains("is lost with its bids");
     }
 
     @Test
