@@ -12,7 +12,7 @@ import org.gavel.protocol.monitor.NodeStatus;
  */
 public final class AuctionReach {
     /** Two of an auction's three acceptors are a quorum. */
-    private static final int QUORUM = 2;
+    static final int QUORUM = 2;
 
     private AuctionReach() {}
 
@@ -42,7 +42,7 @@ public final class AuctionReach {
                 && (unheard.size() + absent >= QUORUM || members.stream().noneMatch(AuctionReach::isHeard));
     }
 
-    private static boolean takesBids(NodeView node) {
+    static boolean takesBids(NodeView node) {
         NodeStatus.LogStatus log = node.status().auction();
         return node.leadsAuction()
                 && isHeard(node)
@@ -50,7 +50,7 @@ public final class AuctionReach {
     }
 
     /** A node that the others have declared dead still counts if it has reported since. */
-    private static boolean isHeard(NodeView node) {
+    static boolean isHeard(NodeView node) {
         return !ClusterModel.isLate(node.status(), node.seenMsAgo())
                 && (node.health().isLiving() || node.seenMsAgo() < node.downMs());
     }

@@ -16,6 +16,8 @@ public record Banner(Kind kind, String sentence, String details) {
         WARNING,
         /** The nodes that the app can reach are too few for a quorum. */
         NO_QUORUM,
+        /** The nodes that the app hears are on several sides of a partition. */
+        SPLIT,
         /** The user cut the power, and can restore it. */
         POWER_OFF
     }

@@ -46,6 +46,7 @@ public final class ClusterModel {
     private final NodeNameIndex nodeNames = new NodeNameIndex();
     private final Sides sides = new Sides();
     private final Verdicts verdicts = new Verdicts();
+    private final OwnReach reach = new OwnReach();
     private final ElectionSource elections;
     private long heardMs = -1;
     private TraceEvent lastEvent;
@@ -100,6 +101,7 @@ public final class ClusterModel {
             }
         }
         verdicts.forget(reports);
+        reach.update(reports.values(), now);
         InstalledView newest = InstalledView.newest(speakers(reports, now), frame.market().status());
         List<NodeStatus> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == NodeHealth.ALIVE).map(NodeReport::status)
             .filter(status -> "member".equals(status.phase())).toList();
@@ -135,6 +137,7 @@ public final class ClusterModel {
         elections.clear();
         sides.clear();
         verdicts.clear();
+        reach.clear();
         heardMs = -1;
         lastEvent = null;
     }
@@ -263,7 +266,7 @@ public final class ClusterModel {
         double beat = health.isLiving() ? Math.max(0, 1 - age / (double) heartbeatMs(status)) : 0;
         long downSinceMs = Math.min(report.isLost() ? report.lostMs() : now, verdict == null || health.isLiving() ? now : verdict.sinceMs());
         return new NodeView(uid, name, role, status.auctionId(), health, electing, beat, age, Math.max(0, now - downSinceMs),
-            why(report, verdict), cells, status.caretaker(), status);
+            reach.why(status.uid(), why(report, verdict)), cells, status.caretaker(), status);
     }
 
     private static Map<Served, LogCells> logs(Map<String, NodeReport> reports) {

@@ -79,6 +79,11 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
             .count();
     }
 
+    /** Returns whether some nodes may be silent only because the app itself is cut off, or was a moment ago. */
+    public boolean isCutOff() {
+        return nodes.stream().anyMatch(node -> node.why().equals(OwnReach.WHY));
+    }
+
     public boolean isStale() {
         return connection == Connection.LOST;
     }

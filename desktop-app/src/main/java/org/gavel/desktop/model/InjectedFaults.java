@@ -73,6 +73,11 @@ public final class InjectedFaults {
                         || peers.getOrDefault(other, List.of()).contains(one);
     }
 
+    /** Returns whether a one-way partition drops what these nodes send. */
+    boolean isMuted(List<Uid> side) {
+        return end(Kind.MUTE, Kind.DEAF).stream().map(NodeView::uid).anyMatch(side::contains);
+    }
+
     /** Returns a few words for a node's label, or an empty string. Of a partition, only the smaller side gets them. */
     public String note(Uid node) {
         return hits.stream()

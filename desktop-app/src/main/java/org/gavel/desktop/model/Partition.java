@@ -1,6 +1,8 @@
 package org.gavel.desktop.model;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
@@ -16,6 +18,17 @@ public interface Partition {
     /** Returns the partition between these nodes and all others. */
     static Partition around(Set<Uid> cutOff) {
         return cutOff.isEmpty() ? NONE : (one, other) -> cutOff.contains(one) != cutOff.contains(other);
+    }
+
+    /** Returns the partition between these sides. Other nodes are separated from nobody. */
+    static Partition between(List<List<Uid>> sides) {
+        Map<Uid, Integer> numbers = new HashMap<>();
+        sides.forEach(side -> side.forEach(node -> numbers.put(node, sides.indexOf(side))));
+        return sides.isEmpty()
+                ? NONE
+                : (one, other) -> numbers.containsKey(one)
+                        && numbers.containsKey(other)
+                        && !numbers.get(one).equals(numbers.get(other));
     }
 
     /** Returns the places on a ring whose nodes are separated from the next one. */

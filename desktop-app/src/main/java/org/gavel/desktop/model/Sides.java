@@ -61,10 +61,7 @@ final class Sides {
                 && frame.market().list().auctions().stream().anyMatch(auction -> AuctionReach.isOutOfReach(auction, all, power));
             banners.add(new Banner(Banner.Kind.NO_QUORUM, standstill(living.size(), machines, groups, unknown) + wayOut(frame.market()), details));
         } else if (lasting) {
-            String sizes = String.join(" and ", sides.values().stream().map(side -> Integer.toString(side.size())).toList());
-            // During an election, the nodes of one side name different managers, so their sizes are not known yet.
-            boolean electing = sides.size() > 2 && sides.containsKey("");
-            banners.add(new Banner(Banner.Kind.WARNING, "The network is split into groups of " + (electing ? "" : sizes + " ") + "nodes that cannot reach each other. An auction takes bids only in the group that has a majority of its replicas.", details));
+            banners.add(new Banner(Banner.Kind.SPLIT, "The network is split. An auction takes bids only on the side that has a majority of its replicas.", details));
         } else if (!told.isEmpty() && !told.startsWith("read-only") && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }

@@ -309,7 +309,7 @@ class ClusterModelTest {
         assertThat(view.sides()).containsExactly(List.of(Statuses.uid(0), Statuses.uid(1), Statuses.uid(2), Statuses.uid(3)),
             List.of(Statuses.uid(4), Statuses.uid(5)));
         Banner banner = view.banners().get(0);
-        assertThat(banner.sentence()).startsWith("The network is split into groups of 4 and 2 nodes that cannot reach each other.");
+        assertThat(banner.sentence()).startsWith("The network is split.");
         assertThat(banner.details()).isEqualTo("Network partition with two sides: birch, cedar, amber, delta (with manager birch); ember, fjord (without a manager, read-only).");
         allSpeak();
         assertThat(view().sides()).isEmpty();

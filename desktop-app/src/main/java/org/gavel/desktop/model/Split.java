@@ -1,0 +1,178 @@
+package org.gavel.desktop.model;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
+
+/**
+ * The sides of a partition, and what each can do by its own nodes' reports.
+ *
+ * @param sides the largest side first
+ * @param unheard of a one-way partition, the side whose datagrams are dropped
+ */
+public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
+    private static final int NAMES_MAX = 3;
+
+    /**
+     * One side.
+     *
+     * @param nodes its nodes in ring order, including dead ones
+     */
+    public record Side(List<Uid> nodes, String title, String ability, boolean majority) {}
+
+    /** Returns the partition that a lesson or a user has made, or else one that the nodes' reports show. */
+    public static Optional<Split> of(ClusterView view, Partition ofLesson) {
+        InjectedFaults injected = InjectedFaults.of(view);
+        Partition known = ofLesson == Partition.NONE ? injected.partition() : ofLesson;
+        List<List<NodeView>> groups = groups(view, known == Partition.NONE ? Partition.between(view.sides()) : known);
+        if (groups.size() < 2) {
+            return Optional.empty();
+        }
+        List<Side> sides = groups.stream().map(group -> side(group, view)).toList();
+        Optional<Side> unheard = sides.stream()
+                .filter(side -> sides.size() == 2 && injected.isMuted(side.nodes()))
+                .findFirst();
+        int subject = unheard.map(sides::indexOf).orElse(1);
+        String fault = sides.size() > 2
+                ? "The network is split into " + sides.size() + " sides."
+                : fault(groups.get(subject), groups.get(1 - subject), unheard.isPresent(), view);
+        return Optional.of(new Split(sides, unheard, (fault + " " + auctions(groups, view)).strip()));
+    }
+
+    /** A node that is separated from nobody, such as a new one, stands with the largest side. */
+    private static List<List<NodeView>> groups(ClusterView view, Partition partition) {
+        List<List<NodeView>> groups = new ArrayList<>();
+        List<NodeView> neutral = new ArrayList<>();
+        for (NodeView node : partition == Partition.NONE ? List.<NodeView>of() : view.nodes()) {
+            Predicate<NodeView> isApart = other -> partition.separates(node.uid(), other.uid());
+            if (view.nodes().stream().noneMatch(isApart)) {
+                neutral.add(node);
+            } else if (node.health().isLiving()) {
+                place(node, groups, isApart);
+            }
+        }
+        // Two dead nodes do not report that they are apart, so the living ones have founded the sides.
+        view.nodes().stream()
+                .filter(node -> !groups.isEmpty() && !node.health().isLiving() && !neutral.contains(node))
+                .forEach(node -> place(node, groups, other -> partition.separates(node.uid(), other.uid())));
+        groups.sort(Comparator.comparingInt(group -> -group.size()));
+        groups.stream().findFirst().ifPresent(largest -> largest.addAll(neutral));
+        groups.forEach(group -> group.sort(Comparator.comparingInt(view.nodes()::indexOf)));
+        return groups;
+    }
+
+    private static void place(NodeView node, List<List<NodeView>> groups, Predicate<NodeView> isApart) {
+        groups.stream()
+                .filter(group -> group.stream().noneMatch(isApart))
+                .findFirst()
+                .ifPresentOrElse(group -> group.add(node), () -> groups.add(new ArrayList<>(List.of(node))));
+    }
+
+    private static Side side(List<NodeView> group, ClusterView view) {
+        List<String> machines = machines(group, view);
+        String count = group.size() + " of " + view.nodes().size() + " nodes";
+        boolean manages = group.stream().anyMatch(node -> manages(node, view));
+        // The ring may have evicted nodes that the app still shows, so a working manager proves a majority too.
+        long heard = group.stream().filter(AuctionReach::isHeard).count();
+        boolean majority = 2 * heard > view.nodes().size() || manages && 2 * heard > view.alive();
+        List<String> abilities = new ArrayList<>();
+        if (served(group) > 0) {
+            abilities.add("takes bids");
+        }
+        if (majority) {
+            abilities.add(manages ? "starts auctions" : "needs a manager");
+        }
+        String ability = (majority ? "A majority: " : "No majority: ")
+                + (abilities.isEmpty() ? "read-only" : String.join(" and ", abilities));
+        return new Side(
+                group.stream().map(NodeView::uid).toList(),
+                machines.isEmpty() ? count : join(machines) + ": " + count,
+                heard == 0 ? "Not responding" : ability,
+                majority);
+    }
+
+    private static boolean manages(NodeView node, ClusterView view) {
+        return node.role() == Role.INM
+                && AuctionReach.isHeard(node)
+                && !node.readOnly()
+                && view.nodes().stream()
+                        .noneMatch(other -> other.role() == Role.INM
+                                && other.status().epoch() > node.status().epoch());
+    }
+
+    /** Counts the auctions that have their auctioneer and most of its acceptors among these nodes. */
+    private static long served(List<NodeView> group) {
+        List<String> here = group.stream().map(node -> node.status().uid()).toList();
+        return NodeView.perAuction(group).stream()
+                .filter(node -> AuctionReach.takesBids(node) && hasQuorumAmong(node.status(), here))
+                .count();
+    }
+
+    /** An auctioneer that gets no bids takes three heartbeats to notice that it has lost its quorum. */
+    private static boolean hasQuorumAmong(NodeStatus auctioneer, List<String> here) {
+        NodeStatus.LogReport log =
+                auctioneer.details() == null ? null : auctioneer.details().auctionLog();
+        return log == null
+                || log.holders().stream()
+                                .filter(holder -> holder.acceptor() && !here.contains(holder.uid()))
+                                .count()
+                        < AuctionReach.QUORUM;
+    }
+
+    private static String fault(List<NodeView> subject, List<NodeView> others, boolean oneWay, ClusterView view) {
+        List<String> names = names(subject, view);
+        String who = names.isEmpty() ? subject.size() + " nodes" : join(names);
+        String rest =
+                names(others, view).isEmpty() ? "the other " + others.size() + " nodes" : join(names(others, view));
+        return who + (oneWay ? " cannot send to " : names.size() == 1 ? " is cut off from " : " are cut off from ")
+                + rest + ".";
+    }
+
+    private static String auctions(List<List<NodeView>> groups, ClusterView view) {
+        int all = view.groups().size();
+        long running = groups.stream().mapToLong(Split::served).sum();
+        if (all == 0 || view.isCutOff()) {
+            return "";
+        } else if (running == 0) {
+            return "No auction is taking bids.";
+        } else if (running < all) {
+            return running + " of " + all + (running == 1 ? " auctions is" : " auctions are") + " taking bids.";
+        }
+        long onFirst = served(groups.get(0));
+        String where =
+                groups.size() > 2 || groups.get(0).size() == groups.get(1).size()
+                        ? ""
+                        : onFirst == running
+                                ? " on the larger side"
+                                : onFirst == 0 ? " on the smaller side" : ", on different sides";
+        return (all == 1 ? "The auction continues" : all == 2 ? "Both auctions continue" : "All auctions continue")
+                + where + ".";
+    }
+
+    /** Returns the names of a few whole machines or of a few nodes, and otherwise nothing. */
+    private static List<String> names(List<NodeView> group, ClusterView view) {
+        List<String> machines = machines(group, view);
+        return machines.isEmpty() && group.size() <= NAMES_MAX
+                ? group.stream().map(NodeView::name).sorted().toList()
+                : machines;
+    }
+
+    private static List<String> machines(List<NodeView> group, ClusterView view) {
+        List<MachineView> whole = MachineView.several(view).stream()
+                .filter(machine -> group.containsAll(machine.nodes()))
+                .toList();
+        int nodes = whole.stream().mapToInt(machine -> machine.nodes().size()).sum();
+        return nodes == group.size() && whole.size() < nodes && whole.size() <= NAMES_MAX
+                ? whole.stream().map(MachineView::tag).toList()
+                : List.of();
+    }
+
+    private static String join(List<String> names) {
+        int last = names.size() - 1;
+        return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
+    }
+}
