@@ -69,7 +69,7 @@ class ManualPictures {
     void animation() throws IOException {
         AnimatedGif gif = new AnimatedGif(ANIMATION_WIDTH, ANIMATION_HEIGHT);
         try (Studio studio = new Studio(ANIMATION_WIDTH, ANIMATION_HEIGHT)) {
-            Tour tour = new Tour(studio, (state, scene) -> {});
+            Tour tour = new Tour(studio, Sample.USUAL, (state, scene) -> {});
             tour.bidOnLamp();
             studio.realTime(true);
             long beginMs = nowMs();
@@ -127,7 +127,7 @@ class ManualPictures {
     private static void tour(int width, int height, Function<String, Path> files) {
         eventTour(width, height, files);
         try (Studio studio = new Studio(width, height)) {
-            new Tour(studio, (state, scene) -> {
+            new Tour(studio, Sample.USUAL, (state, scene) -> {
                         boolean current = TestWindow.call(
                                 () -> studio.app().preferences().get().dark());
                         for (boolean dark : List.of(current, !current)) {

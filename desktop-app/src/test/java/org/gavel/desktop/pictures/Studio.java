@@ -4,9 +4,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -20,9 +22,13 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.event.EventAccess;
+import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.shell.FeedSource;
 import org.gavel.desktop.shell.MainWindow;
 import org.gavel.desktop.shell.Pump;
+import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -31,7 +37,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.identity.Uid;
 
-/** The app's window on a simulated cluster of seven nodes, whose clock moves only when a picture needs it to. */
+/** The app's window on a simulated cluster, whose clock moves only when a picture needs it to. */
 final class Studio implements AutoCloseable {
     static final String BIDDER = "Sam Lee";
     private static final Uid BIDDER_UID = new Uid(7);
@@ -47,24 +53,40 @@ final class Studio implements AutoCloseable {
     private final SimulatedFeed simulation = SimulatedFeed.open(SEED, 0, BIDDER_UID, BIDDER);
     private final Map<String, AuctionClient> bidders = new HashMap<>();
     private final TestWindow window;
+    private volatile Optional<EventAccess> event = Optional.empty();
     private volatile long ticks;
 
+    /** Starts seven nodes, each on its own machine. */
     Studio(int width, int height) {
+        this(width, height, world -> NODE_IDS.forEach(id -> world.startNode(new Uid(id << 48 | id * id))));
+    }
+
+    Studio(int width, int height, Consumer<World> startNodes) {
         simulation.paused(true);
-        inWorld(world -> {
-            NODE_IDS.forEach(id -> world.startNode(new Uid(id << 48 | id * id)));
-            return world.runUntil(world::isSettled, ANSWER_MS_MAX);
+        int nodes = inWorld(world -> {
+            startNodes.accept(world);
+            world.runUntil(world::isSettled, ANSWER_MS_MAX);
+            return world.nodes().size();
         });
         ClusterFeed feed = new WithoutControls();
         FeedSettings settings =
                 new FeedSettings(feed.cluster(), 45_454, "loopback", List.of(), BIDDER_UID, BIDDER, null);
         Preferences preferences = Preferences.defaults().withName(BIDDER).withDark(true);
-        window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), preferences, false, width, height);
+        window = TestWindow.open(feed, settings, new Source(), preferences, false, width, height);
         TestWindow.run(() -> app().afterEachTick(() -> ticks++));
         passUntil(
                 "the nodes and items are known",
-                () -> view().alive() == NODE_IDS.size() && view().market().list() != null);
+                () -> view().alive() == nodes && view().market().list() != null);
         pass(WARM_UP_MS);
+    }
+
+    /** Opens an event whose computers are faked, and whose sales run in the simulation. */
+    void openEvent(FakeEvent fake, String title) {
+        event = Optional.of(fake);
+        KnownEvent known = FakeEvent.known(simulation.cluster(), title, true, "lan");
+        fake.remembered.add(known);
+        TestWindow.run(() -> app().openEvent(known));
+        passUntil("the event is open", () -> app().event().isPresent() && shows("overview-add-sale"));
     }
 
     MainWindow app() {
@@ -135,7 +157,7 @@ final class Studio implements AutoCloseable {
         simulation.paused(!on);
     }
 
-    private void awaitTick() {
+    void awaitTick() {
         long wanted = ticks + 1;
         TestWindow.await("the window is updated", () -> ticks >= wanted);
     }
@@ -183,6 +205,29 @@ final class Studio implements AutoCloseable {
     @Override
     public void close() {
         window.close();
+        simulation.close();
+    }
+
+    private final class Source implements FeedSource {
+        @Override
+        public Uid uidOf(String name) {
+            return BIDDER_UID;
+        }
+
+        @Override
+        public ClusterFeed live(FeedSettings settings) {
+            return new WithoutControls();
+        }
+
+        @Override
+        public ClusterFeed demo(FeedSettings settings) {
+            return live(settings);
+        }
+
+        @Override
+        public Optional<EventAccess> events() {
+            return event;
+        }
     }
 
     /** The simulation without its bar of controls, which the screens of a real cluster do not have. */
@@ -224,7 +269,7 @@ final class Studio implements AutoCloseable {
 
         @Override
         public void close() {
-            simulation.close();
+            // The simulation outlives its feeds, because opening an event replaces the feed.
         }
     }
 }

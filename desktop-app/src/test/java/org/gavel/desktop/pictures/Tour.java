@@ -13,7 +13,6 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -32,12 +31,14 @@ final class Tour {
     private static final int GROUP_NODES = 4;
 
     private final Studio studio;
+    private final Sample sample;
     private final Camera camera;
 
     /** Takes the pictures of one state. */
     interface Camera extends BiConsumer<String, Scene> {}
 
-    Tour(Studio studio, Camera camera) {
+    Tour(Studio studio, Sample sample, Camera camera) {
+        this.sample = sample;
         this.studio = studio;
         this.camera = camera;
     }
@@ -71,9 +72,9 @@ final class Tour {
                 () -> !studio.app().board().get().isEmpty() && !group().active().isNobody());
         studio.pass(4_000);
         String auctionId = group().auctionId();
-        bid("Mika", auctionId, 40_00);
-        bid("Ada", auctionId, 45_00);
-        bid("Mika", auctionId, 50_00);
+        bid(sample.name("Mika"), auctionId, sample.cents(40));
+        bid(sample.name("Ada"), auctionId, sample.cents(45));
+        bid(sample.name("Mika"), auctionId, sample.cents(50));
         studio.press(ClusterIds.GUIDE_BID);
         studio.watch(7_000);
     }
@@ -94,7 +95,7 @@ final class Tour {
         studio.pass(3_000);
     }
 
-    private static void accepted(BidResult result) {
+    static void accepted(BidResult result) {
         if (!result.accepted()) {
             throw new AssertionError("the cluster rejected a request of the tour: " + result.reason());
         }
@@ -149,7 +150,8 @@ final class Tour {
         long durationMs = AUCTION_MS / items.size();
         for (String item : items) {
             StartRequest request = StartRequest.of(item, durationMs);
-            studio.answer(studio.inWorld(world -> studio.bidder(world, "Ben").start(request)));
+            studio.answer(studio.inWorld(
+                    world -> studio.bidder(world, sample.name("Ben")).start(request)));
             durationMs += AUCTION_MS / items.size();
         }
         studio.pass(3_000);
@@ -157,27 +159,27 @@ final class Tour {
     }
 
     private void sale() {
-        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL);
-        SaleRequest request = SaleRequest.of("spring", "Spring auction", terms);
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, sample.currency(), Steps.USUAL);
+        SaleRequest request = SaleRequest.of("spring", sample.title("Spring auction"), terms);
         String id = studio.answer(studio.app().house().startSale(request)).auctionId();
         studio.pass(3_000);
         List<SaleWord> commands = List.of(
                 SaleWord.lots(List.of(
-                        lot(1, "Fruit basket", "Apples, pears and plums from the school garden", 20),
-                        lot(2, "City bicycle", "Three gears, new tyres, with a basket", 80),
-                        lot(3, "Watercolour", "The harbour at dawn, framed", 40),
-                        lot(4, "Cooking class", "One evening for two people", 60),
-                        lot(5, "Signed football", "Signed by the whole team", 25),
-                        lot(6, "Quilt", "Sewn by hand, two metres square", 90))),
-                SaleWord.paddle(17, "Ada"),
-                SaleWord.paddle(4, "Mika"),
+                        sample.lot(1, "Fruit basket", "Apples, pears and plums from the school garden", 20),
+                        sample.lot(2, "City bicycle", "Three gears, new tyres, with a basket", 80),
+                        sample.lot(3, "Watercolour", "The harbour at dawn, framed", 40),
+                        sample.lot(4, "Cooking class", "One evening for two people", 60),
+                        sample.lot(5, "Signed football", "Signed by the whole team", 25),
+                        sample.lot(6, "Quilt", "Sewn by hand, two metres square", 90))),
+                SaleWord.paddle(17, sample.name("Ada")),
+                SaleWord.paddle(4, sample.name("Mika")),
                 SaleWord.begin(),
-                SaleWord.bid("1", 20_00, 17),
-                SaleWord.bid("1", 25_00, 4),
+                SaleWord.bid("1", sample.cents(20), 17),
+                SaleWord.bid("1", sample.cents(25), 4),
                 SaleWord.sold("1"),
                 SaleWord.next("2"),
-                SaleWord.bid("2", 80_00, 4),
-                SaleWord.bid("2", 95_00, 17));
+                SaleWord.bid("2", sample.cents(80), 4),
+                SaleWord.bid("2", sample.cents(95), 17));
         // No time passes in between, or the simulation's automatic bidders would change the prices.
         for (SaleWord command : commands) {
             accepted(studio.answer(studio.app().house().say(id, command)));
@@ -195,7 +197,7 @@ final class Tour {
         studio.press(Ids.Sale.part("results"));
         take("sale-results");
         TestWindow.run(() -> studio.app().front().present());
-        camera.accept("room", TestWindow.call(this::projector));
+        camera.accept("room", TestWindow.call(Tour::projector));
         TestWindow.run(() -> studio.app().front().present());
     }
 
@@ -205,25 +207,23 @@ final class Tour {
         AuctionHouse house = studio.app().house();
         accepted(studio.answer(house.say(saleId, SaleWord.sold("2"))));
         Ledger ledger = studio.answer(house.ledger());
-        studio.answer(house.record(ledger.changes().correct(saleId, "2", 17, null, 95_00L), "wrong paddle"));
-        studio.answer(house.record(ledger.changes().charge(ledger.guest("17"), "Raffle tickets", 10_00, "€"), ""));
+        studio.answer(house.record(ledger.changes().correct(saleId, "2", 17, null, sample.cents(95)), "wrong paddle"));
+        studio.answer(house.record(
+                ledger.changes().charge(ledger.guest("17"), "Raffle tickets", sample.cents(10), sample.currency()),
+                ""));
         studio.open(ScreenId.CHECKOUT);
         studio.passUntil("the bills are read", () -> studio.shows("checkout-search"));
         TestWindow.run(() -> ((TextField) studio.app().scene().lookup("#checkout-search")).appendText("17"));
         take("checkout");
     }
 
-    private Scene projector() {
+    static Scene projector() {
         return Window.getWindows().stream()
                 .filter(window ->
                         window instanceof Stage && window.getScene().lookup("#" + Ids.Sale.ROOM_PRICE) != null)
                 .findFirst()
                 .orElseThrow()
                 .getScene();
-    }
-
-    private static SaleLot lot(int number, String title, String description, long euros) {
-        return new SaleLot(Integer.toString(number), title, description, euros * 100, 5_00, 0, "", "");
     }
 
     private void learn() {

@@ -1,0 +1,134 @@
+package org.gavel.desktop.pictures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javafx.geometry.Dimension2D;
+import javafx.scene.Scene;
+import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.testing.TestWindow;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks every state of the tours at two window sizes, with long names and large amounts. {@code -Dgavel.review=FOLDER}
+ * saves a screenshot of each, and {@code -Dgavel.faults=KILL,ONE_WAY} limits the labs to these faults.
+ */
+@Tag("full")
+class LegibleScreensTest {
+    private static final int WIDTH = 1_366;
+    private static final int HEIGHT = 768;
+    private static final int LAYOUT_PASSES = 3;
+
+    private final List<Dimension2D> sizes =
+            Arrays.asList(new Dimension2D(WIDTH, HEIGHT), new Dimension2D(1_920, 1_080));
+    /** Each finding, with the first state that showed it. */
+    private final Map<String, String> findings = new LinkedHashMap<>();
+
+    @AfterEach
+    void report() {
+        List<String> lines = findings.entrySet().stream()
+                .map(finding -> finding.getValue() + " " + finding.getKey())
+                .toList();
+        assertThat(lines)
+                .withFailMessage("%d findings:%n%s", lines.size(), String.join("\n", lines))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldFitTheTour() {
+        try (Studio studio = new Studio(WIDTH, HEIGHT)) {
+            new Tour(studio, Sample.LONG, camera("tour", studio)).run();
+        }
+    }
+
+    @Test
+    void shouldFitAnEvent() {
+        EventTour.run(WIDTH, HEIGHT, (state, app) -> check("event-" + state, app.scene(), () -> {}));
+        try (Studio studio = new Studio(WIDTH, HEIGHT, EveningTour.NODES::startIn)) {
+            reduceMotion(studio);
+            new EveningTour(studio, Sample.LONG, camera("event", studio)).run();
+        }
+    }
+
+    @Test
+    void shouldFitTwelveNodes() {
+        lab(12);
+    }
+
+    @Test
+    void shouldFitThirtyNodes() {
+        lab(30);
+    }
+
+    private void lab(int nodes) {
+        String chosen = System.getProperty("gavel.faults");
+        List<LabTour.Fault> faults = chosen == null
+                ? List.of(LabTour.Fault.values())
+                : Stream.of(chosen.split(",")).map(LabTour.Fault::valueOf).toList();
+        try (Studio studio = new Studio(WIDTH, HEIGHT, world -> LabTour.startNodes(world, nodes))) {
+            reduceMotion(studio);
+            new LabTour(studio, camera("lab" + nodes, studio)).run(Sample.LONG, faults);
+        }
+    }
+
+    /** Without motion, nothing is caught on its way past something else. */
+    private static void reduceMotion(Studio studio) {
+        TestWindow.run(() ->
+                studio.app().preferences().set(studio.app().preferences().get().withReducedMotion(true)));
+    }
+
+    private Tour.Camera camera(String tour, Studio studio) {
+        return (state, scene) -> check(tour + "-" + state, scene, studio::awaitTick);
+    }
+
+    private void check(String state, Scene scene, Runnable awaitUpdate) {
+        for (Dimension2D size : sizes) {
+            TestWindow.run(() -> {
+                // Monocle's buffers overflow when it shows a window that has shrunk and grown again.
+                scene.getWindow().setOpacity(0);
+                scene.getWindow().setWidth(size.getWidth());
+                scene.getWindow().setHeight(size.getHeight());
+            });
+            TestWindow.await(
+                    "the window is resized",
+                    () -> scene.getWidth() == size.getWidth() && scene.getHeight() == size.getHeight());
+            TestWindow.run(() -> layOut(scene));
+            awaitUpdate.run();
+            TestWindow.call(() -> inspect(state + "-" + (int) size.getWidth(), scene));
+        }
+        // The next state begins at the size that the window has now.
+        Collections.reverse(sizes);
+    }
+
+    private Void inspect(String name, Scene scene) throws IOException {
+        scene.getRoot().setOpacity(1);
+        layOut(scene);
+        Legibility.check(scene, Sample.LONG).forEach(finding -> findings.putIfAbsent(finding, name));
+        String folder = System.getProperty("gavel.review");
+        if (folder != null) {
+            PngFile.write(
+                    scene.snapshot(null),
+                    Files.createDirectories(Path.of(folder)).resolve(name + ".png"));
+        }
+        // Painting the frames between two states would take most of the time.
+        scene.getRoot().setOpacity(0);
+        return null;
+    }
+
+    private static void layOut(Scene scene) {
+        for (int pass = 0; pass < LAYOUT_PASSES; pass++) {
+            scene.getRoot().applyCss();
+            scene.getRoot().layout();
+        }
+    }
+}
