@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import java.util.List;
+import java.util.Optional;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.protocol.client.AuctionInfo;
@@ -31,6 +32,9 @@ public final class AuctionReach {
         if (info.status().isOver() || members.stream().anyMatch(AuctionReach::takesBids)) {
             return false;
         }
+        if (members.stream().anyMatch(node -> node.leadsAuction() && !isHeard(node) && isVouchedFor(node, members))) {
+            return true;
+        }
         List<NodeView> unheard = members.stream()
                 .filter(node -> !isHeard(node) && !isHeldDown(node, power))
                 .toList();
@@ -40,6 +44,30 @@ public final class AuctionReach {
         // A crashed node counts too, because it may have been restarted beyond the same partition.
         return anySilent
                 && (unheard.size() + absent >= QUORUM || members.stream().noneMatch(AuctionReach::isHeard));
+    }
+
+    /** Returns the auctioneer, if the app hears it and it reports a quorum. */
+    static Optional<NodeView> auctioneer(AuctionInfo info, ClusterView view) {
+        return NodeView.perAuction(view.nodes()).stream()
+                .filter(node -> Served.by(node.status()).isThatOf(info) && takesBids(node))
+                .findFirst();
+    }
+
+    /**
+     * Returns whether a follower has heard a later heartbeat of its auctioneer than the app has, and still hears it.
+     */
+    static boolean isVouchedFor(NodeView auctioneer, List<NodeView> nodes) {
+        long periodMs = ClusterModel.heartbeatMs(auctioneer.status());
+        return nodes.stream()
+                .filter(node -> isHeard(node)
+                        && node.role() == Role.FOLLOWER
+                        && node.status().lastHeardMs() != null)
+                .anyMatch(follower -> follower.status().lastHeardMs().stream()
+                        .anyMatch(heard -> heard.uid()
+                                        .equals(auctioneer.status().uid())
+                                && heard.ageMs() >= 0
+                                && !ClusterModel.isOverdue(auctioneer.status(), heard.ageMs())
+                                && heard.ageMs() + follower.seenMsAgo() < auctioneer.seenMsAgo() - periodMs / 2));
     }
 
     static boolean takesBids(NodeView node) {

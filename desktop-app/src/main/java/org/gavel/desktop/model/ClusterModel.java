@@ -38,7 +38,7 @@ public final class ClusterModel {
     /** Two nodes' words within so long of each other tell of the same moment. */
     static final long TOLD_MS = 300;
     /** Beyond the beat itself: the network and the pump take their time. */
-    private static final long GRACE_MS = 400;
+    static final long GRACE_MS = 400;
 
     private final RingOrder ringOrder;
     private final EventRate rate = new EventRate();

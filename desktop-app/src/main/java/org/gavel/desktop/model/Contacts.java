@@ -39,6 +39,21 @@ final class Contacts {
 
     /** Returns whether these nodes, with all that they are in contact with, are fewer than half of the members. */
     boolean areCutOff(Collection<String> nodes) {
+        return 2 * sideOf(nodes).size() < heard.size();
+    }
+
+    /** Returns the groups of members that are in contact with each other. */
+    Set<Set<String>> sides() {
+        Set<Set<String>> sides = new HashSet<>();
+        heard.keySet().forEach(node -> {
+            if (sides.stream().noneMatch(side -> side.contains(node))) {
+                sides.add(sideOf(List.of(node)));
+            }
+        });
+        return sides;
+    }
+
+    private Set<String> sideOf(Collection<String> nodes) {
         Set<String> side = new HashSet<>(nodes);
         side.retainAll(heard.keySet());
         Deque<String> open = new ArrayDeque<>(side);
@@ -50,7 +65,7 @@ final class Contacts {
                 }
             }
         }
-        return 2 * side.size() < heard.size();
+        return side;
     }
 
     /** Returns whether any member says whom it hears. */

@@ -1,5 +1,6 @@
 package org.gavel.desktop.model;
 
+import java.util.Optional;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.Uid;
@@ -42,11 +43,39 @@ public final class Countdown {
      * Moves the countdown to the view's moment. Call this on every tick.
      *
      * @param info the auction as the manager last listed it
-     * @param leftMs the newest time left that the caller knows, or {@link #UNKNOWN}
+     * @param leftMs the newest time left that the caller knows, or {@link #UNKNOWN}; it counts only if the auctioneer's
+     *     own status has none
      * @param atMs when that time arrived, by the feed's clock
      * @return the time left to show, or {@link #UNKNOWN}
      */
     public long update(AuctionInfo info, long leftMs, long atMs, ClusterView view) {
+        return reportingAuctioneer(info, view)
+                .map(node -> advance(
+                        info, node.status().details().auctionLog().endsInMs(), view.nowMs() - node.seenMsAgo(), view))
+                .orElseGet(() -> advance(info, leftMs, atMs, view));
+    }
+
+    /** Moves the countdown like {@link #update}, with a time from the auctioneer's own latest event. */
+    public long updateFromEvent(AuctionInfo info, long leftMs, long atMs, ClusterView view) {
+        boolean isNewest = reportingAuctioneer(info, view)
+                .filter(node -> view.nowMs() - node.seenMsAgo() > atMs)
+                .isEmpty();
+        return isNewest ? advance(info, leftMs, atMs, view) : update(info, leftMs, atMs, view);
+    }
+
+    private static Optional<NodeView> reportingAuctioneer(AuctionInfo info, ClusterView view) {
+        return AuctionReach.auctioneer(info, view)
+                .filter(node -> node.status().details() != null
+                        && node.status().details().auctionLog() != null
+                        && node.status().details().auctionLog().endsInMs() != null);
+    }
+
+    /** Returns whether the auctioneer itself reports that it is taking bids, whatever the manager has last said. */
+    public static boolean isRunning(AuctionInfo info, ClusterView view) {
+        return reportingAuctioneer(info, view).isPresent() && !standsStill(info, view);
+    }
+
+    private long advance(AuctionInfo info, long leftMs, long atMs, ClusterView view) {
         // A failover may be over between two ticks, so a new auctioneer is a sign of a stop too.
         Uid present = view.group(info.auctionId()).map(GroupView::active).orElse(Uid.NOBODY);
         if (auctioneer != null && !present.equals(auctioneer)) {
@@ -62,7 +91,8 @@ public final class Countdown {
         // A time from before a stop would count the stop as elapsed.
         boolean recent = leftMs != UNKNOWN && atMs > stoppedAtMs && atMs >= reportedAtMs;
         // The manager repeats an auctioneer's report until the next heartbeat. Only its first arrival dates it.
-        boolean repeated = leftMs == reportedLeftMs || leftMs == listedLeftMs;
+        boolean repeated = leftMs == reportedLeftMs
+                || leftMs == listedLeftMs && reportingAuctioneer(info, view).isEmpty();
         if (recent && (stopped || !repeated)) {
             reportedLeftMs = leftMs;
             reportedAtMs = atMs;
@@ -87,6 +117,11 @@ public final class Countdown {
 
     /** Returns whether the auction's time is paused, as far as the view shows. */
     public static boolean standsStill(AuctionInfo info, ClusterView view) {
+        if (reportingAuctioneer(info, view)
+                .filter(node -> isServing(node) || AuctionReach.isVouchedFor(node, view.nodes()))
+                .isPresent()) {
+            return false;
+        }
         if (info.standsStill() || view.isStale() || AuctionReach.isOutOfReach(info, view)) {
             return true;
         }

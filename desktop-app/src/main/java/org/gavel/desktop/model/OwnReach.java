@@ -32,7 +32,7 @@ final class OwnReach {
     private static boolean isSilent(NodeReport report, long nowMs) {
         long ageMs = nowMs - report.heardMs();
         return report.power() == NodePower.ON
-                && ClusterModel.isOverdue(report.status(), ageMs)
+                && ClusterModel.isLate(report.status(), ageMs)
                 && Failure.of(report.lostWhy()) == Failure.SILENT
                 && report.status().faultsAfter(ageMs).stream()
                         .noneMatch(fault -> fault.kind().silences());

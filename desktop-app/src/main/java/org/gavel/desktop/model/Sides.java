@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodePower;
@@ -19,6 +20,9 @@ final class Sides {
     private long readOnlySinceMs = -1;
     private Map<String, List<NodeView>> sides = Map.of();
     private boolean lasting;
+    private List<List<Uid>> connected = List.of();
+    private long certainAtMs;
+    private long nowMs;
     private final MachineRiskBanner machineRisk = new MachineRiskBanner();
 
     List<Banner> banners(List<NodeView> all, List<GroupView> groups, Map<Uid, String> names, PowerView power, FeedFrame frame) {
@@ -48,6 +52,7 @@ final class Sides {
         sides = sides(living);
         disagreeSinceMs = sides.size() < 2 ? -1 : disagreeSinceMs < 0 ? now : disagreeSinceMs;
         lasting = disagreeSinceMs >= 0 && now - disagreeSinceMs >= LASTING_MS;
+        observeContacts(living, now);
         String told = frame.market().list() == null || frame.market().list().notice() == null || !frame.market().trouble().isEmpty() ? "" : frame.market().list().notice();
         String cut = lasting ? sentence(sides, names) : "";
         String details = told + (told.isEmpty() || cut.isEmpty() ? "" : "\n") + cut;
@@ -95,7 +100,20 @@ final class Sides {
 
     /** The sides as of the last banners; empty unless they have lasted. */
     List<List<Uid>> lasting() {
-        return lasting ? sides.values().stream().map(side -> side.stream().map(NodeView::uid).toList()).toList() : List.of();
+        return lasting && connected.size() == sides.size() && nowMs >= certainAtMs ? connected : List.of();
+    }
+
+    /** A node may name the other side's manager for a while, so the sides are read from whom the nodes hear. */
+    private void observeContacts(List<NodeView> living, long now) {
+        List<NodeView> heard = living.stream().filter(node -> AuctionReach.isHeard(node) && "member".equals(node.status().phase())).toList();
+        Contacts contacts = new Contacts(sides.size() < 2 ? List.of() : heard.stream().map(NodeView::status).toList(), ClusterModel.GRACE_MS);
+        Stream<List<NodeView>> groups = !contacts.areKnown() ? sides.values().stream()
+            : contacts.sides().stream().map(side -> heard.stream().filter(node -> side.contains(node.status().uid())).toList());
+        List<List<Uid>> latest = groups.map(side -> side.stream().map(NodeView::uid).toList()).toList();
+        // A node that follows a restarted manager is in contact with nobody for three heartbeats.
+        certainAtMs = latest.equals(connected) ? certainAtMs : now + (contacts.areKnown() ? 4 * ClusterModel.HEARTBEAT_MS : LASTING_MS);
+        connected = latest;
+        nowMs = now;
     }
 
     /** Members by the INM they name; those that name none are one side, the caretaker's. */
@@ -110,7 +128,7 @@ final class Sides {
     }
 
     private static String sentence(Map<String, List<NodeView>> sides, Map<Uid, String> names) {
-        StringBuilder text = new StringBuilder(sides.size() == 2 ? "Network partition with two sides: " : sides.size() + " sides: ");
+        StringBuilder text = new StringBuilder("The nodes name different managers: ");
         sides.forEach((inm, members) -> {
             String leader = inm.isEmpty() ? "without a manager, read-only" : "with manager " + names.getOrDefault(Uid.parseHex(inm), inm.substring(0, 4));
             text.append(text.charAt(text.length() - 2) == ':' ? "" : "; ").append(String.join(", ", members.stream().map(NodeView::name).toList()))

@@ -43,7 +43,10 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         return Optional.of(new Split(sides, unheard, (fault + " " + auctions(groups, view)).strip()));
     }
 
-    /** A node that is separated from nobody, such as a new one, stands with the largest side. */
+    /**
+     * A node that is separated from nobody, such as a new one, stands with the largest side that still reports the
+     * partition.
+     */
     private static List<List<NodeView>> groups(ClusterView view, Partition partition) {
         List<List<NodeView>> groups = new ArrayList<>();
         List<NodeView> neutral = new ArrayList<>();
@@ -60,9 +63,17 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
                 .filter(node -> !groups.isEmpty() && !node.health().isLiving() && !neutral.contains(node))
                 .forEach(node -> place(node, groups, other -> partition.separates(node.uid(), other.uid())));
         groups.sort(Comparator.comparingInt(group -> -group.size()));
-        groups.stream().findFirst().ifPresent(largest -> largest.addAll(neutral));
+        groups.stream()
+                .min(Comparator.comparing(group -> group.stream().noneMatch(Split::reportsPartition)))
+                .ifPresent(group -> group.addAll(neutral));
+        groups.sort(Comparator.comparingInt(group -> -group.size()));
         groups.forEach(group -> group.sort(Comparator.comparingInt(view.nodes()::indexOf)));
         return groups;
+    }
+
+    private static boolean reportsPartition(NodeView node) {
+        return node.status().faultsAfter(node.seenMsAgo()).stream()
+                .anyMatch(fault -> fault.kind().separates());
     }
 
     private static void place(NodeView node, List<List<NodeView>> groups, Predicate<NodeView> isApart) {

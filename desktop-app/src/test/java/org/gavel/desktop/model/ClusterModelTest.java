@@ -310,7 +310,7 @@ class ClusterModelTest {
             List.of(Statuses.uid(4), Statuses.uid(5)));
         Banner banner = view.banners().get(0);
         assertThat(banner.sentence()).startsWith("The network is split.");
-        assertThat(banner.details()).isEqualTo("Network partition with two sides: birch, cedar, amber, delta (with manager birch); ember, fjord (without a manager, read-only).");
+        assertThat(banner.details()).isEqualTo("The nodes name different managers: birch, cedar, amber, delta (with manager birch); ember, fjord (without a manager, read-only).");
         allSpeak();
         assertThat(view().sides()).isEmpty();
     }

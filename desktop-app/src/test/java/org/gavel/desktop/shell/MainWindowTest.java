@@ -128,8 +128,7 @@ class MainWindowTest {
         // The Cluster screen would hold the new claim back while it waits for the election's events.
         TestWindow.run(() -> window.window().open(ScreenId.PREFERENCES));
         feed.say(Statuses.with(Statuses.member(3, 6), "inm", Statuses.uid(3).toString(), List.of(), false));
-        TestWindow.await("a warning and both claims", () -> text("leader-agreement").equals("nodes disagree") && text(Ids.LEADER_BADGE).contains("birch")
-            && text(Ids.LEADER_BADGE).contains(Statuses.name(3)));
+        TestWindow.await("a warning and the main claim", () -> text("leader-agreement").equals("(5 of 6 agree)") && text(Ids.LEADER_BADGE).contains("birch"));
     }
 
     @Test

@@ -126,8 +126,13 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param promisedEpoch lower ones are refused
      * @param firstIndex    oldest entry kept; what is older is in the snapshot
      * @param holders       what each peer holds, leader only
+     * @param endsInMs the time left by an auctioneer's own clock, once it has opened its auction; otherwise null
      */
-    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders) { }
+    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs) {
+        /** Describes a log without a clock. */
+        public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders) {
+            this(promisedEpoch, firstIndex, leader, holders, null);
+        } }
 
     /** @param heldIndex -1 while unknown; {@code lag} in entries */
     public record Holder(String uid, boolean acceptor, boolean up, long heldIndex, long lag) { }

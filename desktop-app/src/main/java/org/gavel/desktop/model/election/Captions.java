@@ -119,7 +119,7 @@ final class Captions {
         return candidate.isNobody() ? "the empty token" : candidate.shortForm();
     }
 
-    private static String whyDiscarded(Hop hop, Uid rival) {
+    static String whyDiscarded(Hop hop, Uid rival) {
         if (hop.isOfDeadCandidate()) {
             return ", because its candidate has failed";
         } else if (hop.candidate().isNobody()) {
@@ -129,7 +129,9 @@ final class Captions {
                     ? ", because its own ID is higher"
                     : ", because it has seen " + rival.shortForm();
         }
-        return rival.equals(hop.candidate()) ? ", because it has sent it on before" : "";
+        return rival.equals(hop.candidate())
+                ? ", because it has sent it on before"
+                : ", because the election has moved on there";
     }
 
     Caption rounds(List<Uid> discarded, List<Uid> left) {
@@ -138,8 +140,8 @@ final class Captions {
             return new Caption(left.isEmpty() ? "The tokens are passed on" : rest, RULE);
         }
         String ended = discarded.size() == 1
-                ? discarded.get(0).shortForm() + " meets a higher ID and is discarded"
-                : discarded.size() + " tokens meet a higher ID and are discarded";
+                ? discarded.get(0).shortForm() + " is discarded"
+                : discarded.size() + " tokens are discarded";
         return new Caption(ended, left.isEmpty() ? RULE : rest + ". " + RULE);
     }
 

@@ -48,5 +48,5 @@ public record Step(
      * @param fate PASSED while it is on its way
      * @param place the node that it travels to, or where it ended
      */
-    public record TokenState(Uid candidate, Flight.Fate fate, Uid place) {}
+    public record TokenState(Uid candidate, Flight.Fate fate, Uid place, String why) {}
 }

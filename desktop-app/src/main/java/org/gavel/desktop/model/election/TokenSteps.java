@@ -90,7 +90,7 @@ final class TokenSteps {
                 .reduce((first, second) -> second)
                 .map(hop -> List.of(landing(hop, Span.WHOLE, nominee.shortForm() + " = " + nominee.shortForm())))
                 .orElse(List.of());
-        tokens.put(nominee, new TokenState(nominee, Fate.RETURNED, nominee));
+        tokens.put(nominee, new TokenState(nominee, Fate.RETURNED, nominee, ""));
         return flights;
     }
 
@@ -249,7 +249,14 @@ final class TokenSteps {
 
     private void note(Hop hop, Fate fate) {
         if (!hop.candidate().isNobody()) {
-            tokens.put(hop.candidate(), new TokenState(hop.candidate(), fate, hop.to()));
+            boolean isException = fate == Fate.DISCARDED && hop.candidate().compareTo(hop.to()) >= 0;
+            tokens.put(
+                    hop.candidate(),
+                    new TokenState(
+                            hop.candidate(),
+                            fate,
+                            hop.to(),
+                            isException ? Captions.whyDiscarded(hop, rival(hop)) : ""));
         }
     }
 

@@ -64,6 +64,9 @@ final class BoardRows {
     }
 
     private static State state(AuctionInfo info, boolean over, ClusterView view) {
+        if (!over && info.status() != AuctionStatus.CLOSED && Countdown.isRunning(info, view)) {
+            return State.RUNNING;
+        }
         if (over || info.standsStill()) {
             return over ? State.FINISHED : State.NO_QUORUM;
         }
@@ -130,7 +133,7 @@ final class BoardRows {
                 && (!info.isReported()
                         || book.heardMs() > reportedAtMs && (book.isCurrent() || book.leftMs() < info.endsInMs()));
         return newer
-                ? clock.update(info, book.leftMs(), book.heardMs(), view)
+                ? clock.updateFromEvent(info, book.leftMs(), book.heardMs(), view)
                 : clock.update(info, info.isReported() ? info.endsInMs() : -1, reportedAtMs, view);
     }
 

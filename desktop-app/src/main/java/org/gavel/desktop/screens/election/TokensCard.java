@@ -65,9 +65,14 @@ final class TokensCard {
     }
 
     private static HBox row(TokensModel.Row token) {
-        VBox words = new VBox(Labels.of(token.from(), "small"), Labels.of(token.place(), "caption"));
+        Label place = Labels.of(token.place(), "caption");
+        place.setWrapText(true);
+        place.setMinHeight(Region.USE_PREF_SIZE);
+        VBox words = new VBox(Labels.of(token.from(), "small"), place);
         HBox.setHgrow(words, Priority.ALWAYS);
-        HBox row = new HBox(Labels.of(token.id(), "token-pill", "strong", "small"), words);
+        Label id = Labels.of(token.id(), "token-pill", "strong", "small");
+        id.setMinWidth(Region.USE_PREF_SIZE);
+        HBox row = new HBox(id, words);
         if (token.fate() != Flight.Fate.PASSED) {
             row.getChildren().add(new FontIcon(token.fate() == Flight.Fate.DISCARDED ? Feather.SLASH : Feather.CHECK));
         }

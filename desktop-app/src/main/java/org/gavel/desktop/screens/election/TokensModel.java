@@ -30,7 +30,7 @@ record TokensModel(List<Row> rows, String note, String rule) {
                 .map(token -> new Row(
                         token.candidate().shortForm(),
                         "From " + view.nameOf(token.candidate()),
-                        place(token, step.stage()) + view.nameOf(token.place()),
+                        place(token, step.stage()) + view.nameOf(token.place()) + token.why(),
                         token.fate()))
                 .toList();
         int more = tokens.size() - rows.size();

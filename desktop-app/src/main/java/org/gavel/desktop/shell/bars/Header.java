@@ -3,13 +3,13 @@ package org.gavel.desktop.shell.bars;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LeaderView;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
@@ -152,22 +152,28 @@ public record Header(
         };
     }
 
-    private static Manager manager(ClusterView view) {
+    /** Describes the manager that the nodes name. */
+    public static Manager manager(ClusterView view) {
         List<LeaderView.Claim> claims = view.leaders().claims();
         if (claims.stream().allMatch(claim -> claim.inm().isNobody())) {
-            return new Manager(Agreement.NONE, "No manager", "");
+            return view.isCutOff()
+                    ? new Manager(Agreement.STALE, "Manager unknown", "")
+                    : new Manager(Agreement.NONE, "No manager", "");
         }
-        if (view.leaders().agreed()) {
-            String text = "Manager: " + claims.get(0).name();
-            return view.isStale()
-                    ? new Manager(Agreement.STALE, text, "(last known)")
-                    : new Manager(Agreement.AGREED, text, "(all agree)");
+        List<LeaderView.Claim> named =
+                claims.stream().filter(claim -> !claim.inm().isNobody()).toList();
+        LeaderView.Claim first = named.get(0);
+        String text = "Manager: " + first.name();
+        if (view.isStale() || view.isCutOff()) {
+            return new Manager(Agreement.STALE, text, "(last known)");
+        } else if (view.node(first.inm())
+                .filter(node -> !node.health().isLiving() || node.health() == NodeHealth.LATE)
+                .isPresent()) {
+            return new Manager(Agreement.STALE, text, "(not responding)");
         }
-        String text = claims.stream()
-                .map(claim -> claim.name() + " (" + claim.by() + ")")
-                .collect(Collectors.joining(", ", "Manager: ", ""));
-        return view.isStale()
-                ? new Manager(Agreement.STALE, text, "(last known)")
-                : new Manager(Agreement.DISPUTED, text, "nodes disagree");
+        int all = claims.stream().mapToInt(LeaderView.Claim::by).sum();
+        return view.leaders().agreed()
+                ? new Manager(Agreement.AGREED, text, "(all agree)")
+                : new Manager(Agreement.DISPUTED, text, "(" + first.by() + " of " + all + " agree)");
     }
 }

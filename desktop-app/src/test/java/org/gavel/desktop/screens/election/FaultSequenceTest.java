@@ -6,16 +6,20 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.Split;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.screens.auctions.BidPanelChecks;
 import org.gavel.desktop.shell.Pump;
+import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -23,6 +27,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +42,7 @@ class FaultSequenceTest {
     private static final String AUCTION = "lamp-1";
     private static final int FAULTS = 5;
     private static final int LAB_FAULTS = 4;
+    private static final int LAB_NODES = 12;
 
     private final List<String> history = new ArrayList<>();
     private long clockMs;
@@ -46,6 +52,7 @@ class FaultSequenceTest {
     private SimulationTruth truth;
     private FrameChecks frames;
     private ElectionChecks elections;
+    private StatementChecks statements;
     private Set<Uid> cutOff = Set.of();
     /** This and the panel are null in a sequence without a lab. */
     private LabFaults lab;
@@ -56,7 +63,7 @@ class FaultSequenceTest {
     static LongStream seeds() {
         return Boolean.getBoolean("gavel.full")
                 ? LongStream.range(0, 200)
-                : LongStream.of(5, 13, 16, 17, 22, 37, 69, 96, 99, 126, 164, 179, 186, 188, 213);
+                : LongStream.of(5, 13, 16, 17, 22, 37, 69, 96, 99, 117, 119, 126, 164, 179, 186, 188, 213);
     }
 
     @ParameterizedTest
@@ -76,7 +83,7 @@ class FaultSequenceTest {
 
     /** Seed 104 hides an election from the app, and in 123 the auctioneer also becomes the manager. */
     static LongStream labSeeds() {
-        return Boolean.getBoolean("gavel.full") ? LongStream.range(100, 140) : LongStream.of(104, 123);
+        return Boolean.getBoolean("gavel.full") ? LongStream.range(100, 140) : LongStream.of(104, 113, 122, 123);
     }
 
     @ParameterizedTest
@@ -115,10 +122,83 @@ class FaultSequenceTest {
         assertThat(watched.view().banners())
                 .noneMatch(banner -> banner.sentence().contains("Your bid is safe"));
 
+        assertThat(Header.manager(watched.view()).text()).isNotEqualTo("No manager");
+
         lab.heal();
-        run(8_000);
+        for (long ms = 0; ms < 8_000; ms += Pump.PERIOD_MS) {
+            assertThat(watched.view().isCutOff()
+                            || watched.view().alive() == world.nodes().size())
+                    .as("no running node is called dead %d ms after the app's return", ms)
+                    .isTrue();
+            run(Pump.PERIOD_MS);
+        }
+        assertThat(watched.view().isCutOff()).isFalse();
 
         assertThat(panel.panel().status()).startsWith("Outbid. noa bid");
+    }
+
+    /** The manager answers the other nodes, so that nobody replaces it, but nothing of it reaches the app. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldTakeTheClockFromTheAuctioneerWhileTheManagerIsStalled(long seed) {
+        startLab(seed, new Random(seed), LAB_NODES);
+        SimulatedNode manager = world.manager();
+        lab.hideFromTheApp(manager);
+        long leftMs = panel.panel().clock().leftMs();
+
+        world.active(AUCTION).powerOff();
+        record(watched.view());
+        run(40_000);
+
+        assertThat(world.manager()).isSameAs(manager);
+        assertThat(panel.panel().clock().stopped()).isFalse();
+        assertThat(leftMs - panel.panel().clock().leftMs()).isBetween(25_000L, 40_000L);
+        assertThat(Header.manager(watched.view()).note()).isEqualTo("(not responding)");
+    }
+
+    @Test
+    void shouldNotStopTheClockOfAnAuctioneerThatOnlyTheAppDoesNotHear() {
+        startLab(1, new Random(1), LAB_NODES);
+
+        lab.hideFromTheApp(world.active(AUCTION));
+        run(30_000);
+
+        assertThat(panel.panel().clock().stopped()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCountTheSidesOfAPartitionAndGiveItsDirection(boolean oneWay) {
+        startLab(1, new Random(1), LAB_NODES);
+        lab.cutOff(world.manager().machine(), oneWay);
+        record(watched.view());
+
+        for (int second = 0; second < 30; second++) {
+            run(1_000);
+            assertThat(split().sides()).extracting(side -> side.nodes().size()).containsExactly(8, 4);
+        }
+
+        assertThat(split().unheard())
+                .isEqualTo(Optional.of(split().sides().get(1)).filter(side -> oneWay));
+        assertThat(split().headline())
+                .contains(oneWay ? " cannot send to " : " is cut off from ")
+                .endsWith("The auction continues on the larger side.");
+        assertThat(split().sides())
+                .extracting(Split.Side::ability)
+                .containsExactly("A majority: takes bids and starts auctions", "No majority: read-only");
+    }
+
+    @Test
+    void shouldSayWhyTheHighestTokenIsDiscarded() {
+        shouldShowOnlyWhatWasTrue(109);
+
+        assertThat(statements.hasExplainedTheHighestToken())
+                .as("this seed discards the highest token")
+                .isTrue();
+    }
+
+    private Split split() {
+        return Split.of(watched.view(), Partition.NONE).orElseThrow();
     }
 
     private void finish(long ms) {
@@ -167,6 +247,7 @@ class FaultSequenceTest {
         truth = new SimulationTruth(world);
         frames = new FrameChecks(truth, player, this::fail);
         elections = new ElectionChecks(truth, player, this::fail);
+        statements = new StatementChecks(truth, player, this::fail);
     }
 
     private void start(long seed, int nodes) {
@@ -176,8 +257,12 @@ class FaultSequenceTest {
     }
 
     private void startLab(long seed, Random random) {
+        startLab(seed, random, 6 + random.nextInt(2));
+    }
+
+    private void startLab(long seed, Random random, int nodes) {
         watch(new WatchedWorld(seed, LabFaults.OF_THE_APP));
-        for (int i = 0, nodes = 6 + random.nextInt(2); i < nodes; i++) {
+        for (int i = 0; i < nodes; i++) {
             world.startNode(new Uid(random.nextLong() | 1), LabFaults.MACHINES.get(i % LabFaults.MACHINES.size()));
         }
         SimulatedClient rival = world.newClient("noa");
@@ -277,6 +362,7 @@ class FaultSequenceTest {
         ClusterView shown = player.present(live);
         frames.check(shown);
         elections.check(shown, live);
+        statements.check(shown, live);
     }
 
     private void fail(String complaint) {

@@ -104,6 +104,16 @@ final class LabFaults {
         }
     }
 
+    /** Cuts a machine off from the others, or only drops what it sends. */
+    void cutOff(String machine, boolean oneWay) {
+        List<Uid> side = uids(node -> node.machine().equals(machine));
+        List<Uid> others = uids(node -> !side.contains(node.uid()));
+        inject(
+                "cut off",
+                new NetworkFault(Set.copyOf(side), !oneWay, Set.of()),
+                oneWay ? FaultPlans.oneWay(side, others, FOR_MS) : FaultPlans.partition(List.of(side, others), FOR_MS));
+    }
+
     private void inject(String what, NetworkFault next, Map<Uid, InjectedFault> plan) {
         begin(what + " " + names(List.copyOf(next.side())), next, () -> world.livingNodes().stream()
                 .filter(node -> plan.containsKey(node.uid()))
@@ -119,6 +129,14 @@ final class LabFaults {
                 () -> world.partition(
                         Stream.concat(app.stream(), hosts(local)).toList(),
                         Stream.concat(Stream.of(rival), hosts(local.negate())).toList()));
+    }
+
+    /** Cuts only the links between one node and the app. */
+    void hideFromTheApp(SimulatedNode node) {
+        begin(
+                "hide " + node.name(),
+                new NetworkFault(Set.of(), false, Set.of(node.uid())),
+                () -> world.partition(app, List.of(node.host())));
     }
 
     private void begin(String what, NetworkFault next, Runnable action) {

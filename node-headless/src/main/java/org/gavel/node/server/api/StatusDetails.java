@@ -28,13 +28,13 @@ final class StatusDetails {
         }
         List<NodeStatus.Doubt> doubts = context.health().suspects().entrySet().stream().map(s -> new NodeStatus.Doubt(s.getKey().uid().toString(), s.getValue().sentence())).toList();
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
-            current.ring() == null ? null : log(current.ring().group().status()), auction == null ? null : log(auction.group().status()),
+            current.ring() == null ? null : log(current.ring().group().status(), null), auction == null ? null : log(auction),
             participants(auction), doubts,
             faults.control().isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults(), faults.control().hostName(), others.isEmpty() ? null : others);
     }
 
     static NodeStatus.OtherAuction other(AuctionGroup auction, String role, NodeStatus.LogStatus log) {
-        return new NodeStatus.OtherAuction(auction.auctionId(), role, log, log(auction.group().status()), election(auction.number(), auction.electionStatus()), participants(auction));
+        return new NodeStatus.OtherAuction(auction.auctionId(), role, log, log(auction), election(auction.number(), auction.electionStatus()), participants(auction));
     }
 
     private static int participants(AuctionGroup auction) {
@@ -52,10 +52,14 @@ final class StatusDetails {
             successor == null ? 0 : context.links().roundTripMicros(successor));
     }
 
-    private static NodeStatus.LogReport log(GroupStatus s) {
+    private static NodeStatus.LogReport log(AuctionGroup auction) {
+        return log(auction.group().status(), auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null);
+    }
+
+    private static NodeStatus.LogReport log(GroupStatus s, Long endsInMs) {
         List<NodeStatus.Holder> holders = s.holders().stream()
             .map(h -> new NodeStatus.Holder(h.node().uid().toString(), h.acceptor(), h.up(), h.heldIndex(), h.lag())).toList();
-        return new NodeStatus.LogReport(s.promisedEpoch(), s.firstIndex(), orEmpty(s.leader()), holders);
+        return new NodeStatus.LogReport(s.promisedEpoch(), s.firstIndex(), orEmpty(s.leader()), holders, endsInMs);
     }
 
     private static String orEmpty(Uid uid) {

@@ -607,4 +607,10 @@ public final class Auctioneer {
                             reportedVoters));
         }
     }
+
+    /** Returns the time left, or null while the auction has no closing time. */
+    public Long endsInMs() {
+        long endsAtMs = state().standing().endsAtMs();
+        return endsAtMs <= 0 ? null : Math.max(0, endsAtMs - clock.nowMs());
+    }
 }
