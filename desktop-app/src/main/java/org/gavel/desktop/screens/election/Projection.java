@@ -204,6 +204,12 @@ final class Projection {
             health = NodeHealth.DEAD;
         } else if (script.cause() == Cause.SILENT && isBeforeTokens() && !caughtUp) {
             health = stage == Stage.CRASH ? NodeHealth.LATE : NodeHealth.SUSPECTED;
+        } else if (script.cause() == Cause.UNKNOWN
+                && isBeforeTokens()
+                && restarted
+                && node.role() != leaderRole()
+                && health.isLiving()) {
+            health = NodeHealth.LATE;
         }
         if (health.isLiving() && !isBeforeTokens() && isCutOff(node)) {
             health = NodeHealth.SUSPECTED;

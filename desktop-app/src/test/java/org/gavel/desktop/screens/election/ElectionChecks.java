@@ -13,6 +13,7 @@ import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.screens.election.SimulationTruth.Term;
+import org.gavel.desktop.shell.Pump;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
@@ -162,7 +163,8 @@ final class ElectionChecks {
                     !then.has(node, Role.FOLLOWER) || !then.cutOff().isEmpty();
                 case NO_CANDIDATE -> false;
             };
-            if (!truth.ever(term.atMs() - FrameChecks.VERDICT_MS, term.atMs(), supports)) {
+            // A role that began just before the term is first recorded with the next frame.
+            if (!truth.ever(term.atMs() - FrameChecks.VERDICT_MS, term.atMs() + Pump.PERIOD_MS, supports)) {
                 complain.accept(node.shortForm() + " is wrongly said to have lost as " + reason + " in " + term);
             }
         });
