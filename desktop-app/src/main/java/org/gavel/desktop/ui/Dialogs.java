@@ -46,10 +46,14 @@ public final class Dialogs {
         return form.overlay();
     }
 
-    /** Asks with controls of the caller's below the question. Enter agrees only while the button has the focus, and that button is returned. */
+    /** Asks with controls of the caller's below the question. Enter agrees in a form with a number, and otherwise only on the button, which is returned. */
     public static Button ask(Desk desk, Question question, Node controls, Runnable go) {
         Form form = Form.of(question, new VBox(12, Labels.wrapping(question.words()), controls), go);
-        form.yes().getStyleClass().add("accent");
+        if (controls.lookup(".number-field") == null) {
+            form.yes().getStyleClass().add("accent");
+        } else {
+            form.overlay().setDefault(form.yes());
+        }
         desk.overlays().show(form.overlay());
         return form.yes();
     }

@@ -1,5 +1,6 @@
 package org.gavel.desktop.ui;
 
+import javafx.application.Platform;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.Spinner;
@@ -17,6 +18,7 @@ public final class NumberField extends HBox {
     /** Creates the line, with words before and after the number. */
     public NumberField(String id, String before, int usual, int max, String after) {
         super(8);
+        getStyleClass().add("number-field");
         this.usual = usual;
         this.max = max;
         spinner = new Spinner<>(1, max, usual);
@@ -27,6 +29,12 @@ public final class NumberField extends HBox {
         spinner.getEditor()
                 .setTextFormatter(new TextFormatter<>(
                         change -> change.getControlNewText().matches("[0-9]{0,5}") ? change : null));
+        // Typing replaces the number. The editor moves its caret when it gets the focus, so this comes afterwards.
+        spinner.focusedProperty().addListener((property, was, focused) -> {
+            if (focused) {
+                Platform.runLater(spinner.getEditor()::selectAll);
+            }
+        });
         setAlignment(Pos.CENTER_LEFT);
         Label first = Labels.of(before);
         // The numbers of a form line up.

@@ -99,11 +99,11 @@ class MainWindowTest {
         }
         feed.market(new Market(new AuctionList(List.of(), List.of(), "read-only: 2 of 6 members reachable"), null, feed.nowMs(), ""));
         TestWindow.await("a bidder's words", () -> robot.lookup("2 of 6 nodes are responding. No auction can be started until more are back.").tryQuery().isPresent());
-        TestWindow.await("more is offered", () -> robot.lookup("#" + Ids.BANNER_DETAILS).match(Node::isVisible).tryQuery().isPresent());
-        Node details = robot.lookup("read-only: 2 of 6 members reachable").query();
-        assertThat(details.isVisible()).isFalse();
-        robot.clickOn("#" + Ids.BANNER_DETAILS);
-        TestWindow.await("the protocol's", details::isVisible);
+        TestWindow.await("more is offered", () -> robot.lookup("#" + ClusterIds.NEWS_DETAILS).match(Node::isVisible).tryQuery().isPresent());
+        String details = "read-only: 2 of 6 members reachable";
+        assertThat(robot.lookup(details).tryQuery()).isEmpty();
+        robot.clickOn("#" + ClusterIds.NEWS_DETAILS);
+        TestWindow.await("the protocol's", () -> robot.lookup(details).tryQuery().isPresent());
     }
 
     @Test

@@ -10,14 +10,13 @@ public final class ClusterIds {
     public static final String HIDE_GUIDE = "hide-guide";
     public static final String SHOW_GUIDE = "show-guide";
     public static final String SIDE = "cluster-side";
-    public static final String AUCTION_CHOOSER = "auction-chooser";
-    public static final String RING_SCOPE = "ring-scope";
+    public static final String FOCUS = "focus-tabs";
     public static final String WHY_NO_START = "why-no-start";
     public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";
     public static final String CLOSE_INSPECTOR = "close-inspector";
     public static final String FAULTS = "faults";
-    public static final String FAULT_LINES = "fault-lines";
+    public static final String NEWS = "news"; public static final String NEWS_DETAILS = "news-details";
     public static final String HEAL_ALL = "heal-all";
     public static final String CHECKING = "checking";
     public static final String CHECK_REPORT = "check-report";

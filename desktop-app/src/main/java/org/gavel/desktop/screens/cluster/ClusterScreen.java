@@ -24,7 +24,7 @@ import org.gavel.protocol.identity.Uid;
 
 /**
  * The Cluster screen. A slot of fixed height is above the ring, and the side panel is beside it. The slot shows a power
- * cut, or else an election, or else the guide.
+ * cut, an election, the news or the guide.
  */
 public final class ClusterScreen implements Screen {
     private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
@@ -37,6 +37,8 @@ public final class ClusterScreen implements Screen {
     private static final double WIDTH_MIN_EM = 65;
 
     private static final double WINDOW_HEIGHT_MIN_EM = 48;
+/** The app learns of a fault within this time. */
+private static final long FAULT_NOTICED_MS = 3_000;
 
     private final BidPanel bids;
     private Desk desk;
@@ -45,7 +47,7 @@ public final class ClusterScreen implements Screen {
     private PowerPanel power;
     private Guide guide;
     private CheckDialog check;
-    private RestingCard resting;
+    private NewsCard news; private News.Urgency urgency = News.Urgency.CALM;
     private RingCard ringCard;
     private RingPane ring;
     private SidePanel side;
@@ -83,11 +85,11 @@ public final class ClusterScreen implements Screen {
         election = ElectionPanel.forCluster(desk);
         power = new PowerPanel(desk);
         guide = new Guide(desk, bids, actions);
-        resting = new RestingCard(desk, this::openGuide);
+        news = new NewsCard(desk, actions, this::openGuide);
         check = new CheckDialog(desk);
         ringCard = new RingCard(desk, actions, power, desk.selectedNode()::set, () -> check.open(bids.auctionId()));
         ring = ringCard.ring();
-        side = new SidePanel(desk, bids, election, actions, root, () -> ringCard.zoom(true));
+        side = new SidePanel(desk, bids, election, actions, root);
         empty = new EmptyState(desk, actions);
         main.getChildren().add(ringCard.node());
         content.getChildren().add(side);
@@ -134,7 +136,7 @@ public final class ClusterScreen implements Screen {
         if (tick.reset()) {
             election.reset();
             guide.reset();
-            ringCard.zoom(false);
+            ringCard.reset();
         }
         power.onTick(tick);
         check.onTick(tick);
@@ -173,11 +175,18 @@ public final class ClusterScreen implements Screen {
         }
         slot.show(slotCard(), root);
         ringCard.show(presented, bids.auctionId());
-        side.show(presented);
+        side.show(presented, ringCard.chosen());
     }
 
     private Node slotCard() {
-        guideInFront &= guide.isWanted()
+        News.Urgency before = urgency;
+urgency = news.show(election.summary(), guide.isPossible());
+boolean fault = urgency == News.Urgency.FAULT;
+if (fault && before != urgency) {
+// An earlier result would read as the consequence of this fault.
+election.dismissResultBefore(desk.view().get().nowMs() - FAULT_NOTICED_MS);
+}
+guideInFront &= guide.isWanted() && !fault
                 && !election.isPresenting()
                 && !presented.power().isCut();
         if (guideInFront) {
@@ -186,14 +195,8 @@ public final class ClusterScreen implements Screen {
         if (power.isWanted()) {
             return power.card();
         }
-        if (election.wantsSlot()) {
-            return election.slot();
-        }
-        if (guide.isWanted()) {
-            return guide.node();
-        }
-        resting.show(presented, guide.isPossible());
-        return resting.node();
+        if (election.wantsSlot() && (election.isPresenting() || !fault)) { return election.slot(); }
+return guide.isWanted() && urgency == News.Urgency.CALM ? guide.node() : news;
     }
 
     @Override
@@ -221,7 +224,7 @@ public final class ClusterScreen implements Screen {
     private void onSelected(Uid uid) {
         ring.select(uid);
         side.preferInspector();
-        side.show(presented);
+        side.show(presented, ringCard.chosen());
     }
 
     private void openGuide() {
@@ -259,7 +262,7 @@ public final class ClusterScreen implements Screen {
             case ENTER -> when(onFigure, this::enterInspector);
             case ESCAPE ->
                 when(!selected.isNobody(), side::closeInspector)
-                        || when(ring.showsAuctionOnly(), () -> ringCard.zoom(false));
+                        ;
             case B -> when(takesBids(), bids::focusAmount);
             case G -> when(guide.isPossible(), this::openGuide);
             default -> false;
@@ -282,7 +285,7 @@ public final class ClusterScreen implements Screen {
 
     private void enterInspector() {
         side.preferInspector();
-        side.show(presented);
+        side.show(presented, ringCard.chosen());
         side.focusInspector();
     }
 }

@@ -1,55 +1,63 @@
 package org.gavel.desktop.screens.cluster;
 
 import java.util.List;
+import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.desktop.screens.ring.MachineTag;
-import org.gavel.desktop.screens.ring.NodeWords;
+import org.gavel.desktop.model.NodeHealth;
+import org.gavel.desktop.model.Partition;
+import org.gavel.desktop.model.Split;
+import org.gavel.desktop.screens.ring.Focus;
+import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.identity.Uid;
 
 /** Lists the machines with their nodes. It is hidden while there is only one machine. */
 final class MachinesCard extends VBox {
-    private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
+    private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent"); private static final String RESPONDING = "Responding";
 
-    private record Guest(String name, Kind kind) {}
+    private record Guest(String name, Kind kind, boolean elsewhere) {}
 
-    private record Row(MachineTag.Content tag, String address, String state, List<Guest> nodes) {}
+    private record Row(String tag, String address, String state, List<Guest> nodes) {}
 
-    private final Label count = Labels.of("", "small", "subtle");
+    
     private final VBox rows = new VBox();
     private List<Row> shown = List.of();
 
     MachinesCard() {
         setId(ClusterIds.MACHINES);
         getStyleClass().addAll("card", "flush");
-        HBox head = new HBox(Labels.of("Machines", "title"), gap(), count);
+        HBox head = new HBox(Labels.of("Machines", "title"));
         head.getStyleClass().add("side-head");
         ScrollPane scroll = new ScrollPane(rows);
         scroll.getStyleClass().add("side-scroll");
-        scroll.setFitToWidth(true);
+        rows.getStyleClass().add("machine-rows"); scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setMinHeight(0);
         getChildren().addAll(head, scroll);
     }
 
-    void show(ClusterView view) {
+    void show(ClusterView presented, String auctionInFocus) {
+Optional<Split> split = Split.of(presented, Partition.NONE);
+ClusterView view = split.isPresent() ? RingPane.asHeard(presented) : presented;
+Focus focus = Focus.of(view, auctionInFocus);
+List<Uid> cutOff = split.stream().flatMap(each -> each.sides().stream()).filter(side -> !side.majority()).flatMap(side -> side.nodes().stream()).toList();
         List<MachineView> machines = MachineView.several(view);
         Visibility.show(!machines.isEmpty(), this);
-        List<Row> now = machines.stream().map(machine -> row(machine, view)).toList();
-        count.setText(
-                machines.stream().filter(MachineView::isResponding).count() + " of " + machines.size() + " responding");
+        List<Row> now = machines.stream().map(machine -> row(machine, focus, cutOff)).toList();
+        
         rows.getChildren().remove(Math.min(now.size(), shown.size()), shown.size());
         for (int i = 0; i < now.size(); i++) {
             if (i >= shown.size()) {
@@ -61,42 +69,34 @@ final class MachinesCard extends VBox {
         shown = now;
     }
 
-    private static Row row(MachineView machine, ClusterView view) {
-        // A machine that was off before the app connected has been silent for an unknown time.
-        String silence = machine.silentMs() == 0 ? "" : " for " + NodeWords.roughTime(machine.silentMs());
-        return new Row(
-                MachineTag.Content.of(machine),
-                machine.address(),
-                machine.isResponding() ? "Responding" : "Not responding" + silence,
-                machine.nodes().stream()
-                        .map(node -> new Guest(node.name(), Kind.of(node, view)))
-                        .toList());
-    }
+private static Row row(MachineView machine, Focus focus, List<Uid> cutOff) {
+return new Row(machine.tag(), machine.address(), state(machine, cutOff), machine.nodes().stream().map(node -> new Guest(node.name(), Kind.of(node, focus.view()), focus.isElsewhere(node))).toList());
+}
+
+private static String state(MachineView machine, List<Uid> cutOff) {
+if (!machine.isResponding()) { return "Not responding"; }
+long apart = machine.nodes().stream().filter(node -> cutOff.contains(node.uid())).count();
+if (apart > 0) { return apart == machine.nodes().size() ? "Cut off" : apart + " cut off"; }
+long silent = machine.nodes().stream().filter(node -> node.health() != NodeHealth.ALIVE).count();
+return silent == 0 ? RESPONDING : silent + " silent";
+}
+
 
     private static Node draw(Row row) {
-        HBox head = new HBox(
-                new MachineTag(row.tag()),
-                Labels.of(row.address(), "caption"),
-                gap(),
-                Labels.untruncated(row.state(), "caption", "machine-state"));
-        head.getStyleClass().add("machine-head");
+        Label tag = Labels.untruncated(row.tag(), "machine-name"); tag.setTooltip(new Tooltip(row.address()));
         FlowPane nodes = new FlowPane();
         nodes.getStyleClass().add("machine-nodes");
         for (Guest guest : row.nodes()) {
-            Label name = Labels.of(guest.name(), "small");
-            name.setGraphic(new RoleMark(guest.kind()));
-            name.setAccessibleText(guest.name() + ", " + guest.kind().word());
-            nodes.getChildren().add(name);
+            RoleMark mark = new RoleMark(guest.kind());
+if (guest.elsewhere()) { mark.getStyleClass().add("outlined"); }
+mark.setAccessibleText(guest.name() + ", " + guest.kind().word());
+nodes.getChildren().add(mark);
         }
-        VBox box = new VBox(head, nodes);
+        HBox.setHgrow(nodes, Priority.ALWAYS); HBox box = new HBox(tag, nodes, Labels.untruncated(row.state(), "caption", "machine-state"));
         box.getStyleClass().add("machine-row");
-        box.pseudoClassStateChanged(SILENT, !row.tag().responding());
+        box.pseudoClassStateChanged(SILENT, !RESPONDING.equals(row.state()));
         return box;
     }
 
-    private static Region gap() {
-        Region gap = new Region();
-        HBox.setHgrow(gap, Priority.ALWAYS);
-        return gap;
-    }
+
 }

@@ -5,16 +5,17 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.StackPane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.power.PowerPanel;
@@ -26,21 +27,19 @@ import org.gavel.desktop.ui.NotesMenu;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
-import org.kordamp.ikonli.feather.Feather;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The card around the ring, with its buttons, its context menu and the legend. */
 final class RingCard {
-    /** The buttons lose their words step by step, so that they neither overlap nor push the ring down. */
+    /** The buttons lose their words step by step, to leave room for the tabs. */
     private static final PseudoClass FULL = PseudoClass.getPseudoClass("full");
 
     private static final PseudoClass TIGHT = PseudoClass.getPseudoClass("tight");
     private static final PseudoClass TINY = PseudoClass.getPseudoClass("tiny");
-    private static final PseudoClass AUCTION_ONLY = PseudoClass.getPseudoClass("auction-only");
+    
     /** These are widths of the card, in font sizes of its buttons. */
     private static final double RESTART_FITS_FROM_EM = 82;
 
-    private static final double TIGHT_BELOW_EM = 54;
+    private static final double TIGHT_BELOW_EM = 68;
     private static final double TINY_BELOW_EM = 44;
     /** A lower card gives all its room to the ring. */
     private static final double LEGEND_FROM_PX = 345;
@@ -53,32 +52,17 @@ final class RingCard {
     private final VBox root;
     private final Tooltip addTip = new Tooltip();
     private final FaultMenu faultMenu;
-    /** The side panel lists the faults. This list is for an audience, which does not see that panel. */
-    private final FaultList faults = new FaultList();
-
-    private final FontIcon scopeIcon = new FontIcon(Feather.ZOOM_IN);
-    private final Tooltip scopeTip = new Tooltip();
+    private final FocusTabs tabs = new FocusTabs(this::choose);
     private ContextMenu menu;
-    /** Whether the user has asked for the ring of the chosen auction. */
-    private boolean zoomed;
-
-    @FXML
-    private VBox corner;
-
-    @FXML
-    private Label title;
-
-    @FXML
-    private Button scope;
+    private boolean managerChosen; private String besideRing = "";
 
     @FXML
     private Label addWhyNot;
 
-    @FXML
-    private StackPane stage;
+    
 
     @FXML
-    private HBox left;
+    private HBox tools;
 
     @FXML
     private HBox right;
@@ -87,7 +71,7 @@ final class RingCard {
     private MenuButton export;
 
     @FXML
-    private ToggleButton logs;
+    private CheckMenuItem logs;
 
     @FXML
     private HBox addArea;
@@ -105,15 +89,12 @@ final class RingCard {
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
         faultMenu = new FaultMenu(desk, actions, checkAuction);
         right.getChildren().add(0, faultMenu);
-        ring.keepClear(left, right);
+        tools.getChildren().add(0, tabs);
         ring.showMachines();
-        stage.getChildren().add(0, ring);
+        VBox.setVgrow(ring, Priority.ALWAYS);
         legend = new RingLegend(ring);
-        root.getChildren().add(legend);
-        corner.getChildren().add(faults);
-        scope.setGraphic(scopeIcon);
-        scope.setTooltip(scopeTip);
-        scope.setOnAction(event -> zoom(!zoomed));
+        root.getChildren().addAll(ring, legend);
+        
         root.heightProperty().addListener(change -> fitLegend());
         root.widthProperty().addListener(change -> fitTools());
         desk.preferences().addListener(change -> fitLegend());
@@ -123,7 +104,7 @@ final class RingCard {
         // A disabled button shows no tooltip, so the tooltip belongs to the box around it.
         Tooltip.install(addArea, addTip);
         addWhyNot.setOnMouseClicked(event -> desk.notify(Notice.of("No node can be added here", addTip.getText())));
-        right.getChildren().add(power.buttons());
+        right.getChildren().add(2, power.buttons());
     }
 
     private void fitLegend() {
@@ -139,15 +120,21 @@ final class RingCard {
         return ring;
     }
 
-    /** From the next tick on, shows the ring of the chosen auction alone, or all nodes again. */
-    void zoom(boolean wanted) {
-        zoomed = wanted;
-    }
+/** Returns the auction that the user has put in focus, or an empty string for the manager's group. */
+String chosen() { return managerChosen ? "" : besideRing; }
+
+void reset() { managerChosen = false; }
+
+private void choose(String auctionId) {
+managerChosen = auctionId.isEmpty();
+if (!managerChosen) { desk.selectedAuction().set(auctionId); }
+}
+
 
     /**
      * Draws the cluster.
      *
-     * @param auctionId the auction whose nodes are highlighted, or an empty string
+     * @param auctionId the auction beside the ring, or an empty string
      */
     void show(ClusterView presented, String auctionId) {
         String whyNot = desk.feed().nodes().whyNoStart().orElse("");
@@ -158,36 +145,23 @@ final class RingCard {
         // The first sentence is the reason, and the remedy follows on a click.
         addWhyNot.setText(whyNot.split("\\. ", 2)[0]);
         Visibility.show(!whyNot.isEmpty(), addWhyNot);
-        // Faults are shown as they are now, even while an election is played in slow motion.
-        InjectedFaults injected = InjectedFaults.of(desk.view().get());
-        faults.show(injected.lines());
-        ring.showPartition(injected.partition());
-        boolean hasAuction = presented.group(auctionId).isPresent();
-        zoomed &= hasAuction;
-        ring.showAuctionOnly(zoomed);
-        ring.show(presented, auctionId, desk.board().get());
-        showScope(hasAuction, presented.nodes().size());
+        besideRing = auctionId;
+ring.showPartition(InjectedFaults.of(presented).partition());
+ring.show(presented, chosen(), desk.board().get());
+ElectionScene scene = presented.elections().scene();
+tabs.show(desk.board().get(), auctionId, scene.isShown() ? scene.auctionId() : chosen());
         fitTools();
     }
 
-    private void showScope(boolean hasAuction, int nodes) {
-        boolean narrowed = ring.showsAuctionOnly();
-        root.pseudoClassStateChanged(AUCTION_ONLY, narrowed);
-        Visibility.show(hasAuction, scope);
-        // Another group's election needs the whole ring until it is over.
-        scope.setDisable(zoomed && !narrowed);
-        scope.setText(narrowed ? "All " + nodes + " nodes" : "This auction");
-        scopeIcon.setIconCode(narrowed ? Feather.ARROW_LEFT : Feather.ZOOM_IN);
-        scopeTip.setText(narrowed ? "Show the whole ring again (Esc)" : "Show only the ring of this auction");
-    }
+
 
     private void fitTools() {
-        double widthEm = root.getWidth() / logs.getFont().getSize();
+        double widthEm = root.getWidth() / add.getFont().getSize();
         boolean known = widthEm > 0;
         root.pseudoClassStateChanged(FULL, power.offersRestart() && widthEm < RESTART_FITS_FROM_EM);
         root.pseudoClassStateChanged(TIGHT, known && widthEm < TIGHT_BELOW_EM);
         root.pseudoClassStateChanged(TINY, known && widthEm < TINY_BELOW_EM);
-        Visibility.show(!ring.showsAuctionOnly() && !(known && widthEm < TINY_BELOW_EM), title);
+        
     }
 
     private boolean canRestart(Uid uid) {

@@ -19,7 +19,7 @@ import org.gavel.desktop.ui.Visibility;
 /** Presents the elections of one ring: the step bar, the Tokens card and the result card. */
 public final class ElectionPanel {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
-    /** Below this width, in font sizes, buttons lose their labels and figures shrink. */
+    /** Below this width, in font sizes, buttons lose their labels. */
     private static final double COMPACT_BELOW_EM = 64;
 
     private final Desk desk;
@@ -94,7 +94,7 @@ public final class ElectionPanel {
 
     private void fit() {
         slot.getChildren().forEach(card -> card.pseudoClassStateChanged(COMPACT, isCompact()));
-        result.compact(isCompact());
+        
     }
 
     private boolean isCompact() {
@@ -186,7 +186,17 @@ public final class ElectionPanel {
         player.skipAll();
     }
 
-    /** Closes the result card, as its own button does. */
+    /** Returns the result on show in one line, or an empty string. */
+public String summary() {
+return result == null || player.outcome().isEmpty() ? "" : result.summary();
+}
+
+/** Closes the result of an election that ended before this time. */
+public void dismissResultBefore(long atMs) {
+if (player.outcome().filter(outcome -> outcome.script().endedMs() < atMs).isPresent()) { dismissResult(); }
+}
+
+/** Closes the result card, as its own button does. */
     public void dismissResult() {
         player.dismissOutcome();
     }

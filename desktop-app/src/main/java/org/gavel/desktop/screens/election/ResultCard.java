@@ -1,13 +1,12 @@
 package org.gavel.desktop.screens.election;
 
+import java.util.stream.Collectors;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
-import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -36,7 +35,7 @@ final class ResultCard {
 
     ResultCard(Runnable onReplay, Runnable onClose) {
         root = Fxml.load(this, "result-card.fxml");
-        headline.setGraphic(new FontIcon(Feather.CHECK_CIRCLE));
+        
         detail.setTooltip(new Tooltip());
         replay.setGraphic(new FontIcon(Feather.ROTATE_CCW));
         replay.setOnAction(event -> onReplay.run());
@@ -53,28 +52,30 @@ final class ResultCard {
         return root;
     }
 
-    /** Puts the Replay button below the figures, to leave the words more room, or else beside them. */
-    void compact(boolean compact) {
-        GridPane.setConstraints(replay, compact ? 0 : 1, compact ? 1 : 0);
-    }
+String summary() {
+if (shown == null) { return ""; }
+String numbers = shown.figures().stream().map(figure -> figure.value() + " " + figure.label()).collect(Collectors.joining(", "));
+return shown.headline() + (numbers.isEmpty() ? "" : " (" + numbers + ")");
+}
+
 
     void show(ResultModel result) {
         if (!result.equals(shown)) {
             shown = result;
             headline.setText(ReadingOrder.leftToRight(result.headline()));
-            detail.setText(ReadingOrder.leftToRight(result.detail()));
+            detail.setText(ReadingOrder.leftToRight(result.detail().replace('\n', ' ')));
             detail.getTooltip().setText(detail.getText());
             figures.getChildren()
                     .setAll(result.figures().stream().map(ResultCard::figure).toList());
         }
     }
 
-    private static VBox figure(ResultModel.Figure figure) {
-        Label value = Labels.untruncated(figure.value(), "figure");
+    private static HBox figure(ResultModel.Figure figure) {
+        Label value = Labels.untruncated(figure.value(), "small", "strong");
         if (!figure.tone().isEmpty()) {
             value.getStyleClass().add(figure.tone());
         }
-        VBox box = new VBox(value, Labels.untruncated(figure.label(), "subtle", "small"));
+        HBox box = new HBox(value, Labels.untruncated(figure.label(), "small"));
         box.getStyleClass().add("result-figure");
         return box;
     }

@@ -23,7 +23,7 @@ final class LessonRing extends VBox {
     private final RingPane ring = new RingPane(this::select);
     private final RingLegend legend = new RingLegend(ring);
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
-    private final Label split = Labels.untruncated("Network partition", "chip", "bad");
+    
     private int fontPx = Preferences.FONT_PX;
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
@@ -33,14 +33,12 @@ final class LessonRing extends VBox {
         getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
         Label simulated = Labels.untruncated("Simulated", "chip");
-        StackPane picture = new StackPane(ring, simulated, split);
+        StackPane picture = new StackPane(ring, simulated);
         picture.getStyleClass().add("lesson-picture");
         picture.setMinSize(0, 0);
         picture.setPrefSize(0, 0);
-        StackPane.setAlignment(simulated, Pos.TOP_LEFT);
-        StackPane.setAlignment(split, Pos.TOP_RIGHT);
-        split.setVisible(false);
-        ring.keepClear(simulated, split);
+        StackPane.setAlignment(simulated, Pos.BOTTOM_LEFT);
+        
         VBox.setVgrow(picture, Priority.ALWAYS);
         getChildren().addAll(picture, chosen, legend);
     }
@@ -60,7 +58,7 @@ final class LessonRing extends VBox {
         view = now;
         board = auctions;
         ring.setVisible(!now.nodes().isEmpty());
-        ring.show(now, "", board);
+        ring.show(now, now.groups().isEmpty() ? "" : now.groups().get(0).auctionId(), board);
         chosen.setText(now.node(selected).map(LessonRing::sentence).orElse(""));
         Visibility.show(!chosen.getText().isEmpty(), chosen);
     }
@@ -68,7 +66,7 @@ final class LessonRing extends VBox {
     /** Draws a partition with the next view. */
     void showPartition(Partition partition) {
         ring.showPartition(partition);
-        split.setVisible(partition != Partition.NONE);
+        
     }
 
     /** Hides the legend to leave more room for the ring. */

@@ -26,7 +26,8 @@ public final class PowerPanel {
     private final PowerCard card = new PowerCard(model::dismiss);
     private final Button cut = new Button("Cut power…", new FontIcon(Feather.POWER));
     private final Button restart = new Button("Restart all", new FontIcon(Feather.REFRESH_CW));
-    private final HBox buttons = new HBox(GAP, restart, cut);
+    private final Button restore = new Button("Restore power");
+private final HBox buttons = new HBox(GAP, restore, restart, cut);
     private double fontPx = Preferences.FONT_PX;
 
     public PowerPanel(Desk desk) {
@@ -39,7 +40,7 @@ public final class PowerPanel {
         restart.setId(Ids.Cluster.SWITCH_ON);
         restart.setAccessibleText("Restart all stopped nodes");
         restart.setOnAction(event -> power.startStoppedNodes());
-        buttons.setAlignment(Pos.CENTER_RIGHT);
+        restore.getStyleClass().add("accent"); restore.setOnAction(event -> power.startStoppedNodes()); buttons.setAlignment(Pos.CENTER_RIGHT);
         buttons.setMinWidth(Region.USE_PREF_SIZE);
         Visibility.show(false, buttons, restart);
     }
@@ -62,7 +63,8 @@ public final class PowerPanel {
         boolean available = power.isAvailable();
         Visibility.show(available, buttons);
         cut.setDisable(view.alive() == 0);
-        // After a power cut the banner offers this, and a single node has its own button.
+        restore.setId(view.power().isCut() ? PowerSwitch.RESTORE_ID : null); Visibility.show(view.power().isCut(), restore);
+// A single node has its own button.
         Visibility.show(
                 available && !view.power().isCut() && power.stoppedNodes(view).size() > 1, restart);
     }
@@ -77,9 +79,9 @@ public final class PowerPanel {
         return model.report().isPresent();
     }
 
-    /** Returns whether the buttons include Restart all. */
+    /** Returns whether the buttons include Restart all or Restore power. */
     public boolean offersRestart() {
-        return restart.isVisible();
+        return restart.isVisible() || restore.isVisible();
     }
 
     /** Returns the buttons for the ring's heading. They hide themselves where the app cannot control the nodes. */

@@ -5,24 +5,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Successors;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.protocol.link.Links;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
-/** Decides which nodes are on the drawn circle, and which arrows join them. */
+/** Decides which nodes take part in the ring, and which arrows join them. */
 public final class Arrows {
-    /**
-     * An arrow between two seats.
-     *
-     * @param bypassed the name of the one failed node that it passes; otherwise empty
-     */
-    public record Arrow(int from, int to, String bypassed) {}
+    /** An arrow between two seats. */
+public record Arrow(int from, int to) {}
 
     private Arrows() {}
 
@@ -43,32 +38,13 @@ public final class Arrows {
      * would pass a member of its own ring is left out.
      */
     public static Set<Arrow> of(ClusterView view) {
-        return of(view, NodeStatus::successor);
-    }
-
-    /** Returns the arrows of a view that holds only the nodes of one auction: the way that its tokens take. */
-    static Set<Arrow> ofAuction(ClusterView view) {
-        return of(view, Arrows::auctionSuccessor);
-    }
-
-    private static String auctionSuccessor(NodeStatus status) {
-        if (status.details() == null || status.details().elections() == null) {
-            return null;
-        }
-        return status.details().elections().stream()
-                .filter(election -> election.group() != Links.RING_GROUP && election.successor() != null)
-                .map(NodeStatus.ElectionReport::successor)
-                .findFirst()
-                .orElse(null);
-    }
-
-    private static Set<Arrow> of(ClusterView view, Function<NodeStatus, String> successor) {
+        
         List<NodeView> nodes = view.nodes();
         Map<String, Integer> seats = new HashMap<>();
         nodes.forEach(node -> seats.put(node.status().uid(), seats.size()));
         Set<Integer> outside = outside(view);
         Successors successors = Successors.of(
-                nodes, node -> outside.contains(seats.get(node.status().uid())), successor);
+                nodes, node -> outside.contains(seats.get(node.status().uid())), NodeStatus::successor);
         Set<Arrow> arrows = new LinkedHashSet<>();
         for (int seat = 0; seat < nodes.size(); seat++) {
             int from = seat;
@@ -77,11 +53,16 @@ public final class Arrows {
                     .mapToInt(uid -> Math.floorMod(seats.get(uid) - from, nodes.size()))
                     .toArray();
             if (steps.length > 0 && IntStream.of(steps).allMatch(step -> step >= steps[0])) {
-                NodeView passed = nodes.get((from + 1) % nodes.size());
-                boolean bypass = steps[0] == 2 && !passed.health().isLiving();
-                arrows.add(new Arrow(from, (from + steps[0]) % nodes.size(), bypass ? passed.name() : ""));
+                
+                arrows.add(new Arrow(from, (from + steps[0]) % nodes.size()));
             }
         }
         return arrows;
     }
+
+/** Returns the way that a token would take around one side of a partition, whose ring may not have changed. */
+static Set<Arrow> ofSide(ClusterView view, List<Uid> side) {
+int[] living = IntStream.range(0, side.size()).filter(seat -> view.node(side.get(seat)).orElseThrow().health().isLiving()).toArray();
+return IntStream.range(0, living.length).mapToObj(i -> new Arrow(living[i], living[(i + 1) % living.length])).filter(arrow -> arrow.from() != arrow.to()).collect(Collectors.toSet());
+}
 }

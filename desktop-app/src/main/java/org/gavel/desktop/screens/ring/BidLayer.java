@@ -91,8 +91,7 @@ final class BidLayer extends Group {
         getChildren().clear();
     }
 
-    private Bounds placeForBidder(double width, double height, int auctioneer) {
-        RingLayout layout = seating.layout();
+    private Bounds placeForBidder(double width, double height, RingLayout layout, int auctioneer) {
         List<Bounds> obstacles = new ArrayList<>(taken);
         figures.values().forEach(figure -> obstacles.add(figure.place));
         double radius = layout.nodeRadius();
@@ -105,23 +104,22 @@ final class BidLayer extends Group {
         double middle = layout.freeRadius() * 0.7;
         obstacles.add(new BoundingBox(layout.centreX() - middle, layout.centreY() - middle, 2 * middle, 2 * middle));
         List<Bounds> places = new ArrayList<>();
-        double y = layout.height() - height - STEP;
+        double y = layout.area().getMaxY() - height - STEP;
         do {
-            places.add(new BoundingBox(layout.width() - width - layout.em(), y, width, height));
-            places.add(new BoundingBox(layout.em(), y, width, height));
+            places.add(new BoundingBox(layout.area().getMaxX() - width - layout.em(), y, width, height));
+            places.add(new BoundingBox(layout.area().getMinX() + layout.em(), y, width, height));
             y -= height / 2 + STEP;
-        } while (y > 0);
+        } while (y > layout.area().getMinY());
         return places.stream()
-                .min(Comparator.comparingDouble(place -> cost(place, auctioneer, obstacles)))
+                .min(Comparator.comparingDouble(place -> cost(place, layout, auctioneer, obstacles)))
                 .orElseThrow();
     }
 
     /** Returns the length of the line from a bidder's place, plus a penalty for everything that is covered. */
-    private double cost(Bounds place, int auctioneer, List<Bounds> obstacles) {
-        RingLayout layout = seating.layout();
+    private static double cost(Bounds place, RingLayout layout, int auctioneer, List<Bounds> obstacles) {
         Route line = Route.straight(
                 place.getCenterX(), place.getCenterY(), layout.seatX(auctioneer), layout.seatY(auctioneer));
-        double cost = line.length() + (obstacles.stream().anyMatch(place::intersects) ? 10 * layout.width() : 0);
+        double cost = line.length() + (obstacles.stream().anyMatch(place::intersects) ? 10 * layout.area().getMaxX() : 0);
         for (double along = 0; along < line.length(); along += STEP) {
             double x = line.x(along / line.length());
             double y = line.y(along / line.length());
@@ -155,7 +153,7 @@ final class BidLayer extends Group {
         Figure(Journey journey) {
             auctioneer = journey.auctioneer();
             money = money(auctioneer);
-            RingLayout layout = seating.layout();
+            RingLayout layout = seating.layout(auctioneer);
             Pill bidder = new Pill();
             bidder.setGraphic(Glyphs.shape(Glyphs.PERSON, "person"));
             group.setManaged(false);
@@ -164,7 +162,7 @@ final class BidLayer extends Group {
             String name = PlainText.line(journey.bidder());
             bidder.dress(name.length() > NAME_MAX ? name.substring(0, NAME_MAX - 1) + "…" : name, "bidder");
             int seat = seating.seat(auctioneer);
-            place = placeForBidder(bidder.getWidth(), bidder.getHeight(), seat);
+            place = placeForBidder(bidder.getWidth(), bidder.getHeight(), layout, seat);
             double x = place.getCenterX();
             double y = place.getCenterY();
             bidder.centreAt(x, y);
@@ -180,7 +178,7 @@ final class BidLayer extends Group {
             }
             Set<Node> moving = new HashSet<>();
             for (Hop hop : journey.hops()) {
-                if (hop.follower().isNobody() || seating.has(hop.follower())) {
+                if (hop.follower().isNobody() || seating.onSameSide(auctioneer, hop.follower())) {
                     moving.add(place(hop, journey.accepted()));
                 }
             }

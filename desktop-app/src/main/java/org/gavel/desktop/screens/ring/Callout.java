@@ -78,7 +78,7 @@ final class Callout extends Group {
             cost += 4 * overlap(box, node);
         }
         double area = box.getWidth() * box.getHeight();
-        cost += 10 * (area - overlap(box, new BoundingBox(0, 0, layout.width(), layout.height())));
+        cost += 10 * (area - overlap(box, layout.area()));
         return Math.rint(cost + (layout.surrounds(box.getCenterX(), box.getCenterY()) ? 0 : area / 3));
     }
 

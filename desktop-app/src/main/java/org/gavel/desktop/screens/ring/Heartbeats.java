@@ -21,6 +21,8 @@ import org.gavel.protocol.monitor.NodeStatus;
 final class Heartbeats {
     /** A heartbeat that was due this long before its receiver's report has not arrived. */
     private static final long JITTER_MS = 50;
+/** A node's heart is enlarged for this long. */
+private static final long BEAT_MS = 250;
 
     /** The direction in which heartbeats travel between two nodes. */
     record Link(Uid from, Uid to) {}
@@ -43,7 +45,10 @@ final class Heartbeats {
     /** The state of each link, by receiver and sender. */
     private final Map<Uid, Map<Uid, State>> states = new HashMap<>();
 
-    private Set<Link> links = Set.of();
+    /** When the app saw each node's last beat, by the feed's clock. */
+private final Map<Uid, Long> seenBeatsMs = new HashMap<>();
+
+private Set<Link> links = Set.of();
 
     /** Takes the next view, and returns the links on which a heartbeat has just been sent. */
     List<Link> advance(ClusterView view, Partition partition) {
@@ -59,14 +64,14 @@ final class Heartbeats {
                 if (reports.put(node.uid(), node.status()) != node.status()) {
                     read(node, view.nowMs());
                     if (beats(node)) {
-                        beating.add(node.uid());
+                        beating.add(node.uid()); seenBeatsMs.put(node.uid(), view.nowMs());
                     }
                 }
             }
         }
         reports.keySet().retainAll(living);
         beatsMs.keySet().retainAll(living);
-        states.keySet().retainAll(living);
+        states.keySet().retainAll(living); seenBeatsMs.values().removeIf(seenMs -> Math.abs(view.nowMs() - seenMs) > BEAT_MS);
         List<Link> sent = new ArrayList<>();
         Set<Link> carrying = new HashSet<>();
         states.forEach((to, senders) -> senders.forEach((from, state) -> {
@@ -92,7 +97,9 @@ final class Heartbeats {
         return links;
     }
 
-    void clear() {
+    boolean isBeating(Uid node) { return seenBeatsMs.containsKey(node); }
+
+void clear() {
         reports.clear();
         beatsMs.clear();
         states.clear();

@@ -4,18 +4,7 @@ import java.util.Locale;
 
 /** The marks of the ring other than the nodes, in the order of the legend. */
 enum Mark {
-    BAND("In this auction", ""),
-    SUCCESSOR("Next node (successor)", "successor"),
-    MACHINE("Machine", ""),
-    HEARTBEAT("Heartbeat", "heartbeat"),
-
-    MISSED("Missed heartbeat", "heartbeat"),
-    SUSPICION("Suspects", "suspected"),
-    PROBE("Probe", ""),
-    INDIRECT_PROBE("Probe through another node", ""),
-    SIDE_A("Side A of the partition", "network partition"),
-    SIDE_B("Other side", "network partition"),
-    COMMITTED("Committed entry", "committed"),
+    ELSEWHERE("In another auction", ""), SUCCESSOR("Next node", "successor"), HEARTBEAT("Heartbeat", "heartbeat"), MISSED("Missed", "heartbeat"), PROBE("Probes", "suspected"), COMMITTED("Committed entry", "committed"),
     HELD("Stored, not committed", ""),
     MISSING("Missing entry", ""),
     LOST("Lost entry", ""),

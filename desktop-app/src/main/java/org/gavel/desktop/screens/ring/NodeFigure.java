@@ -21,7 +21,9 @@ public final class NodeFigure extends Group {
     private static final PseudoClass BYSTANDER = PseudoClass.getPseudoClass("bystander");
     private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
     private static final PseudoClass DETECTED = PseudoClass.getPseudoClass("detected");
-    private static final NodeNote NO_NOTE = new NodeNote("", "");
+    private static final PseudoClass ELSEWHERE = PseudoClass.getPseudoClass("elsewhere");
+/** A larger ring has room only for IDs. */
+private static final int NAMED_MAX = 48;
 
     private final NodeShape shape;
     private final NodeLabel label;
@@ -29,8 +31,7 @@ public final class NodeFigure extends Group {
     private Glide glide;
     private NodeView shown;
     private Kind kind;
-    private boolean level;
-    private boolean rays;
+    private boolean named;
 
     NodeFigure(Uid uid, Consumer<Uid> select, Consumer<Uid> restart) {
         shape = new NodeShape(uid.shortForm());
@@ -84,9 +85,7 @@ public final class NodeFigure extends Group {
             glide = new Glide(this, new Point2D(layout.centreX(), layout.centreY()), from, to);
             glide.play();
         }
-        shape.setRadius(layout.nodeRadius(), layout.nodeRadius(seat) / layout.nodeRadius());
-        level = layout.levelLabels();
-        rays = layout.rayLabels();
+        shape.setRadius(layout.nodeRadius()); named = layout.count() <= NAMED_MAX;
     }
 
     /** Ends a glide at its destination. */
@@ -99,19 +98,11 @@ public final class NodeFigure extends Group {
         }
     }
 
-    /**
-     * Shows the node's state, and returns whether its label must be placed again.
-     *
-     * @param auction the title of its auction if there are several; otherwise empty
-     */
-    boolean show(
-            NodeView node,
-            ClusterView view,
-            String auction,
-            List<LogCell.State> cells,
-            boolean restartable,
-            MachineTag.Content machine,
-            Detection detection) {
+    void setHeart(boolean alive, boolean beating) { shape.setHeart(alive, beating); }
+
+/** Shows the node's state, and returns whether its label must be placed again. */
+boolean show(NodeView node, Focus focus, NodeNote note, List<LogCell.State> cells, boolean restartable, int missed) {
+ClusterView view = focus.view();
         Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
             setAccessibleText(NodeWords.spoken(node, now, view));
@@ -126,11 +117,9 @@ public final class NodeFigure extends Group {
         }
         shape.setSuspected(kind != Kind.SUSPECTED
                 && node.uid().equals(view.elections().scene().suspect()));
-        shape.setMissed(detection.missed());
-        // An election has its own notes, and a node beyond a partition keeps those of its own side.
-        boolean detected = !detection.isEmpty()
-                && (detection.silent() || kind == Kind.SUSPECTED)
-                && !view.elections().scene().isShown();
+        pseudoClassStateChanged(ELSEWHERE, focus.isElsewhere(node));
+// An election has its own notes.
+boolean detected = missed > 0 && !view.elections().scene().isShown();
         if (detected != getPseudoClassStates().contains(DETECTED)) {
             pseudoClassStateChanged(DETECTED, detected);
             restyled = true;
@@ -140,12 +129,9 @@ public final class NodeFigure extends Group {
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
-        String name = level && compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
-        NodeNote note = !level
-                ? NO_NOTE
-                : detected ? DetectionWords.note(detection, view) : NodeNote.of(node, kind, view, auction);
-        boolean reworded = label.show(
-                new NodeLabel.Content(rays ? node.shortUid() : name, note, cells, level && restartable, machine));
+        String name = compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
+boolean important = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected;
+boolean reworded = label.show(new NodeLabel.Content(named || important ? name : node.shortUid(), detected ? NodeNote.missed(missed) : note, cells, restartable, missed, important));
         return reworded || restyled;
     }
 }

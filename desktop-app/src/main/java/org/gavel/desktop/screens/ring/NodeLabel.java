@@ -3,50 +3,47 @@ package org.gavel.desktop.screens.ring;
 import java.util.List;
 import java.util.Locale;
 import javafx.geometry.HPos;
-import javafx.geometry.Insets;
+import javafx.geometry.Pos;
+import javafx.scene.Group;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.layout.GridPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The name, the machine, the note, the log cells and the Restart button beside a node. */
-final class NodeLabel extends GridPane {
+/** The name, the missed heartbeats, the note, the log cells and the Restart button beside a node. */
+final class NodeLabel extends VBox {
     /** The forms of a label, from the one that says most to the one that needs least room. */
     enum Form {
         WIDE,
-        BUTTON_BELOW,
-        TWO_LINES,
-        STATE_AND_BUTTON,
-        STATE,
-        /** The state follows the name, which suits the top and the bottom of a low pane. */
-        ONE_LINE,
+        TWO_LINES, STATE,
         NAME
     }
 
-    /** What a label shows. */
+    /** What a label shows. That of a leader or a failed node is important, and chooses its place first. */
     record Content(
-            String name, NodeNote note, List<LogCell.State> cells, boolean restartable, MachineTag.Content machine) {}
+            String name, NodeNote note, List<LogCell.State> cells, boolean restartable, int missed, boolean important) {}
 
     private final Label name = Labels.of("", "name");
     private final Label note = Labels.untruncated("", "note");
-    private final HBox heading = new HBox(name);
+    private final HBox hearts = new HBox(2);
+private final HBox heading = new HBox(name, hearts);
     private final HBox cells = new HBox();
     private final String restartId;
     private final Runnable onRestart;
     /** The button is created when it is first needed, because most nodes never need one. */
     private Button restart;
 
-    private Content content = new Content("", new NodeNote("", ""), List.of(), false, MachineTag.Content.NONE);
+    private Content content = new Content("", new NodeNote("", ""), List.of(), false, 0, false);
 
-    /** The tag is created when it is first needed, because a cluster on one machine has none. */
-    private MachineTag machine;
+    
 
     NodeLabel(String restartId, Runnable onRestart) {
         this.restartId = restartId;
@@ -56,8 +53,7 @@ final class NodeLabel extends GridPane {
         cells.getStyleClass().add("cells");
         cells.setMaxWidth(Region.USE_PREF_SIZE);
         heading.getStyleClass().add("heading");
-        addColumn(1, heading, note, cells);
-        setFillWidth(heading, false);
+        hearts.setAlignment(Pos.CENTER); getChildren().addAll(heading, note, cells); setFillWidth(false);
     }
 
     /** Shows this content, and returns whether the label must be placed again. */
@@ -76,17 +72,15 @@ final class NodeLabel extends GridPane {
             // The focus would pass to the next node when the button vanishes, and select it. The key R restarts too.
             restart.setFocusTraversable(false);
             restart.setOnAction(event -> onRestart.run());
-            getChildren().add(restart);
+            heading.getChildren().add(restart);
         }
         if (restart != null) {
             restart.setAccessibleText("Restart " + now.name());
         }
-        if (machine != null) {
-            machine.show(now.machine());
-        } else if (!now.machine().text().isEmpty()) {
-            machine = new MachineTag(now.machine());
-            heading.getChildren().add(machine);
-        }
+        hearts.getChildren().clear();
+for (int beat = 0; now.missed() > 0 && beat < HeartbeatSettings.MISSED_MAX; beat++) {
+hearts.getChildren().add(new Group(PulseLayer.heart(13, beat < now.missed() ? "missed-heart" : "due-heart")));
+}
         content = now;
         name.setText(now.name());
         return true;
@@ -98,42 +92,29 @@ final class NodeLabel extends GridPane {
         return cell;
     }
 
-    boolean isRestartable() {
-        return content.restartable();
-    }
+boolean isImportant() { return content.important(); }
 
-    /**
-     * Takes a form and sizes the label for it.
-     *
-     * @param alignment the side of the label that faces its node
-     * @param nameWidth the width beyond which the name is cut short
-     */
-    void shape(Form form, HPos alignment, double nameWidth) {
-        name.setMaxWidth(nameWidth);
-        if (machine != null) {
-            Visibility.show(form != Form.NAME && !content.machine().text().isEmpty(), machine);
-            // The name is next to its node, and the tag is on the far side.
-            (alignment == HPos.RIGHT ? name : machine).toFront();
-        }
-        setConstraints(note, form == Form.ONE_LINE ? 2 : 1, form == Form.ONE_LINE ? 0 : 1);
-        setMargin(note, form == Form.ONE_LINE ? new Insets(0, 0, 0, 6) : Insets.EMPTY);
-        note.setText(
-                switch (form) {
-                    case WIDE, BUTTON_BELOW -> content.note().joined(" · ");
-                    case TWO_LINES -> content.note().joined("\n");
-                    default -> content.note().state();
-                });
-        note.setTextAlignment(TextAlignment.valueOf(alignment.name()));
-        Visibility.show(form != Form.NAME, note);
-        Visibility.show(form.compareTo(Form.ONE_LINE) < 0 && !content.cells().isEmpty(), cells);
-        if (restart != null) {
-            Visibility.show(content.restartable() && form.compareTo(Form.STATE) < 0, restart);
-            boolean beside = form == Form.WIDE || alignment == HPos.CENTER;
-            setConstraints(restart, !beside ? 1 : alignment == HPos.RIGHT ? 0 : 2, beside ? 0 : 3, 1, beside ? 3 : 1);
-            boolean left = alignment == HPos.RIGHT;
-            setMargin(restart, beside ? new Insets(0, left ? 10 : 0, 0, left ? 0 : 10) : new Insets(4, 0, 0, 0));
-        }
-        getChildren().forEach(child -> setHalignment(child, alignment));
-        autosize();
-    }
+
+/** Takes a form and sizes the label for it. A name that is wider than {@code nameWidth} is shortened. */
+void shape(Form form, double nameWidth) {
+name.setMaxWidth(nameWidth);
+note.setText(switch (form) {
+case WIDE -> content.note().joined(" · ");
+case TWO_LINES -> content.note().joined("\n");
+case STATE, NAME -> content.note().state();
+});
+Visibility.show(form != Form.NAME, note);
+Visibility.show(form != Form.NAME && content.missed() > 0, hearts);
+Visibility.show(form != Form.NAME && !content.cells().isEmpty(), cells);
+if (restart != null) {
+Visibility.show(form != Form.NAME && content.restartable(), restart);
+}
+autosize();
+}
+
+/** Aligns the lines with the edge that faces the node. */
+void align(HPos edge) {
+setAlignment(Pos.valueOf("TOP_" + edge));
+note.setTextAlignment(TextAlignment.valueOf(edge.name()));
+}
 }

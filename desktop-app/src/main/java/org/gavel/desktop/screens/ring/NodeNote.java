@@ -19,9 +19,18 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param detail what follows where there is room, such as "stores the bids"; may be empty
  */
 record NodeNote(String state, String detail) {
-    /** @param auction the title of the node's auction if it must be told from others; otherwise empty */
-    static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction) {
-        String state = state(node, kind, view);
+    static NodeNote missed(int count) {
+return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
+}
+
+/**
+ * Words a node's state.
+ *
+ * @param auction the title of the node's auction if that is not in focus; otherwise empty
+ * @param machine the node's machine if there are several; otherwise empty
+ */
+static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction, String machine) {
+String state = auction.isEmpty() ? state(node, kind, view) : auction;
         if (lacksQuorum(node, kind)) {
             return new NodeNote(state, "no quorum");
         }
@@ -29,7 +38,8 @@ record NodeNote(String state, String detail) {
         String fault = told.isEmpty() && !node.status().faultsAfter(0).isEmpty()
                 ? InjectedFaults.of(view).note(node.uid())
                 : told;
-        return new NodeNote(state, fault.isEmpty() ? detail(node, kind, view, auction) : fault);
+        if (!fault.isEmpty()) { return new NodeNote(state, fault); }
+return new NodeNote(state, machine.isEmpty() && auction.isEmpty() ? detail(node, kind, view) : machine);
     }
 
     /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */
@@ -53,7 +63,7 @@ record NodeNote(String state, String detail) {
         }
         if (kind == Kind.CRASHED && !node.why().isEmpty()) {
             return switch (Failure.of(node.why())) {
-                case SILENT -> "Declared dead";
+                case SILENT -> view.isCutOff() ? "Out of reach" : "Declared dead";
                 case CRASHED -> kind.word();
                 case SHUT_DOWN -> "Shut down";
             };
@@ -67,7 +77,7 @@ record NodeNote(String state, String detail) {
         return kind == Kind.IDLE && node.role() == Role.FORMER ? "Former auctioneer" : kind.word();
     }
 
-    private static String detail(NodeView node, Kind kind, ClusterView view, String auction) {
+    private static String detail(NodeView node, Kind kind, ClusterView view) {
         boolean electing = view.elections().scene().isShown();
         return switch (kind) {
             case CRASHED ->
@@ -80,21 +90,19 @@ record NodeNote(String state, String detail) {
                         : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
             case STARTING -> node.health().isLiving() ? phase(node) : "";
             case MANAGER -> electing ? "" : "assigns idle nodes";
-            case AUCTIONEER -> auction.isEmpty() ? "takes the bids" : auction;
-            case FOLLOWER -> follower(node, view, auction);
+            case AUCTIONEER -> "takes the bids";
+            case FOLLOWER -> follower(node, view);
             case IDLE -> node.readOnly() ? "answers read-only" : "";
             case CANDIDATE, OFF -> "";
         };
     }
 
-    private static String follower(NodeView node, ClusterView view, String auction) {
+    private static String follower(NodeView node, ClusterView view) {
         // The logs are those of the present, which is later than the election's step on show.
         if (!view.elections().scene().isShown() && isBehind(node)) {
             return "is behind";
         }
-        if (!auction.isEmpty()) {
-            return auction;
-        }
+        
         return Spares.includes(node, view) ? "does not vote" : "stores the bids";
     }
 

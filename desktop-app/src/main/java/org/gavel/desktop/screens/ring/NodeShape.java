@@ -1,11 +1,9 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.List;
-import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.Group;
 import javafx.scene.Node;
-import javafx.scene.shape.Arc;
 import javafx.scene.shape.Circle;
 import javafx.scene.shape.SVGPath;
 import javafx.scene.text.Text;
@@ -13,13 +11,12 @@ import javafx.scene.text.TextAlignment;
 import javafx.scene.transform.Scale;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.protocol.heartbeat.HeartbeatSettings;
 
 /** The shape of a node, with its sign and its ID. It is drawn around the origin at a fixed size, and then scaled. */
 final class NodeShape extends Group {
     private static final double RADIUS = 44;
     /** From this radius in pixels, a shape holds both its sign and its ID. */
-    private static final double BOTH_FROM = 27;
+    private static final double BOTH_FROM = 25;
     /** Below this radius in pixels, the ID takes more of the shape. */
     private static final double SNUG_BELOW = 36;
     /** From this radius in pixels, a shape holds its ID. Smaller shapes hold only their sign. */
@@ -30,12 +27,8 @@ final class NodeShape extends Group {
 
     private static final double ENLARGEMENT = 1.4;
     private static final double FOCUS_SCALE = 1.16;
-    /** The arcs around a silent node: one for each heartbeat that it may miss before it is suspected. */
-    private static final int ARCS = HeartbeatSettings.MISSED_MAX;
-
-    private static final double ARC_RADIUS = 52;
-    private static final double ARC_GAP_DEGREES = 14;
-    private static final PseudoClass MISSED = PseudoClass.getPseudoClass("missed");
+    private static final double HEART_OFFSET = 34;
+private static final double BEAT_SCALE = 1.5;
     private static final String CIRCLE = "M -44 0 A 44 44 0 1 0 44 0 A 44 44 0 1 0 -44 0 Z";
     private static final String SMALL_CIRCLE = "M -34 0 A 34 34 0 1 0 34 0 A 34 34 0 1 0 -34 0 Z";
     private static final String SNUG_CIRCLE = "M -41 0 A 41 41 0 1 0 41 0 A 41 41 0 1 0 -41 0 Z";
@@ -52,11 +45,11 @@ final class NodeShape extends Group {
     private final Circle doubt = new Circle(15);
     private final Text id;
     private final Scale scale = new Scale();
-    private final Group arcs = new Group();
+    private final Group heart = new Group(PulseLayer.heart(26, "own-heart"));
     private Group badge;
     private Kind kind = Kind.IDLE;
     private double radius = RADIUS;
-    private double share = 1;
+    
 
     NodeShape(String shortId) {
         id = new Text(shortId);
@@ -68,7 +61,7 @@ final class NodeShape extends Group {
         doubt.getStyleClass().add("doubt");
         focus.setScaleX(FOCUS_SCALE);
         focus.setScaleY(FOCUS_SCALE);
-        getChildren().addAll(arcs, focus, core, doubt, sign, id);
+        heart.setTranslateX(HEART_OFFSET); heart.setTranslateY(HEART_OFFSET); getChildren().addAll(focus, core, doubt, sign, id, heart);
         getTransforms().add(scale);
     }
 
@@ -89,12 +82,8 @@ final class NodeShape extends Group {
         arrange();
     }
 
-    /** Sets the radius that decides what the shape holds, and the share of it at which the shape is drawn. */
-    void setRadius(double pixels, double newShare) {
-        radius = pixels;
-        share = newShare;
-        arrange();
-    }
+void setRadius(double pixels) { radius = pixels; arrange(); }
+
 
     /** Adds the question mark to the edge of a shape that has another sign, such as that of a crash. */
     void setSuspected(boolean suspected) {
@@ -111,27 +100,20 @@ final class NodeShape extends Group {
         }
     }
 
-    /** Surrounds the shape with arcs, of which this many are filled. With 0, there are none. */
-    void setMissed(int missed) {
-        for (int i = arcs.getChildren().size(); missed > 0 && i < ARCS; i++) {
-            double step = 360.0 / ARCS;
-            Arc arc =
-                    new Arc(0, 0, ARC_RADIUS, ARC_RADIUS, 90 - i * step - ARC_GAP_DEGREES / 2, ARC_GAP_DEGREES - step);
-            arc.getStyleClass().add("beat-arc");
-            arcs.getChildren().add(arc);
-        }
-        arcs.setVisible(missed > 0);
-        for (int i = 0; i < arcs.getChildren().size(); i++) {
-            arcs.getChildren().get(i).pseudoClassStateChanged(MISSED, i < missed);
-        }
-    }
+/** Shows the heart of a node that sends heartbeats. It is larger just after one was sent. */
+void setHeart(boolean alive, boolean beating) {
+heart.setVisible(alive && radius >= ENLARGED_BELOW);
+heart.setScaleX(beating ? BEAT_SCALE : 1);
+heart.setScaleY(beating ? BEAT_SCALE : 1);
+}
+
 
     boolean showsId() {
         return id.isVisible();
     }
 
     private void arrange() {
-        double factor = share * radius / RADIUS * (radius < ENLARGED_BELOW && kind != Kind.IDLE ? ENLARGEMENT : 1);
+        double factor = radius / RADIUS * (radius < ENLARGED_BELOW && kind != Kind.IDLE ? ENLARGEMENT : 1);
         scale.setX(factor);
         scale.setY(factor);
         boolean both = radius >= BOTH_FROM;

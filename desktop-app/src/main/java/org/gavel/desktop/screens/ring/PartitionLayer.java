@@ -1,36 +1,69 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.List;
+import java.util.Optional;
+import javafx.geometry.Bounds;
 import javafx.scene.Group;
+import javafx.scene.Node;
+import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
-import org.gavel.desktop.model.Partition;
+import org.gavel.desktop.model.Split;
+import org.gavel.desktop.ui.Glyphs;
+import org.gavel.desktop.ui.Labels;
 
-/** Draws a partition as a dashed line between every two neighbours that cannot reach each other. */
+/** Draws the area of each side of a partition, with what that side can do, and the dividers between the areas. */
 final class PartitionLayer extends Group {
-    /** A line starts clear of the text in the centre, at this share of the radius, and ends short of the labels. */
-    private static final double INNER = 0.62;
+private Seating seating;
+private List<Split.Side> sides = List.of();
+private int unheard;
 
-    private Seating shownSeating;
-    private List<Integer> shownGaps = List.of();
+void show(Optional<Split> split, Seating newSeating) {
+List<Split.Side> now = split.map(Split::sides).orElse(List.of());
+int nowUnheard = split.flatMap(Split::unheard).map(now::indexOf).orElse(-1);
+if (newSeating == seating && now.equals(sides) && nowUnheard == unheard) {
+return;
+}
+seating = newSeating;
+sides = now;
+unheard = nowUnheard;
+getChildren().clear();
+for (int i = 0; i < sides.size(); i++) {
+Bounds frame = seating.circles().get(i).frame();
+drawArea(sides.get(i), frame);
+if (i > 0) {
+drawDivider(frame, i);
+}
+}
+}
 
-    void show(Partition partition, Seating seating) {
-        List<Integer> gaps = partition.gaps(seating.order());
-        if (seating != shownSeating || !gaps.equals(shownGaps)) {
-            shownSeating = seating;
-            shownGaps = gaps;
-            getChildren()
-                    .setAll(gaps.stream()
-                            .map(seat -> line(seating.layout(), seat))
-                            .toList());
-        }
-    }
+private void drawArea(Split.Side side, Bounds frame) {
+VBox area = new VBox(Labels.wrapping(side.title(), "side-title"), Labels.wrapping(side.ability(), "side-ability"));
+area.getStyleClass().addAll("side-area", side.majority() ? "majority" : "minority");
+area.setManaged(false);
+getChildren().add(area);
+area.resizeRelocate(frame.getMinX(), frame.getMinY(), frame.getWidth(), frame.getHeight());
+area.applyCss();
+area.layout();
+}
 
-    private static Line line(RingLayout layout, int seat) {
-        double gap = seat + 0.5;
-        double inner = Math.max(INNER * layout.radius(), layout.radius() - 2 * layout.haloRadius());
-        double outer = layout.radius() + layout.haloRadius();
-        Line line = new Line(layout.x(gap, inner), layout.y(gap, inner), layout.x(gap, outer), layout.y(gap, outer));
-        line.getStyleClass().add("partition-line");
-        return line;
-    }
+/** The arrow of a one-way cut points in the direction in which datagrams still arrive. */
+private void drawDivider(Bounds right, int side) {
+double em = seating.layout().em();
+double x = right.getMinX() - Seating.GAP_EM * em / 2;
+Line line = new Line(x, right.getMinY(), x, right.getMaxY());
+line.getStyleClass().add("partition-line");
+getChildren().add(line);
+if (unheard == side || unheard == side - 1) {
+Pill arrow = new Pill();
+arrow.setGraphic(Glyphs.shape(unheard == side ? "M 0 0 H 64 M 56 -6 L 64 0 L 56 6" : "M 64 0 H 0 M 8 -6 L 0 0 L 8 6", "one-way-arrow"));
+getChildren().add(arrow);
+arrow.dress("This way only", "one-way");
+arrow.centreAt(x, right.getMaxY() - arrow.getHeight() / 2);
+}
+}
+
+/** Returns the room that labels must leave free. */
+List<Bounds> taken() {
+return getChildren().stream().filter(Pill.class::isInstance).map(Node::getBoundsInParent).toList();
+}
 }

@@ -13,6 +13,7 @@ import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.ui.Glyphs;
+import org.gavel.protocol.identity.Uid;
 
 /** Draws heartbeats as hearts that travel along thin lines. The hearts are reused, so a frame only moves them. */
 final class PulseLayer extends Group {
@@ -41,8 +42,8 @@ final class PulseLayer extends Group {
     private long feedMs;
 
     /** Returns a heart of this width, centred on the origin. */
-    static Node heart(double width) {
-        Node heart = Glyphs.shape(HEART, "pulse");
+    static Node heart(double width, String style) {
+        Node heart = Glyphs.shape(HEART, style);
         resize(heart, width);
         return heart;
     }
@@ -57,12 +58,12 @@ final class PulseLayer extends Group {
         return lines;
     }
 
-    /** Shows the heartbeats of a view. They give way to an election, which is played slower than they happen. */
-    void show(ClusterView view, Partition partition, Seating newSeating, boolean calm, long clockMs, Set<Mark> marks) {
-        List<Heartbeats.Link> sent = heartbeats.advance(view, partition);
+    /** Shows the heartbeats in focus. They give way to an election, which is played slower than they happen. */
+    void show(Focus focus, Partition partition, Seating newSeating, boolean calm, long clockMs, Set<Mark> marks) {
+        ClusterView view = focus.view(); List<Heartbeats.Link> sent = heartbeats.advance(view, partition);
         boolean hidden = view.elections().scene().isShown();
         Set<Heartbeats.Link> links = heartbeats.links().stream()
-                .filter(link -> !hidden && newSeating.has(link.from()) && newSeating.has(link.to()))
+                .filter(link -> !hidden && newSeating.onSameSide(link.from(), link.to()) && focus.joins(link.from(), link.to()))
                 .collect(Collectors.toSet());
         if (newSeating != seating || hidden || calm != still) {
             endPulses();
@@ -74,9 +75,7 @@ final class PulseLayer extends Group {
             drawn = links;
             drawLines();
         }
-        if (!links.isEmpty()) {
-            marks.add(Mark.HEARTBEAT);
-        }
+        if (!hidden) { marks.add(Mark.HEARTBEAT); }
         for (Heartbeats.Link link : sent) {
             if (links.contains(link) && pulses.size() < LINKS_MAX) {
                 pulses.computeIfAbsent(link, key -> start(key, now(clockMs)));
@@ -102,13 +101,13 @@ final class PulseLayer extends Group {
                     line.getStyleClass().add("heartbeat-line");
                     lines.getChildren().add(line);
                 });
-        lines.setOpacity(seating.layout().levelLabels() ? 1 : 0.4);
+        
     }
 
     private Pulse start(Heartbeats.Link link, long startMs) {
         Node heart = spare.poll();
         if (heart == null) {
-            heart = heart(HEART_WIDTH);
+            heart = heart(HEART_WIDTH, "pulse");
             heart.setManaged(false);
             getChildren().add(heart);
         }
@@ -136,7 +135,9 @@ final class PulseLayer extends Group {
         return !pulses.isEmpty();
     }
 
-    void clear() {
+    boolean isBeating(Uid node) { return !still && heartbeats.isBeating(node); }
+
+void clear() {
         heartbeats.clear();
         endPulses();
     }

@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -18,15 +19,16 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.css.PseudoClass;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
-import javafx.geometry.Insets;
 import javafx.scene.Group;
-import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MachineView;
+import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
+import org.gavel.desktop.model.Split;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.BoardLine;
@@ -42,8 +44,8 @@ import org.gavel.protocol.identity.Uid;
 public final class RingPane extends Pane {
     static final String STYLE_SHEET = RingPane.class.getResource("ring.css").toExternalForm();
 
-    /** The half width, in font sizes, that the label of the top node needs between the controls. */
-    private static final double TOP_LABEL_EM = 2.3;
+    /** A longer title of an auction is shortened beside a node. */
+private static final int TITLE_MAX = 18;
 
     private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
     private static final long NS_PER_MS = 1_000_000;
@@ -52,33 +54,29 @@ public final class RingPane extends Pane {
     record OnShow(Set<Kind> kinds, Set<Mark> marks) {}
 
     /** Everything that the geometry depends on. */
-    private record Room(
-            List<Uid> order,
-            Set<Integer> outside,
-            double width,
-            double height,
-            double fontPx,
-            boolean logs,
-            List<Bounds> obstacles) {}
+    private record Room(List<List<Uid>> sides, double width, double height, double fontPx, boolean logs) {}
 
     private final Consumer<Uid> select;
-    private final BandLayer bands = new BandLayer();
+    
     private final ArrowLayer links = new ArrowLayer();
     private final PartitionLayer cuts = new PartitionLayer();
     private final Group figureLayer = new Group();
     private final PulseLayer pulses = new PulseLayer();
-    private final Group backdrop = new Group(bands, pulses.lines(), links, cuts, figureLayer);
+    private final Group backdrop = new Group(cuts, pulses.lines(), links, figureLayer);
     private final Detections detections = new Detections();
     private final ProbeLayer probes = new ProbeLayer();
     private final RingCentre centre = new RingCentre();
+/** The style sheet hides this where a bid panel shows the auction. */
+private final Group middle = new Group(centre);
+
     private final BidLayer bids = new BidLayer();
     private final TokenLayer tokens = new TokenLayer();
     private final Map<Uid, NodeFigure> figures = new HashMap<>();
-    private final List<Node> controls = new ArrayList<>();
+    
     private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
-    /** The arrows and bands appear while the nodes glide to the places that they join. */
+    /** The arrows appear while the nodes glide to the places that they join. */
     private final Timeline fade = new Timeline(new KeyFrame(
-            Glide.DURATION, new KeyValue(links.opacityProperty(), 1), new KeyValue(bands.opacityProperty(), 1)));
+            Glide.DURATION, new KeyValue(links.opacityProperty(), 1)));
 
     private final AnimationTimer timer = new AnimationTimer() {
         @Override
@@ -90,8 +88,7 @@ public final class RingPane extends Pane {
     private List<BoardLine> board = List.of();
     private Partition partition = Partition.NONE;
     private String chosen = "";
-    private boolean auctionOnly;
-    private boolean narrowed;
+    
     private Uid selected = Uid.NOBODY;
     private Predicate<Uid> restartable = uid -> false;
     private Consumer<Uid> restart = uid -> {};
@@ -111,11 +108,11 @@ public final class RingPane extends Pane {
         setId(Ids.Cluster.RING);
         getStyleClass().add("ring");
         getStylesheets().add(STYLE_SHEET);
-        setMinSize(0, 0);
+        middle.getStyleClass().add("ring-middle"); setMinSize(0, 0);
         setPrefSize(0, 0);
-        getChildren().addAll(backdrop, pulses, probes, centre, bids, tokens);
+        getChildren().addAll(backdrop, pulses, probes, middle, bids, tokens);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of(bands, pulses.lines(), links, cuts, pulses, probes, bids, tokens)
+        List.of( pulses.lines(), links, cuts, pulses, probes, bids, tokens)
                 .forEach(layer -> layer.setMouseTransparent(true));
     }
 
@@ -157,20 +154,11 @@ public final class RingPane extends Pane {
         partition = newPartition;
     }
 
-    /** From the next view on, shows only the nodes of the chosen auction where that is possible, or all nodes again. */
-    public void showAuctionOnly(boolean wanted) {
-        auctionOnly = wanted;
-    }
 
-    /** Returns whether the picture holds only the nodes of the chosen auction. */
-    public boolean showsAuctionOnly() {
-        return narrowed;
-    }
 
-    /** Keeps the ring clear of controls that lie over its upper corners. */
-    public void keepClear(Node... overlaid) {
-        controls.addAll(List.of(overlaid));
-    }
+
+
+
 
     /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is in flight. */
     public void absorb(Tick tick) {
@@ -190,7 +178,7 @@ public final class RingPane extends Pane {
     /**
      * Shows a view.
      *
-     * @param auctionId the auction that stands out; empty for none
+     * @param auctionId the auction in focus; empty for the manager's group
      * @param lines the titles, prices and clocks of the auctions
      */
     public void show(ClusterView newView, String auctionId, List<BoardLine> lines) {
@@ -208,7 +196,7 @@ public final class RingPane extends Pane {
         figures.values().forEach(NodeFigure::rest);
         fade.stop();
         links.setOpacity(1);
-        bands.setOpacity(1);
+        
         pulses.clear();
         bids.clear();
         setAnimating(false);
@@ -222,7 +210,7 @@ public final class RingPane extends Pane {
     /** Moves the focus by this many seats, or to the first seat if no node is selected. */
     public void walk(int by) {
         if (!figures.isEmpty()) {
-            int seat = seating.has(selected) ? Math.floorMod(seating.seat(selected) + by, figures.size()) : 0;
+            int seat = seating.has(selected) ? Math.floorMod(seating.order().indexOf(selected) + by, figures.size()) : 0;
             figures.get(seating.order().get(seat)).requestFocus();
         }
     }
@@ -248,17 +236,23 @@ public final class RingPane extends Pane {
             // The CSS pass of this frame is over, and the new lines would be drawn without their styles.
             applyCss();
         }
-        if (labelsStale) {
-            labelsStale = false;
-            figureLayer.applyCss();
-            List<NodeLabel> labels = seating.order().stream()
-                    .map(uid -> figures.get(uid).label())
-                    .toList();
-            List<Bounds> taken = new ArrayList<>(room.obstacles());
-            taken.addAll(new LabelPlacer(seating.layout(), room.obstacles()).place(labels));
-            bids.avoid(taken);
-        }
         placeCentre();
+if (labelsStale) {
+labelsStale = false;
+figureLayer.applyCss();
+List<Bounds> taken = new ArrayList<>(cuts.taken());
+taken.add(centreBounds());
+for (Seating.Circle circle : seating.circles()) {
+List<NodeLabel> labels = circle.nodes().stream().map(uid -> figures.get(uid).label()).toList();
+taken = new LabelPlacer(circle.layout(), labels, taken).place();
+}
+bids.avoid(taken);
+probes.avoid(taken);
+}
+}
+
+private Bounds centreBounds() {
+return Visibility.isVisible(centre) ? centre.getBoundsInParent() : new BoundingBox(0, 0, 0, 0);
     }
 
     private void placeCentre() {
@@ -269,10 +263,9 @@ public final class RingPane extends Pane {
     }
 
     private void draw() {
-        ClusterView seated = auctionOnly ? AuctionRing.of(view, chosen).orElse(view) : view;
-        narrowed = seated != view;
-        List<Uid> order = seated.nodes().stream().map(NodeView::uid).toList();
-        Room now = new Room(order, Arrows.outside(seated), getWidth(), getHeight(), fontPx, logs, obstacles());
+        Optional<Split> split = Split.of(view, partition);
+Focus focus = Focus.of(split.isPresent() ? asHeard(view) : view, chosen);
+Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, logs);
         if (!now.equals(room)) {
             boolean gliding = room != null
                     && room.width() == now.width()
@@ -280,9 +273,9 @@ public final class RingPane extends Pane {
                     && !still
                     && getScene() != null
                     && Visibility.isVisible(this);
-            if (gliding && !room.order().isEmpty() && !room.order().equals(order)) {
+            if (gliding && !figures.isEmpty() && !room.sides().equals(now.sides())) {
                 links.setOpacity(0);
-                bands.setOpacity(0);
+                
                 fade.playFromStart();
             }
             room = now;
@@ -290,37 +283,23 @@ public final class RingPane extends Pane {
         }
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
-        Map<Uid, MachineTag.Content> tags = tags(marks);
         Map<Uid, Detection> detected = detections.at(view);
-        detected.keySet().removeIf(uid -> !seating.has(uid));
-        if (detected.values().stream().anyMatch(detection -> detection.missed() > 0)) {
-            marks.add(Mark.MISSED);
-        }
-        for (NodeView node : seated.nodes()) {
-            NodeFigure figure = figures.get(node.uid());
-            boolean offered = Kind.of(node, view) == Kind.CRASHED && restartable.test(node.uid());
-            labelsStale |= figure.show(
-                    node,
-                    view,
-                    title(node),
-                    cells(node, marks),
-                    offered,
-                    tags.getOrDefault(node.uid(), MachineTag.Content.NONE),
-                    detected.getOrDefault(node.uid(), Detection.NONE));
-            kinds.add(figure.kind());
-        }
+// The areas already explain why the sides of a partition miss each other.
+detected.values().removeIf(detection -> split.isPresent() && !detection.silent());
+pulses.show(focus, partition, seating, still, clockMs(), marks);
+drawNodes(focus, detected, marks);
+figures.values().forEach(figure -> kinds.add(figure.kind()));
         if (seating.has(view.elections().scene().suspect())) {
             kinds.add(Kind.SUSPECTED);
         }
-        boolean newText = centre.show(DetectionWords.centre(detected, view, CentreText.of(view, chosen, board)));
+        boolean newText = centre.show(CentreText.of(view, chosen, board));
         centreStale |= newText;
         placeCentre();
-        bands.show(seated, chosen, seating, marks);
-        links.show(narrowed ? Arrows.ofAuction(seated) : Arrows.of(view), view, seating, marks);
-        cuts.show(partition, seating);
-        pulses.show(view, partition, seating, still, clockMs(), marks);
-        probes.show(detected, view, seating, still, marks);
-        tokens.show(seated, seating, centre.getBoundsInParent(), still, marks);
+        centre.setVisible(split.isEmpty());
+links.show(focus.view(), seating, marks);
+cuts.show(split, seating);
+probes.show(detected, focus, seating, marks);
+tokens.show(view, seating, centreBounds(), still, marks);
         bids.show(view, board, seating, still, marks);
         move();
         onShow.set(new OnShow(kinds, marks));
@@ -330,31 +309,57 @@ public final class RingPane extends Pane {
         }
     }
 
-    private Map<Uid, MachineTag.Content> tags(Set<Mark> marks) {
-        Map<Uid, MachineTag.Content> tags = new HashMap<>();
-        if (machines && seating.layout().levelLabels()) {
-            for (MachineView machine : MachineView.several(view)) {
-                machine.nodes().forEach(node -> tags.put(node.uid(), MachineTag.Content.of(machine)));
-                marks.add(Mark.MACHINE);
-            }
-        }
-        return tags;
-    }
+/** Returns the view in which every node that the app hears is alive, whatever the other side thinks of it. */
+public static ClusterView asHeard(ClusterView view) {
+List<NodeView> nodes = view.nodes().stream().map(node -> Detections.isSilent(node) || Failure.of(node.why()) != Failure.SILENT ? node : node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, node.electing())).toList();
+return view.with(nodes, view.elections());
+}
+
+/** Returns the nodes of each area. A node that belongs to no side is drawn with the largest. */
+private List<List<Uid>> sides(Optional<Split> split) {
+List<Uid> rest = new ArrayList<>(view.nodes().stream().map(NodeView::uid).toList());
+List<List<Uid>> sides = new ArrayList<>(List.of(rest));
+split.stream().flatMap(each -> each.sides().stream().skip(1)).forEach(side -> {
+sides.add(rest.stream().filter(side.nodes()::contains).toList());
+rest.removeAll(side.nodes());
+});
+return sides;
+}
+
+private void drawNodes(Focus focus, Map<Uid, Detection> detected, Set<Mark> marks) {
+Map<Uid, String> tags = new HashMap<>();
+if (machines) {
+MachineView.several(view).forEach(machine -> machine.nodes().forEach(node -> tags.put(node.uid(), machine.tag())));
+}
+for (NodeView node : focus.view().nodes()) {
+Kind kind = Kind.of(node, view);
+boolean elsewhere = focus.isElsewhere(node);
+int missed = detected.getOrDefault(node.uid(), Detection.NONE).missed();
+NodeNote note = NodeNote.of(node, kind, view, elsewhere ? title(node) : "", tags.getOrDefault(node.uid(), ""));
+boolean offered = kind == Kind.CRASHED && restartable.test(node.uid());
+NodeFigure figure = figures.get(node.uid());
+labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
+figure.setHeart(node.health().isLiving() && !Detections.isSilent(node), pulses.isBeating(node.uid()));
+if (elsewhere) { marks.add(Mark.ELSEWHERE); }
+if (missed > 0) { marks.add(Mark.MISSED); }
+}
+}
+
 
     /** Returns the title of a node's auction, if there are several auctions to tell apart. */
     private String title(NodeView node) {
-        if (narrowed || view.groups().size() < 2 || node.auctionId().isEmpty()) {
+        if ( view.groups().size() < 2 || node.auctionId().isEmpty()) {
             return "";
         }
         return board.stream()
                 .filter(line -> line.auctionId().equals(node.auctionId()))
-                .map(BoardLine::title)
+                .map(BoardLine::title).map(title -> title.length() > TITLE_MAX ? title.substring(0, TITLE_MAX - 1) + "…" : title)
                 .findFirst()
                 .orElse(node.auctionId());
     }
 
     private List<LogCell.State> cells(NodeView node, Set<Mark> marks) {
-        if (!logs || !seating.layout().levelLabels()) {
+        if (!logs || !seating.layout().isCircle()) {
             return List.of();
         }
         List<LogCell.State> cells = node.cells().stream().map(LogCell::state).toList();
@@ -364,37 +369,12 @@ public final class RingPane extends Pane {
         return cells;
     }
 
-    private List<Bounds> obstacles() {
-        return controls.stream()
-                .filter(Visibility::isVisible)
-                .map(control -> sceneToLocal(control.localToScene(content(control))))
-                .toList();
-    }
 
-    /** Returns the bounds of a control without its padding. */
-    private static Bounds content(Node control) {
-        Bounds whole = control.getLayoutBounds();
-        Insets padding = control instanceof Pane pane ? pane.getInsets() : Insets.EMPTY;
-        return new BoundingBox(
-                whole.getMinX() + padding.getLeft(),
-                whole.getMinY() + padding.getTop(),
-                whole.getWidth() - padding.getLeft() - padding.getRight(),
-                whole.getHeight() - padding.getTop() - padding.getBottom());
-    }
+
+
 
     private void seat(boolean gliding) {
-        RingLayout layout = layoutBelow(0);
-        double top = 0;
-        for (Bounds obstacle : room.obstacles()) {
-            double awayX = Math.max(obstacle.getMinX() - layout.centreX(), layout.centreX() - obstacle.getMaxX());
-            double reach = layout.radius() + layout.haloRadius();
-            if (!layout.levelLabels()
-                    || awayX < TOP_LABEL_EM * layout.em()
-                    || Math.hypot(awayX, layout.centreY() - obstacle.getMaxY()) < reach) {
-                top = Math.max(top, obstacle.getMaxY());
-            }
-        }
-        seating = new Seating(layoutBelow(top), room.order());
+        seating = new Seating(room.sides(), new BoundingBox(0, 0, room.width(), room.height()), fontPx, logs);
         setStyle("-fx-font-size: " + seating.layout().em() + "px;");
         String messageFont = "-fx-font-size: " + seating.layout().messageEm() + "px;";
         tokens.setStyle(messageFont);
@@ -403,27 +383,25 @@ public final class RingPane extends Pane {
         figures.entrySet()
                 .removeIf(each ->
                         !seating.has(each.getKey()) && figureLayer.getChildren().remove(each.getValue()));
-        for (Uid uid : room.order()) {
+        for (Uid uid : seating.order()) {
             if (!figures.containsKey(uid)) {
                 figures.put(uid, new NodeFigure(uid, select, node -> restart.accept(node)));
                 figureLayer.getChildren().add(figures.get(uid));
             }
             // The Tab key follows the order of the children.
             figures.get(uid).toFront();
-            figures.get(uid).seat(seating.layout(), seating.seat(uid), gliding);
+            figures.get(uid).seat(seating.layout(uid), seating.seat(uid), gliding);
         }
         select(selected);
-        pseudoClassStateChanged(CROWDED, !seating.layout().levelLabels());
+        pseudoClassStateChanged(CROWDED, !seating.layout().isCircle());
         // In a large ring, pulses are everywhere. A bitmap of the rest saves redrawing it in every frame.
-        backdrop.setCache(!seating.layout().levelLabels());
+        backdrop.setCache(!seating.layout().isCircle());
         applyCss();
         labelsStale = true;
         centreStale = true;
     }
 
-    private RingLayout layoutBelow(double top) {
-        return new RingLayout(room.order().size(), room.width(), room.height(), top, fontPx, logs, room.outside());
-    }
+
 
     private void move() {
         long clockMs = clockMs();

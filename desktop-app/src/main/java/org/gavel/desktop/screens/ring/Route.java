@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
-/** A way across the ring, as a line through evenly spread points. No route between two seats crosses the middle. */
+/** A way across the ring, as a line through evenly spread points.  */
 final class Route {
     private static final int SAMPLES = 96;
     /** The length in pixels of the straight pieces in which a route is drawn. */
@@ -56,7 +56,7 @@ final class Route {
 
     /** Returns the route of a link of the ring: the circle to a neighbour, and a curve inside it to any other. */
     static Route link(RingLayout layout, int from, int to) {
-        return layout.areNeighbours(from, to)
+        return layout.clockwise(from, to) == 1
                 ? polar(layout, from, layout.clockwise(from, to), t -> 0)
                 : direct(layout, from, to);
     }
@@ -64,7 +64,7 @@ final class Route {
     /** Returns a route that goes clockwise however far that is, and passes other seats on the inside. */
     static Route around(RingLayout layout, int from, int to) {
         int steps = from == to ? layout.count() : layout.clockwise(from, to);
-        if (layout.areNeighbours(from, to) || 2 * steps < layout.count()) {
+        if (layout.clockwise(from, to) == 1 || 2 * steps < layout.count()) {
             return link(layout, from, to);
         }
         double seat = layout.spacing();
@@ -80,10 +80,7 @@ final class Route {
         return polar(layout, from, 1, t -> layout.nodeRadius() + layout.messageEm());
     }
 
-    /** Returns a route that leaves the circle by this depth halfway, for a message that passes a failed node. */
-    static Route dipping(RingLayout layout, int from, int to, double depth) {
-        return polar(layout, from, layout.clockwise(from, to), t -> depth * Math.sqrt(Math.sin(Math.PI * t)));
-    }
+
 
     /** Returns the route of a message that is sent directly: the shorter way, curved around the middle. */
     static Route direct(RingLayout layout, int from, int to) {
@@ -105,19 +102,12 @@ final class Route {
             double seat = from + steps / 2.0 + Math.atan2(y, x) / (2 * Math.PI) * layout.count();
             xs[i] = layout.innerX(seat, Math.hypot(x, y));
             ys[i] = layout.y(seat, Math.hypot(x, y));
-            // Only the very end bends outwards to a failed node, so that it passes between that node's neighbours.
-            int end = t < 0.5 ? from : to;
-            double bend = Math.pow(2 * t - 1, 8);
-            xs[i] += bend * (layout.seatX(end) - layout.x(end, layout.radius()));
-            ys[i] += bend * (layout.seatY(end) - layout.y(end, layout.radius()));
+            
         }
         return new Route(xs, ys);
     }
 
-    /** Returns a route that runs alongside the ring for this many seats, at this distance outside it. */
-    static Route alongside(RingLayout layout, double from, double steps, double distance) {
-        return polar(layout, from, steps, t -> -distance);
-    }
+
 
     private static Route polar(RingLayout layout, double from, double steps, DoubleUnaryOperator depth) {
         double[] xs = new double[SAMPLES + 1];

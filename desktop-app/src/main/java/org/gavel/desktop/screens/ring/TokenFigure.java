@@ -34,7 +34,7 @@ final class TokenFigure {
         this.trails = trails;
         this.pills = pills;
         this.callouts = callouts;
-        layout = seating.layout();
+        layout = seating.layout(token.from());
         int from = seating.seat(token.from());
         int to = seating.seat(token.to());
         boolean direct = from != to && (token.kind() == Flight.Kind.REQUEST || token.kind() == Flight.Kind.PROMISE);
@@ -43,10 +43,7 @@ final class TokenFigure {
                 : toSuccessor ? Route.link(layout, from, to) : Route.around(layout, from, to);
         double clearance = layout.nodeRadius() * 1.1 + PILL_REACH_EM * layout.messageEm();
         way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
-        if (!direct && layout.clockwise(from, to) > 1 && layout.areNeighbours(from, to)) {
-            route = Route.dipping(layout, from, to, PILL_REACH_EM * layout.messageEm())
-                    .trimmed(clearance, clearance);
-        } else if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
+         if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
             route = whole.trimmed(clearance, clearance);
         } else {
             Route beside = Route.beside(layout, from);

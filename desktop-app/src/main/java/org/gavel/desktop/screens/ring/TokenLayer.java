@@ -40,7 +40,7 @@ final class TokenLayer extends Group {
         Set<Long> present = new HashSet<>();
         int explained = 0;
         for (TokenView token : tokens) {
-            if (seating.has(token.from()) && seating.has(token.to())) {
+            if (seating.onSameSide(token.from(), token.to())) {
                 present.add(token.id());
                 boolean decided = token.fate() != Flight.Fate.PASSED
                         || !token.comparison().isEmpty();
@@ -60,7 +60,7 @@ final class TokenLayer extends Group {
     }
 
     private TokenFigure figure(TokenView token, ClusterView view) {
-        String successor = view.nodes().get(seating.seat(token.from())).status().successor();
+        String successor = view.node(token.from()).orElseThrow().status().successor();
         boolean toSuccessor =
                 !token.from().equals(token.to()) && token.to().toString().equals(successor);
         return new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);

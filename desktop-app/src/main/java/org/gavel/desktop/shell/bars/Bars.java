@@ -1,5 +1,6 @@
 package org.gavel.desktop.shell.bars;
 
+import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
@@ -94,7 +95,8 @@ public final class Bars extends VBox {
                     .toList());
         } else {
             top.show(front, view);
-            banners.show(view.banners());
+            // The Cluster screen has a slot for news above its ring.
+banners.show(front == ScreenId.CLUSTER && !view.nodes().isEmpty() ? List.of() : view.banners());
         }
         simulation.show(desk.feed());
         replay.show(desk.feed());

@@ -48,8 +48,7 @@ class CheckDialogTest {
                     "the auction beside the ring",
                     () -> window.window()
                                     .scene()
-                                    .lookup("#" + ClusterIds.RING_SCOPE)
-                                    .isVisible()
+                                    .getRoot().lookupAll(".focus-tabs > .toggle-button").size() == 2
                             && window.window()
                                     .view()
                                     .get()

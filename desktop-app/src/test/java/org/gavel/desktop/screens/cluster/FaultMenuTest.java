@@ -5,21 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Spinner;
-import javafx.scene.layout.VBox;
+import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.testing.LiveWindow;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeLaunch;
@@ -50,11 +53,23 @@ class FaultMenuTest {
             unplugAMachine();
             partitionBothWays();
             partitionOneWay();
-            loseAndDelay();
+            loseAndDelay(); isolateByKeyboard();
         }
     }
 
-    private void unplugAMachine() {
+    private void isolateByKeyboard() {
+NodeView node = view().nodes().get(0);
+TestWindow.run(() -> window.window().selectedNode().set(node.uid()));
+choose("Isolate the selected node…");
+Spinner<?> seconds = window.find(Ids.Cluster.SECONDS, Spinner.class);
+TestWindow.await("the number is selected", () -> "8".equals(seconds.getEditor().getSelectedText()));
+robot.write("900");
+assertThat(TestWindow.call(seconds.getEditor()::getText)).isEqualTo("900");
+robot.type(KeyCode.ENTER);
+awaitFault("Isolated: " + node.name());
+}
+
+private void unplugAMachine() {
         choose("Unplug a machine…");
         confirm(900);
         awaitFault("Unplugged: machine ");
@@ -81,9 +96,9 @@ class FaultMenuTest {
                 "two sides whose nodes are all alive",
                 view -> view.sides().size() == 2
                         && view.nodes().stream().allMatch(node -> node.health() == NodeHealth.ALIVE));
-        assertThat(robot.lookup(".partition-line").queryAll()).hasSize(2);
+        awaitParts(".side-area", 2); awaitParts(".one-way", 0);
         heal();
-        assertThat(robot.lookup(".partition-line").queryAll()).isEmpty();
+        awaitParts(".side-area", 0);
     }
 
     private void partitionOneWay() {
@@ -93,7 +108,7 @@ class FaultMenuTest {
         ChoiceBox<?> direction = window.find(ClusterIds.FAULT_DIRECTION, ChoiceBox.class);
         TestWindow.run(() -> direction.getSelectionModel().selectLast());
         confirm(900);
-        awaitFault("One way: 5 nodes cannot send to " + name);
+        awaitFault("One way: 5 nodes cannot send to " + name); awaitParts(".one-way", 1);
         heal();
     }
 
@@ -106,7 +121,7 @@ class FaultMenuTest {
         type(ClusterIds.FAULT_PERCENT, 5);
         confirm(20);
         awaitFault("Loss: 5% of the datagrams to all nodes");
-        TestWindow.await("the loss ends by itself", () -> faults().size() == 1);
+        TestWindow.await("the loss ends by itself", () -> news().contains("Delay") && !news().contains("Loss"));
         heal();
     }
 
@@ -136,7 +151,7 @@ class FaultMenuTest {
             TestWindow.await("Restart is offered", () -> window.find(RingPane.restartId(victim), Node.class)
                     .isVisible());
             robot.clickOn("#" + RingPane.restartId(victim));
-            see("both nodes again", view -> view.alive() == 2 && faults().isEmpty());
+            see("both nodes again", view -> view.alive() == 2 && showsNoFault());
         }
     }
 
@@ -164,8 +179,12 @@ class FaultMenuTest {
     }
 
     private void heal() {
-        robot.clickOn("#" + ClusterIds.HEAL_ALL);
-        TestWindow.await("no fault", () -> faults().isEmpty());
+        TestWindow.await("Heal all is pressed", () -> {
+boolean offered = !news().isEmpty() && window.find(ClusterIds.HEAL_ALL, Node.class).isVisible();
+if (offered) { window.find(ClusterIds.HEAL_ALL, Button.class).fire(); }
+return offered;
+});
+        TestWindow.await("no fault", this::showsNoFault);
         awaitWholeRing(6);
     }
 
@@ -180,15 +199,26 @@ class FaultMenuTest {
     }
 
     private void awaitFault(String beginning) {
-        TestWindow.await(beginning, () -> faults().stream().anyMatch(line -> line.startsWith(beginning)));
+        TestWindow.await(beginning, () -> news().contains(beginning));
     }
 
-    private List<String> faults() {
-        VBox lines = (VBox) window.window().scene().lookup("#" + ClusterIds.FAULT_LINES);
-        return lines.getChildren().stream()
-                .map(line -> ((Label) line).getText())
-                .toList();
-    }
+private void awaitParts(String selector, int count) {
+TestWindow.await(selector, () -> { skipElection(); return robot.lookup(selector).queryAll().size() == count; });
+}
+
+private void skipElection() {
+if (window.window().scene().lookup("#election-skip") instanceof Button skip && Visibility.isVisible(skip)) { skip.fire(); }
+}
+
+private boolean showsNoFault() {
+return !news().contains("left)") && InjectedFaults.of(window.window().view().get()).lines().isEmpty();
+}
+
+private String news() {
+skipElection();
+return window.window().scene().getRoot().lookupAll(".news-words > .label").stream().map(line -> ((Label) line).getText()).collect(Collectors.joining(" "));
+}
+
 
     private void see(String what, Predicate<ClusterView> condition) {
         TestWindow.await(what, () -> condition.test(window.window().view().get()));

@@ -24,7 +24,7 @@ class MachinesTest {
     void shouldShowNoMachineIfThereIsOnlyOne() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(6))) {
             TestWindow.await("the ring", () -> count(window, ".node-figure") == 6);
-            assertThat(TestWindow.call(() -> count(window, ".machine-tag"))).isZero();
+            assertThat(TestWindow.call(() -> count(window, ".machine-row"))).isZero();
             assertThat(window.find(ClusterIds.MACHINES, Node.class).isVisible()).isFalse();
         }
     }
@@ -59,10 +59,8 @@ class MachinesTest {
                     () -> count(window, ".machine-row:silent") == 1
                             && count(window, ".node-figure.crashed") == 2
                             && count(window, ".ring .arrow") == 5);
-            assertThat(TestWindow.call(() -> count(window, ".ring .machine-tag")))
-                    .isEqualTo(7);
-            assertThat(TestWindow.call(() -> count(window, ".ring .machine-tag:silent")))
-                    .isEqualTo(2);
+            assertThat(TestWindow.call(() -> count(window, ".machine-row .role-mark"))).isEqualTo(7);
+assertThat(TestWindow.call(() -> count(window, ".machine-row .mark-crashed"))).isEqualTo(2);
             Path picture =
                     Files.createDirectories(Path.of("target", "pictures")).resolve("machines.png");
             PngFile.write(TestWindow.call(() -> window.window().scene().snapshot(null)), picture);

@@ -21,9 +21,10 @@ import org.junit.jupiter.api.Test;
 /** Compares what the ring shows of silent nodes with what simulated nodes really do. */
 class DetectionsTest {
     private record Frame(ClusterView view, Map<Uid, Detection> detected) {
-        CentreText centre() {
-            return DetectionWords.centre(detected, view, CentreText.of(view, "", List.of()));
-        }
+        String stage(Uid node) {
+Detection detection = detected.getOrDefault(node, Detection.NONE);
+return detection.foremost().stream().map(accuser -> view.nameOf(accuser.uid()) + (accuser.decided() ? " decided after " : " sent ") + ProbeLayer.words(accuser)).findFirst().orElse(detection.missed() + " missed");
+}
     }
 
     private final WatchedWorld watched = new WatchedWorld(5);
@@ -68,15 +69,9 @@ class DetectionsTest {
         silent.pause(60_000);
         run(16_000);
         // Each of the two rounds has a direct and a relayed probe.
-        assertThat(frames.stream().map(frame -> frame.centre().price()).distinct())
-                .containsExactly("", "1 missed", "2 missed", "Probe 2", "Probe 4", "No answer");
         String manager = world.manager().name();
-        assertThat(frames.stream().map(frame -> frame.centre().state()))
-                .containsSubsequence(
-                        silent.name() + " is silent",
-                        manager + " suspects " + silent.name(),
-                        manager + " declared " + silent.name() + " dead")
-                .endsWith("No auction is running");
+assertThat(frames.stream().map(frame -> frame.stage(silent.uid())).distinct()).containsExactly("0 missed", "1 missed", "2 missed", manager + " sent 2 probes", manager + " sent 4 probes", manager + " decided after 4 probes");
+assertThat(frames.get(frames.size() - 1).detected()).isEmpty();
     }
 
     @Test
@@ -84,14 +79,14 @@ class DetectionsTest {
         machine.forEach(node -> node.isolate(60_000));
         run(16_000);
         List<Uid> unplugged = machine.stream().map(SimulatedNode::uid).toList();
-        assertThat(frames).anyMatch(frame -> frame.centre().state().equals("2 nodes are silent"));
+        assertThat(frames).anyMatch(frame -> unplugged.stream().allMatch(node -> frame.stage(node).matches("[12] missed")));
         assertThat(frames).anyMatch(frame -> unplugged.stream()
                 .allMatch(node ->
                         frame.detected().getOrDefault(node, Detection.NONE).isDecided()));
         assertThat(frames)
                 .filteredOn(frame -> frame.view().alive() == 4)
                 .isNotEmpty()
-                .noneMatch(frame -> frame.centre().price().startsWith("Prob"));
+                .noneMatch(frame -> unplugged.stream().anyMatch(node -> frame.stage(node).contains(" sent ")));
         for (Frame frame : frames) {
             assertThat(unplugged).containsAll(frame.detected().keySet());
             frame.detected().forEach((node, detection) -> assertThat(detection.accusers())
@@ -113,7 +108,7 @@ class DetectionsTest {
         machine.get(0).pause(60_000);
         run(16_000);
         Frame earlier = frames.stream()
-                .filter(frame -> frame.centre().price().equals("Probe 2"))
+                .filter(frame -> frame.stage(silent).endsWith("sent 2 probes"))
                 .reduce((first, second) -> second)
                 .orElseThrow();
         assertThat(earlier.detected().get(silent).accusers().get(0).probes()).hasSize(2);
@@ -128,7 +123,7 @@ class DetectionsTest {
     void shouldForgetMissedHeartbeatsWhenTheNodeResumes() {
         machine.get(0).pause(4_500);
         run(10_000);
-        assertThat(frames).anyMatch(frame -> frame.centre().price().equals("2 missed"));
+        assertThat(frames).anyMatch(frame -> frame.stage(machine.get(0).uid()).equals("2 missed"));
         assertThat(frames.get(frames.size() - 1).detected()).isEmpty();
     }
 }

@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gavel.desktop.screens.ring.BandLayer.Run;
+import javafx.geometry.BoundingBox;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RingLayoutTest {
     private static RingLayout ring(int nodes, double width, double height, double fontPx) {
-        return new RingLayout(nodes, width, height, 0, fontPx, false);
+        return new RingLayout(nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx), false);
     }
 
     @ParameterizedTest
@@ -65,7 +65,7 @@ class RingLayoutTest {
 
     @Test
     void shouldSpreadThirtyNodesOverALaptopsPaneWithRoomForTheirIds() {
-        RingLayout ring = new RingLayout(30, 890, 420, 48, 14, false);
+        RingLayout ring = new RingLayout(30, new BoundingBox(0, 48, 890, 372), 11, false);
         assertThat(ring.seatX(7) - ring.seatX(23)).isGreaterThan(650);
         assertThat(ring.nodeRadius()).isGreaterThan(NodeShape.ID_FROM);
         for (int seat = 0; seat < 30; seat++) {
@@ -76,9 +76,5 @@ class RingLayoutTest {
         }
     }
 
-    @Test
-    void shouldCoverOnlyTheMembersOfAnAuctionWithItsBand() {
-        assertThat(BandLayer.runs(List.of(0, 1, 4, 7), 8)).containsExactly(new Run(4, 1), new Run(7, 3));
-        assertThat(BandLayer.runs(List.of(0, 1, 2), 3)).containsExactly(new Run(0, 3));
-    }
+
 }

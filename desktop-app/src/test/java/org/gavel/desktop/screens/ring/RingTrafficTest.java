@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.ring.BidJourneys.Hop;
@@ -98,13 +97,14 @@ class RingTrafficTest {
         assertThat(pulses).isNotEmpty().noneMatch(link -> link.from().equals(follower.uid()));
     }
 
-    @Test
-    void shouldLinkTheNodesOfAnAuctionInARingOfTheirOwn() {
-        ClusterView own = AuctionRing.of(watched.view(), AUCTION).orElseThrow();
-        assertThat(own.nodes()).hasSize(4).allMatch(node -> node.auctionId().equals(AUCTION));
-        assertThat(Arrows.ofAuction(own)).hasSize(4).allMatch(arrow -> arrow.to() == (arrow.from() + 1) % 4);
-        assertThat(AuctionRing.of(watched.view(), "vase-2")).isEmpty();
-    }
+@Test
+void shouldShowEachHeartbeatInExactlyOneFocus() {
+run(4_000);
+Focus auction = Focus.of(watched.view(), AUCTION);
+Focus manager = Focus.of(watched.view(), "");
+assertThat(pulses).anyMatch(link -> auction.joins(link.from(), link.to())).anyMatch(link -> manager.joins(link.from(), link.to())).noneMatch(link -> auction.joins(link.from(), link.to()) == manager.joins(link.from(), link.to()));
+}
+
 
     @Test
     void shouldStopThePulsesOfALinkThatLosesItsHeartbeats() {
@@ -160,7 +160,7 @@ class RingTrafficTest {
         Uid victim = watched.view().nodes().get(3).uid();
         world.node(world.nameOf(victim)).kill();
         run(12_000);
-        assertThat(Arrows.of(watched.view())).hasSize(6).contains(new Arrows.Arrow(2, 4, world.nameOf(victim)));
+        assertThat(Arrows.of(watched.view())).hasSize(6).contains(new Arrows.Arrow(2, 4));
         assertThat(Arrows.outside(watched.view())).containsExactly(3);
     }
 }

@@ -28,7 +28,7 @@ class RingWordsTest {
     private String note(int number) {
         ClusterView view = view();
         NodeView node = view.node(Statuses.uid(number)).orElseThrow();
-        return NodeNote.of(node, Kind.of(node, view), view, "").joined(" · ");
+        return NodeNote.of(node, Kind.of(node, view), view, "", "").joined(" · ");
     }
 
     private static List<BoardLine> board(boolean paused) {

@@ -35,7 +35,7 @@ class SpareFollowerTest {
 
         assertThat(view.nodes())
                 .extracting(node -> node.name() + ": "
-                        + NodeNote.of(node, Kind.of(node, view), view, "").joined(", "))
+                        + NodeNote.of(node, Kind.of(node, view), view, "", "").joined(", "))
                 .contains("birch: Follower, stores the bids", "ember: Spare follower, does not vote");
 
         watched.world().active("lamp-1").kill();

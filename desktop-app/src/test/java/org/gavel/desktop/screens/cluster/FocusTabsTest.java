@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.text.Text;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.testing.FakeFeed;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests which auction the Cluster screen shows in and beside the ring. */
-class AuctionChooserTest {
+class FocusTabsTest {
     private static final int RING = 9;
     private static final AuctionInfo LAMP = auction("lamp-1", 2, "Desk lamp", 12_500, 41, 128_000);
     private static final AuctionInfo VASE = auction("vase-2", 3, "Tall vase", 31_000, 7, 61_000);
@@ -76,50 +76,32 @@ class AuctionChooserTest {
                 .collect(Collectors.joining("|"));
     }
 
-    @Test
-    void shouldOfferAChoiceOnlyOfSeveralAuctionsAndShowTheChosenOneInAndBesideTheRing() {
-        MenuButton chooser = window.find(ClusterIds.AUCTION_CHOOSER, MenuButton.class);
-        list(LAMP);
-        TestWindow.await(
-                "the only auction is on show", () -> words(ClusterIds.SIDE).contains("125.00"));
-        assertThat(TestWindow.call(chooser::isVisible)).isFalse();
+@Test
+void shouldFocusOnTheChosenGroupAndOutlineTheOtherAuctions() {
+list(LAMP);
+TestWindow.await("the lamp is on show", () -> words(ClusterIds.SIDE).contains("125.00") && outlined().isEmpty());
+for (int i = 5; i <= 8; i++) { feed.say(Statuses.of(i, RING, i == 5 ? "active" : "follower", "vase-2", null)); }
+list(LAMP, VASE);
+choose("Tall vase");
+TestWindow.await("the vase is on show", () -> words(ClusterIds.SIDE).contains("310.00") && outlined().equals(List.of(1, 2, 3, 4)));
+assertThat(TestWindow.call(() -> window.window().selectedNode().get().isNobody())).as("the inspector stays closed").isTrue();
+choose("Manager");
+TestWindow.await("both auctions are outlined", () -> outlined().size() == 8);
+}
 
-        for (int i = 5; i <= 8; i++) {
-            feed.say(Statuses.of(i, RING, i == 5 ? "active" : "follower", "vase-2", null));
-        }
-        list(LAMP, VASE);
-        TestWindow.await("there is a choice", chooser::isVisible);
-        assertThat(TestWindow.call(
-                        () -> chooser.getItems().stream().map(MenuItem::getText).toList()))
-                .containsExactly("Desk lamp (lamp-1)", "Tall vase (vase-2)");
 
-        TestWindow.run(() -> chooser.getItems().get(1).fire());
-        TestWindow.await(
-                "the vase is on show",
-                () -> words(ClusterIds.SIDE).contains("310.00")
-                        && words(Ids.Cluster.RING).contains("310.00")
-                        && chooser.getText().equals("Auction 2 of 2"));
-        assertThat(TestWindow.call(() -> window.window().selectedNode().get().isNobody()))
-                .as("the inspector stays closed")
-                .isTrue();
+private void choose(String title) {
+TestWindow.await(title, () -> words(ClusterIds.FOCUS).contains(title));
+TestWindow.run(() -> window.find(ClusterIds.FOCUS, Node.class).lookupAll(".toggle-button").stream().map(ToggleButton.class::cast).filter(tab -> title.equals(tab.getText())).forEach(ToggleButton::fire));
+}
 
-        Button scope = window.find(ClusterIds.RING_SCOPE, Button.class);
-        TestWindow.await(
-                "only the vase's nodes", () -> figures() == 4 && scope.getText().equals("All 9 nodes"));
-        window.find(Ids.Cluster.node(Statuses.uid(5)), Node.class);
-        TestWindow.run(scope::fire);
-        TestWindow.await(
-                "all nodes again", () -> figures() == RING && scope.getText().equals("This auction"));
-    }
+private List<Integer> outlined() {
+return IntStream.range(0, RING).filter(i -> window.find(Ids.Cluster.node(Statuses.uid(i)), Node.class).getPseudoClassStates().contains(PseudoClass.getPseudoClass("elsewhere"))).boxed().toList();
+}
 
-    private int figures() {
-        return window.find(Ids.Cluster.RING, Node.class)
-                .lookupAll(".node-figure")
-                .size();
-    }
 
     @Test
-    void shouldShowNoPriceThatNobodyHasReported() {
+    void shouldShowNoPriceThatNobodyHasReported() { TestWindow.run(() -> window.window().scene().getRoot().getStyleClass().add("audience"));
         list(LAMP);
         TestWindow.await(
                 "the price is in the ring", () -> words(Ids.Cluster.RING).contains("125.00"));

@@ -1,0 +1,76 @@
+package org.gavel.desktop.screens.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gavel.desktop.model.Banner;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.InjectedFaults;
+import org.gavel.desktop.model.MachineView;
+import org.gavel.desktop.model.NodeHealth;
+import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Split;
+import org.gavel.node.text.Durations;
+
+/**
+ * What the slot above the ring says about the cluster.
+ *
+ * @param lines the sentences, the most important one first
+ */
+record News(Urgency urgency, List<String> lines) {
+/** Decides which other cards the news displaces. */
+enum Urgency {
+/** The guide and an election's result come first. */
+CALM,
+/** An election's result comes first. */
+WARNING,
+/** Only the steps of an election come first. */
+FAULT
+}
+
+/**
+ * Words the present state.
+ *
+ * @param banners those that the user has not closed
+ * @param result the outcome of the last election, or an empty string
+ */
+static News of(ClusterView view, List<Banner> banners, String result) {
+InjectedFaults injected = InjectedFaults.of(view);
+List<String> lines = new ArrayList<>();
+Split.of(view, injected.partition()).ifPresent(split -> lines.add(split.headline()));
+boolean split = !lines.isEmpty();
+lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
+// A line does not break between the time and its word.
+injected.lines().forEach(fault -> lines.add(fault.text() + " (" + Durations.clock(fault.leftMs() + 500) + "\u00A0left)."));
+if (lines.isEmpty() && !view.isStale() && !view.isCutOff()) {
+MachineView.several(view).stream().filter(machine -> !machine.isResponding()).forEach(machine -> lines.add("Machine " + machine.tag() + " is not responding."));
+}
+if (!split) {
+lines.addAll(sentences(banners, Banner.Kind.SPLIT));
+lines.addAll(sentences(banners, Banner.Kind.NO_QUORUM));
+}
+boolean fault = !lines.isEmpty();
+if (fault && !result.isEmpty()) {
+lines.add(result);
+}
+lines.addAll(sentences(banners, Banner.Kind.WARNING));
+Urgency urgency = fault ? Urgency.FAULT : lines.isEmpty() ? Urgency.CALM : Urgency.WARNING;
+if (lines.isEmpty()) {
+lines.add(health(view));
+}
+lines.addAll(sentences(banners, Banner.Kind.NOTICE));
+return new News(urgency, lines);
+}
+
+private static List<String> sentences(List<Banner> banners, Banner.Kind kind) {
+return banners.stream().filter(banner -> banner.kind() == kind).map(Banner::sentence).toList();
+}
+
+private static String health(ClusterView view) {
+List<NodeView> absent = view.nodes().stream().filter(node -> !node.health().isLiving() || node.health() != NodeHealth.ALIVE && node.beat() <= 0).toList();
+return switch (absent.size()) {
+case 0 -> "Every node is responding.";
+case 1 -> absent.get(0).name() + " is not responding.";
+default -> absent.size() + " nodes are not responding.";
+};
+}
+}
