@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
 
 /** A partition that a lesson or a user has made. */
@@ -29,14 +28,6 @@ public interface Partition {
                 : (one, other) -> numbers.containsKey(one)
                         && numbers.containsKey(other)
                         && !numbers.get(one).equals(numbers.get(other));
-    }
-
-    /** Returns the places on a ring whose nodes are separated from the next one. */
-    default List<Integer> gaps(List<Uid> ring) {
-        return IntStream.range(0, ring.size())
-                .filter(seat -> separates(ring.get(seat), ring.get((seat + 1) % ring.size())))
-                .boxed()
-                .toList();
     }
 
     /** Returns the view with each node as its own side sees it. Across a partition, every node looks suspect. */

@@ -16,7 +16,8 @@ public final class ClusterIds {
     public static final String ACTIVITY = "activity";
     public static final String CLOSE_INSPECTOR = "close-inspector";
     public static final String FAULTS = "faults";
-    public static final String NEWS = "news"; public static final String NEWS_DETAILS = "news-details";
+    public static final String NEWS = "news";
+    public static final String NEWS_DETAILS = "news-details";
     public static final String HEAL_ALL = "heal-all";
     public static final String CHECKING = "checking";
     public static final String CHECK_REPORT = "check-report";

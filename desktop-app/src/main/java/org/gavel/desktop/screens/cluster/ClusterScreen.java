@@ -37,8 +37,8 @@ public final class ClusterScreen implements Screen {
     private static final double WIDTH_MIN_EM = 65;
 
     private static final double WINDOW_HEIGHT_MIN_EM = 48;
-/** The app learns of a fault within this time. */
-private static final long FAULT_NOTICED_MS = 3_000;
+    /** The app learns of a fault within this time. */
+    private static final long FAULT_NOTICED_MS = 3_000;
 
     private final BidPanel bids;
     private Desk desk;
@@ -47,13 +47,15 @@ private static final long FAULT_NOTICED_MS = 3_000;
     private PowerPanel power;
     private Guide guide;
     private CheckDialog check;
-    private NewsCard news; private News.Urgency urgency = News.Urgency.CALM;
+    private NewsCard news;
+    private News.Urgency urgency = News.Urgency.CALM;
     private RingCard ringCard;
     private RingPane ring;
     private SidePanel side;
     private EmptyState empty;
     private StackPane root;
     private ClusterView presented = ClusterView.EMPTY;
+    private int alive;
     private boolean visible;
     /** The user has asked for the guide, so it covers a result card until something new happens. */
     private boolean guideInFront;
@@ -180,13 +182,15 @@ private static final long FAULT_NOTICED_MS = 3_000;
 
     private Node slotCard() {
         News.Urgency before = urgency;
-urgency = news.show(election.summary(), guide.isPossible());
-boolean fault = urgency == News.Urgency.FAULT;
-if (fault && before != urgency) {
-// An earlier result would read as the consequence of this fault.
-election.dismissResultBefore(desk.view().get().nowMs() - FAULT_NOTICED_MS);
-}
-guideInFront &= guide.isWanted() && !fault
+        urgency = news.show(election.summary(), guide.isPossible());
+        boolean fault = urgency == News.Urgency.FAULT;
+        int aliveBefore = alive;
+        alive = desk.view().get().alive();
+        if (urgency.compareTo(before) > 0 || alive < aliveBefore) {
+            // An earlier result would read as the consequence of this fault.
+            election.dismissResultBefore(desk.view().get().nowMs() - FAULT_NOTICED_MS);
+        }
+        guideInFront &= guide.isWanted() && urgency.compareTo(before) <= 0
                 && !election.isPresenting()
                 && !presented.power().isCut();
         if (guideInFront) {
@@ -195,8 +199,10 @@ guideInFront &= guide.isWanted() && !fault
         if (power.isWanted()) {
             return power.card();
         }
-        if (election.wantsSlot() && (election.isPresenting() || !fault)) { return election.slot(); }
-return guide.isWanted() && urgency == News.Urgency.CALM ? guide.node() : news;
+        if (election.wantsSlot() && (election.isPresenting() || !fault)) {
+            return election.slot();
+        }
+        return guide.isWanted() && urgency == News.Urgency.CALM ? guide.node() : news;
     }
 
     @Override
@@ -260,9 +266,7 @@ return guide.isWanted() && urgency == News.Urgency.CALM ? guide.node() : news;
             case R -> when(true, () -> actions.performOnSelected(NodeAction.RESTART));
             case SPACE -> when(onFigure, () -> actions.performOnSelected(NodeAction.PAUSE));
             case ENTER -> when(onFigure, this::enterInspector);
-            case ESCAPE ->
-                when(!selected.isNobody(), side::closeInspector)
-                        ;
+            case ESCAPE -> when(!selected.isNobody(), side::closeInspector);
             case B -> when(takesBids(), bids::focusAmount);
             case G -> when(guide.isPossible(), this::openGuide);
             default -> false;

@@ -26,13 +26,13 @@ import org.gavel.protocol.identity.Uid;
 
 /** Lists the machines with their nodes. It is hidden while there is only one machine. */
 final class MachinesCard extends VBox {
-    private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent"); private static final String RESPONDING = "Responding";
+    private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
+    private static final String RESPONDING = "Responding";
 
     private record Guest(String name, Kind kind, boolean elsewhere) {}
 
     private record Row(String tag, String address, String state, List<Guest> nodes) {}
 
-    
     private final VBox rows = new VBox();
     private List<Row> shown = List.of();
 
@@ -43,21 +43,27 @@ final class MachinesCard extends VBox {
         head.getStyleClass().add("side-head");
         ScrollPane scroll = new ScrollPane(rows);
         scroll.getStyleClass().add("side-scroll");
-        rows.getStyleClass().add("machine-rows"); scroll.setFitToWidth(true);
+        rows.getStyleClass().add("machine-rows");
+        scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setMinHeight(0);
         getChildren().addAll(head, scroll);
     }
 
     void show(ClusterView presented, String auctionInFocus) {
-Optional<Split> split = Split.of(presented, Partition.NONE);
-ClusterView view = split.isPresent() ? RingPane.asHeard(presented) : presented;
-Focus focus = Focus.of(view, auctionInFocus);
-List<Uid> cutOff = split.stream().flatMap(each -> each.sides().stream()).filter(side -> !side.majority()).flatMap(side -> side.nodes().stream()).toList();
+        Optional<Split> split = Split.of(presented, Partition.NONE);
+        ClusterView view = split.isPresent() ? RingPane.asHeard(presented) : presented;
+        Focus focus = Focus.of(view, auctionInFocus);
+        List<Uid> cutOff = split.stream()
+                .flatMap(each -> each.sides().stream())
+                .filter(side -> !side.majority())
+                .flatMap(side -> side.nodes().stream())
+                .toList();
         List<MachineView> machines = MachineView.several(view);
         Visibility.show(!machines.isEmpty(), this);
-        List<Row> now = machines.stream().map(machine -> row(machine, focus, cutOff)).toList();
-        
+        List<Row> now =
+                machines.stream().map(machine -> row(machine, focus, cutOff)).toList();
+
         rows.getChildren().remove(Math.min(now.size(), shown.size()), shown.size());
         for (int i = 0; i < now.size(); i++) {
             if (i >= shown.size()) {
@@ -69,34 +75,49 @@ List<Uid> cutOff = split.stream().flatMap(each -> each.sides().stream()).filter(
         shown = now;
     }
 
-private static Row row(MachineView machine, Focus focus, List<Uid> cutOff) {
-return new Row(machine.tag(), machine.address(), state(machine, cutOff), machine.nodes().stream().map(node -> new Guest(node.name(), Kind.of(node, focus.view()), focus.isElsewhere(node))).toList());
-}
+    private static Row row(MachineView machine, Focus focus, List<Uid> cutOff) {
+        return new Row(
+                machine.tag(),
+                machine.address(),
+                state(machine, cutOff),
+                machine.nodes().stream()
+                        .map(node -> new Guest(node.name(), Kind.of(node, focus.view()), focus.isElsewhere(node)))
+                        .toList());
+    }
 
-private static String state(MachineView machine, List<Uid> cutOff) {
-if (!machine.isResponding()) { return "Not responding"; }
-long apart = machine.nodes().stream().filter(node -> cutOff.contains(node.uid())).count();
-if (apart > 0) { return apart == machine.nodes().size() ? "Cut off" : apart + " cut off"; }
-long silent = machine.nodes().stream().filter(node -> node.health() != NodeHealth.ALIVE).count();
-return silent == 0 ? RESPONDING : silent + " silent";
-}
-
+    private static String state(MachineView machine, List<Uid> cutOff) {
+        if (!machine.isResponding()) {
+            return "Not responding";
+        }
+        long apart = machine.nodes().stream()
+                .filter(node -> cutOff.contains(node.uid()))
+                .count();
+        if (apart > 0) {
+            return apart == machine.nodes().size() ? "Cut off" : apart + " cut off";
+        }
+        long silent = machine.nodes().stream()
+                .filter(node -> node.health() != NodeHealth.ALIVE)
+                .count();
+        return silent == 0 ? RESPONDING : silent + " silent";
+    }
 
     private static Node draw(Row row) {
-        Label tag = Labels.untruncated(row.tag(), "machine-name"); tag.setTooltip(new Tooltip(row.address()));
+        Label tag = Labels.untruncated(row.tag(), "machine-name");
+        tag.setTooltip(new Tooltip(row.address()));
         FlowPane nodes = new FlowPane();
         nodes.getStyleClass().add("machine-nodes");
         for (Guest guest : row.nodes()) {
             RoleMark mark = new RoleMark(guest.kind());
-if (guest.elsewhere()) { mark.getStyleClass().add("outlined"); }
-mark.setAccessibleText(guest.name() + ", " + guest.kind().word());
-nodes.getChildren().add(mark);
+            if (guest.elsewhere()) {
+                mark.getStyleClass().add("outlined");
+            }
+            mark.setAccessibleText(guest.name() + ", " + guest.kind().word());
+            nodes.getChildren().add(mark);
         }
-        HBox.setHgrow(nodes, Priority.ALWAYS); HBox box = new HBox(tag, nodes, Labels.untruncated(row.state(), "caption", "machine-state"));
+        HBox.setHgrow(nodes, Priority.ALWAYS);
+        HBox box = new HBox(tag, nodes, Labels.untruncated(row.state(), "caption", "machine-state"));
         box.getStyleClass().add("machine-row");
         box.pseudoClassStateChanged(SILENT, !RESPONDING.equals(row.state()));
         return box;
     }
-
-
 }

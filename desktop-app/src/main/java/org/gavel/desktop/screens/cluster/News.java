@@ -17,60 +17,72 @@ import org.gavel.node.text.Durations;
  * @param lines the sentences, the most important one first
  */
 record News(Urgency urgency, List<String> lines) {
-/** Decides which other cards the news displaces. */
-enum Urgency {
-/** The guide and an election's result come first. */
-CALM,
-/** An election's result comes first. */
-WARNING,
-/** Only the steps of an election come first. */
-FAULT
-}
+    /** Decides which other cards the news displaces. */
+    enum Urgency {
+        /** The guide and an election's result come first. */
+        CALM,
+        /** An election's result comes first. */
+        WARNING,
+        /** Only the steps of an election come first. */
+        FAULT
+    }
 
-/**
- * Words the present state.
- *
- * @param banners those that the user has not closed
- * @param result the outcome of the last election, or an empty string
- */
-static News of(ClusterView view, List<Banner> banners, String result) {
-InjectedFaults injected = InjectedFaults.of(view);
-List<String> lines = new ArrayList<>();
-Split.of(view, injected.partition()).ifPresent(split -> lines.add(split.headline()));
-boolean split = !lines.isEmpty();
-lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
-// A line does not break between the time and its word.
-injected.lines().forEach(fault -> lines.add(fault.text() + " (" + Durations.clock(fault.leftMs() + 500) + "\u00A0left)."));
-if (lines.isEmpty() && !view.isStale() && !view.isCutOff()) {
-MachineView.several(view).stream().filter(machine -> !machine.isResponding()).forEach(machine -> lines.add("Machine " + machine.tag() + " is not responding."));
-}
-if (!split) {
-lines.addAll(sentences(banners, Banner.Kind.SPLIT));
-lines.addAll(sentences(banners, Banner.Kind.NO_QUORUM));
-}
-boolean fault = !lines.isEmpty();
-if (fault && !result.isEmpty()) {
-lines.add(result);
-}
-lines.addAll(sentences(banners, Banner.Kind.WARNING));
-Urgency urgency = fault ? Urgency.FAULT : lines.isEmpty() ? Urgency.CALM : Urgency.WARNING;
-if (lines.isEmpty()) {
-lines.add(health(view));
-}
-lines.addAll(sentences(banners, Banner.Kind.NOTICE));
-return new News(urgency, lines);
-}
+    /**
+     * Words the present state.
+     *
+     * @param banners those that the user has not closed
+     * @param result the outcome of the last election, or an empty string
+     */
+    static News of(ClusterView view, List<Banner> banners, String result) {
+        InjectedFaults injected = InjectedFaults.of(view);
+        List<String> lines = new ArrayList<>();
+        Split.of(view, injected.partition()).ifPresent(split -> lines.add(split.headline()));
+        boolean split = !lines.isEmpty();
+        lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
+        injected.lines().forEach(fault -> lines.add(sentence(fault, split)));
+        if (lines.isEmpty() && !view.isStale() && !view.isCutOff()) {
+            MachineView.several(view).stream()
+                    .filter(machine -> !machine.isResponding())
+                    .forEach(machine -> lines.add("Machine " + machine.tag() + " is not responding."));
+        }
+        if (!split) {
+            lines.addAll(sentences(banners, Banner.Kind.SPLIT));
+            lines.addAll(sentences(banners, Banner.Kind.NO_QUORUM));
+        }
+        List<String> warnings = sentences(banners, Banner.Kind.WARNING);
+boolean fault = !lines.isEmpty() || view.isStale() || view.isCutOff();
+if (!lines.isEmpty() && !result.isEmpty()) { lines.add(result); }
+lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
+        Urgency urgency = fault ? Urgency.FAULT : lines.isEmpty() ? Urgency.CALM : Urgency.WARNING;
+        if (lines.isEmpty()) {
+            lines.add(health(view));
+        }
+        lines.addAll(sentences(banners, Banner.Kind.NOTICE));
+        return new News(urgency, lines);
+    }
 
-private static List<String> sentences(List<Banner> banners, Banner.Kind kind) {
-return banners.stream().filter(banner -> banner.kind() == kind).map(Banner::sentence).toList();
-}
+    private static String sentence(InjectedFaults.Line fault, boolean split) {
+        String left = Durations.clock(fault.leftMs() + 500);
+        boolean inHeadline =
+                split && (fault.text().startsWith("Partition:") || fault.text().startsWith("One way:"));
+        return (inHeadline ? "The partition" : fault.text() + ". This") + " ends in " + left + ".";
+    }
 
-private static String health(ClusterView view) {
-List<NodeView> absent = view.nodes().stream().filter(node -> !node.health().isLiving() || node.health() != NodeHealth.ALIVE && node.beat() <= 0).toList();
-return switch (absent.size()) {
-case 0 -> "Every node is responding.";
-case 1 -> absent.get(0).name() + " is not responding.";
-default -> absent.size() + " nodes are not responding.";
-};
-}
+    private static List<String> sentences(List<Banner> banners, Banner.Kind kind) {
+        return banners.stream()
+                .filter(banner -> banner.kind() == kind)
+                .map(Banner::sentence)
+                .toList();
+    }
+
+    private static String health(ClusterView view) { if (view.isCutOff()) { return "Most nodes are out of this computer's reach."; }
+        List<NodeView> absent = view.nodes().stream()
+                .filter(node -> !node.health().isLiving() || node.health() != NodeHealth.ALIVE && node.beat() <= 0)
+                .toList();
+        return switch (absent.size()) {
+            case 0 -> "Every node is responding.";
+            case 1 -> absent.get(0).name() + " is not responding.";
+            default -> absent.size() + " nodes are not responding.";
+        };
+    }
 }

@@ -24,114 +24,130 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** Shows faults and warnings in the slot above the ring, or else that all is well. */
 final class NewsCard extends HBox {
-private static final PseudoClass CALM = PseudoClass.getPseudoClass("calm");
-private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
-/** A longer headline is set in a smaller font. */
-private static final int HEADLINE_CHARS = 80;
-private static final double DETAILS_WIDTH_EM = 40;
+    private static final PseudoClass CALM = PseudoClass.getPseudoClass("calm");
+    private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+    /** A longer headline is set in a smaller font. */
+    private static final int HEADLINE_CHARS = 80;
 
-private final Desk desk;
-private final NodeActions actions;
-private final Label headline = Labels.wrapping("", "news-headline");
-private final Label detail = Labels.wrapping("", "small");
-private final VBox words = new VBox(headline, detail);
-private final Button more;
-private final Button replay;
-private final Button guide;
-private final Button heal;
-private final Button close;
-/** The banners that the user has closed. One is shown again if it goes away and comes back. */
-private final Set<String> closed = new HashSet<>();
+    private static final double DETAILS_WIDTH_EM = 40;
 
-private List<Banner> banners = List.of();
-private List<String> lines = List.of();
+    private final Desk desk;
+    private final NodeActions actions;
+    private final Label headline = Labels.wrapping("", "news-headline");
+    private final Label detail = Labels.wrapping("", "small");
+    private final VBox words = new VBox(headline, detail);
+    private final Button more;
+    private final Button replay;
+    private final Button guide;
+    private final Button heal;
+    private final Button close;
+    /** The banners that the user has closed. One is shown again if it goes away and comes back. */
+    private final Set<String> closed = new HashSet<>();
 
-NewsCard(Desk desk, NodeActions actions, Runnable showGuide) {
-this.desk = desk;
-this.actions = actions;
-setId(ClusterIds.NEWS);
-getStyleClass().addAll("card", "news-card");
-words.getStyleClass().add("news-words");
-words.setMinSize(0, 0);
-words.setPrefWidth(0);
-setHgrow(words, Priority.ALWAYS);
-getChildren().add(words);
-more = addButton(ClusterIds.NEWS_DETAILS, "Details", this::showDetails, "link");
-replay = addButton("replay-last-election", "Replay last", this::replayLast);
-replay.setAccessibleText("Replay the last election");
-guide = addButton(ClusterIds.SHOW_GUIDE, "Show guide", showGuide);
-heal = addButton(ClusterIds.HEAL_ALL, "Heal all", actions::healAll, "accent");
-close = addButton("close-news", "", () -> banners.forEach(banner -> closed.add(banner.sentence())), "flat", "button-icon");
-close.setGraphic(new FontIcon(Feather.X));
-close.setAccessibleText("Close this message");
-}
+    private List<Banner> banners = List.of();
+    private List<String> lines = List.of();
 
-private Button addButton(String id, String text, Runnable action, String... styles) {
-Button button = new Button(text);
-button.setId(id);
-button.getStyleClass().addAll(styles);
-button.setMinWidth(USE_PREF_SIZE);
-button.setOnAction(event -> action.run());
-getChildren().add(button);
-return button;
-}
+    NewsCard(Desk desk, NodeActions actions, Runnable showGuide) {
+        this.desk = desk;
+        this.actions = actions;
+        setId(ClusterIds.NEWS);
+        getStyleClass().addAll("card", "news-card");
+        words.getStyleClass().add("news-words");
+        words.setMinSize(0, 0);
+        words.setPrefWidth(0);
+        setHgrow(words, Priority.ALWAYS);
+        getChildren().add(words);
+        more = addButton(ClusterIds.NEWS_DETAILS, "Details", this::showDetails, "link");
+        replay = addButton("replay-last-election", "Replay last", this::replayLast);
+        replay.setAccessibleText("Replay the last election");
+        guide = addButton(ClusterIds.SHOW_GUIDE, "Show guide", showGuide);
+        heal = addButton(ClusterIds.HEAL_ALL, "Heal all", actions::healAll, "accent");
+        close = addButton(
+                "close-news",
+                "",
+                () -> banners.forEach(banner -> closed.add(banner.sentence())),
+                "flat",
+                "button-icon");
+        close.setGraphic(new FontIcon(Feather.X));
+        close.setAccessibleText("Close this message");
+    }
 
-/**
- * Shows the cluster as it is now, and returns how urgent that is.
- *
- * @param result the outcome of the last election, or an empty string
- * @param canKill whether this app can kill a node, which the guide also needs
- */
-News.Urgency show(String result, boolean canKill) {
-ClusterView view = desk.view().get();
-closed.retainAll(view.banners().stream().map(Banner::sentence).toList());
-banners = view.banners().stream().filter(banner -> !closed.contains(banner.sentence())).toList();
-News news = News.of(view, banners, result);
-boolean calm = news.urgency() == News.Urgency.CALM;
-String hint = canKill ? "To see an election, select the manager or an auctioneer, and press K to kill it." : "An election starts when the manager or an auctioneer fails.";
-lines = calm && banners.isEmpty() ? List.of(news.lines().get(0), hint) : news.lines();
-pseudoClassStateChanged(CALM, calm);
-offer(!write() || banners.stream().anyMatch(banner -> !banner.details().isEmpty()), more);
-offer(calm && !view.elections().all().isEmpty(), replay);
-offer(calm && canKill, guide);
-offer(actions.anything() && InjectedFaults.of(view).lines().stream().anyMatch(InjectedFaults.Line::canHeal), heal);
-offer(news.urgency() != News.Urgency.FAULT && !banners.isEmpty(), close);
-return news.urgency();
-}
+    private Button addButton(String id, String text, Runnable action, String... styles) {
+        Button button = new Button(text);
+        button.setId(id);
+        button.getStyleClass().addAll(styles);
+        button.setMinWidth(USE_PREF_SIZE);
+        button.setOnAction(event -> action.run());
+        getChildren().add(button);
+        return button;
+    }
 
-/** Writes as many whole lines as there is room for, and returns whether those are all. */
-private boolean write() {
-headline.setText(ReadingOrder.leftToRight(lines.get(0)));
-pseudoClassStateChanged(LONG, lines.get(0).length() > HEADLINE_CHARS);
-int count = lines.size() + 1;
-do {
-count--;
-detail.setText(ReadingOrder.leftToRight(String.join(" ", lines.subList(1, count))));
-Visibility.show(count > 1, detail);
-} while (count > 1 && words.getWidth() > 0 && words.prefHeight(words.getWidth()) > words.getHeight());
-return count == lines.size();
-}
+    /**
+     * Shows the cluster as it is now, and returns how urgent that is.
+     *
+     * @param result the outcome of the last election, or an empty string
+     * @param canKill whether this app can kill a node, which the guide also needs
+     */
+    News.Urgency show(String result, boolean canKill) {
+        ClusterView view = desk.view().get();
+        closed.retainAll(view.banners().stream().map(Banner::sentence).toList());
+        banners = view.banners().stream()
+                .filter(banner -> !closed.contains(banner.sentence()))
+                .toList();
+        News news = News.of(view, banners, result);
+        boolean calm = news.urgency() == News.Urgency.CALM;
+        String hint = canKill
+                ? "To see an election, select the manager or an auctioneer, and press K to kill it."
+                : "An election starts when the manager or an auctioneer fails.";
+        lines = calm && banners.isEmpty() ? List.of(news.lines().get(0), hint) : news.lines();
+        pseudoClassStateChanged(CALM, calm);
+        offer(!write() || banners.stream().anyMatch(banner -> !banner.details().isEmpty()), more);
+        offer(calm && !view.elections().all().isEmpty(), replay);
+        offer(calm && canKill, guide);
+        offer(
+                actions.anything() && InjectedFaults.of(view).lines().stream().anyMatch(InjectedFaults.Line::canHeal),
+                heal);
+        offer(news.urgency() != News.Urgency.FAULT && !banners.isEmpty(), close);
+        return news.urgency();
+    }
 
-private void offer(boolean wanted, Button button) {
-if (!wanted && button.isFocused()) {
-requestFocus(); // The focus would otherwise pass to a node, and select it.
-}
-Visibility.show(wanted, button);
-}
+    /** Writes as many whole lines as there is room for, and returns whether those are all. */
+    private boolean write() {
+        headline.setText(ReadingOrder.leftToRight(lines.get(0)));
+        pseudoClassStateChanged(LONG, lines.get(0).length() > HEADLINE_CHARS);
+        int count = lines.size() + 1;
+        do {
+            count--;
+            detail.setText(ReadingOrder.leftToRight(String.join(" ", lines.subList(1, count))));
+            Visibility.show(count > 1, detail);
+        } while (count > 1 && words.getWidth() > 0 && words.prefHeight(words.getWidth()) > words.getHeight());
+        return count == lines.size();
+    }
 
-private void replayLast() {
-List<Election> elections = desk.view().get().elections().all();
-if (!elections.isEmpty()) {
-desk.past().show(elections.get(elections.size() - 1));
-}
-}
+    private void offer(boolean wanted, Button button) {
+        if (!wanted && button.isFocused()) {
+            requestFocus(); // The focus would otherwise pass to a node, and select it.
+        }
+        Visibility.show(wanted, button);
+    }
 
-private void showDetails() {
-VBox content = new VBox(8);
-Stream.concat(lines.stream(), banners.stream().flatMap(banner -> Stream.of(banner.sentence(), banner.details()))).filter(line -> !line.isEmpty()).distinct()
-.forEach(line -> content.getChildren().add(Labels.wrapping(ReadingOrder.leftToRight(line))));
-Overlay overlay = new Overlay("all-news", "The state of the cluster", content, DETAILS_WIDTH_EM);
-overlay.setDefault(overlay.addButton("Close", () -> {}));
-desk.overlays().show(overlay);
-}
+    private void replayLast() {
+        List<Election> elections = desk.view().get().elections().all();
+        if (!elections.isEmpty()) {
+            desk.past().show(elections.get(elections.size() - 1));
+        }
+    }
+
+    private void showDetails() {
+        VBox content = new VBox(8);
+        Stream.concat(
+                        lines.stream(),
+                        banners.stream().flatMap(banner -> Stream.of(banner.sentence(), banner.details())))
+                .filter(line -> !line.isEmpty())
+                .distinct()
+                .forEach(line -> content.getChildren().add(Labels.wrapping(ReadingOrder.leftToRight(line))));
+        Overlay overlay = new Overlay("all-news", "The state of the cluster", content, DETAILS_WIDTH_EM);
+        overlay.setDefault(overlay.addButton("Close", () -> {}));
+        desk.overlays().show(overlay);
+    }
 }

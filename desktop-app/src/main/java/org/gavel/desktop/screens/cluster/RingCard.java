@@ -35,7 +35,7 @@ final class RingCard {
 
     private static final PseudoClass TIGHT = PseudoClass.getPseudoClass("tight");
     private static final PseudoClass TINY = PseudoClass.getPseudoClass("tiny");
-    
+
     /** These are widths of the card, in font sizes of its buttons. */
     private static final double RESTART_FITS_FROM_EM = 82;
 
@@ -54,12 +54,11 @@ final class RingCard {
     private final FaultMenu faultMenu;
     private final FocusTabs tabs = new FocusTabs(this::choose);
     private ContextMenu menu;
-    private boolean managerChosen; private String besideRing = "";
+    private boolean managerChosen;
+    private String besideRing = "";
 
     @FXML
     private Label addWhyNot;
-
-    
 
     @FXML
     private HBox tools;
@@ -94,7 +93,7 @@ final class RingCard {
         VBox.setVgrow(ring, Priority.ALWAYS);
         legend = new RingLegend(ring);
         root.getChildren().addAll(ring, legend);
-        
+
         root.heightProperty().addListener(change -> fitLegend());
         root.widthProperty().addListener(change -> fitTools());
         desk.preferences().addListener(change -> fitLegend());
@@ -120,16 +119,21 @@ final class RingCard {
         return ring;
     }
 
-/** Returns the auction that the user has put in focus, or an empty string for the manager's group. */
-String chosen() { return managerChosen ? "" : besideRing; }
+    /** Returns the auction that the user has put in focus, or an empty string for the manager's group. */
+    String chosen() {
+        return managerChosen ? "" : besideRing;
+    }
 
-void reset() { managerChosen = false; }
+    void reset() {
+        managerChosen = false;
+    }
 
-private void choose(String auctionId) {
-managerChosen = auctionId.isEmpty();
-if (!managerChosen) { desk.selectedAuction().set(auctionId); }
-}
-
+    private void choose(String auctionId) {
+        managerChosen = auctionId.isEmpty();
+        if (!managerChosen) {
+            desk.selectedAuction().set(auctionId);
+        }
+    }
 
     /**
      * Draws the cluster.
@@ -146,14 +150,12 @@ if (!managerChosen) { desk.selectedAuction().set(auctionId); }
         addWhyNot.setText(whyNot.split("\\. ", 2)[0]);
         Visibility.show(!whyNot.isEmpty(), addWhyNot);
         besideRing = auctionId;
-ring.showPartition(InjectedFaults.of(presented).partition());
-ring.show(presented, chosen(), desk.board().get());
-ElectionScene scene = presented.elections().scene();
-tabs.show(desk.board().get(), auctionId, scene.isShown() ? scene.auctionId() : chosen());
+        ring.showPartition(InjectedFaults.of(presented).partition());
+        ring.show(presented, chosen(), desk.board().get());
+        ElectionScene scene = presented.elections().scene();
+        tabs.show(desk.board().get(), auctionId, scene.isShown() ? scene.auctionId() : chosen());
         fitTools();
     }
-
-
 
     private void fitTools() {
         double widthEm = root.getWidth() / add.getFont().getSize();
@@ -161,7 +163,6 @@ tabs.show(desk.board().get(), auctionId, scene.isShown() ? scene.auctionId() : c
         root.pseudoClassStateChanged(FULL, power.offersRestart() && widthEm < RESTART_FITS_FROM_EM);
         root.pseudoClassStateChanged(TIGHT, known && widthEm < TIGHT_BELOW_EM);
         root.pseudoClassStateChanged(TINY, known && widthEm < TINY_BELOW_EM);
-        
     }
 
     private boolean canRestart(Uid uid) {

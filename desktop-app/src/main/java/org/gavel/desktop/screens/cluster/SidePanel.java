@@ -13,23 +13,22 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * The column beside the ring. The bid panel is at the top. Below it is the inspector or an election's tokens, whichever was asked for last, or else the
- * machines and the Activity list.
+ * The column beside the ring. The bid panel is at the top. Below it is the inspector or an election's tokens, whichever
+ * was asked for last, or else the machines and the Activity list.
  */
 final class SidePanel extends VBox {
-    
 
     private final Desk desk;
     private final BidPanel bids;
     private final ElectionPanel election;
     private final NodeActions actions;
     private final Node home;
-    
+
     private final ActivityModel activityModel = new ActivityModel();
     private final ActivityCard activity;
     private final MachinesCard machines = new MachinesCard();
     private final VBox overview = new VBox(machines);
-    
+
     private final Deck lower = new Deck();
     private Inspector inspector;
     private boolean hadTokens;
@@ -39,7 +38,6 @@ final class SidePanel extends VBox {
      * Creates the panel.
      *
      * @param home receives the keyboard focus when the card that has it closes
-     
      */
     SidePanel(Desk desk, BidPanel bids, ElectionPanel election, NodeActions actions, Node home) {
         this.desk = desk;
@@ -50,7 +48,7 @@ final class SidePanel extends VBox {
         setId(ClusterIds.SIDE);
         getStyleClass().add("cluster-side");
         setMinHeight(0);
-        
+
         activity = new ActivityCard(desk);
         overview.getStyleClass().add("side-overview");
         overview.getChildren().add(activity.node());
@@ -59,7 +57,7 @@ final class SidePanel extends VBox {
         if (card instanceof Region region) {
             region.setMinHeight(USE_PREF_SIZE);
         }
-        
+
         VBox.setVgrow(lower, Priority.ALWAYS);
         getChildren().addAll(card, lower);
     }
@@ -69,7 +67,7 @@ final class SidePanel extends VBox {
     }
 
     void show(ClusterView presented, String auctionInFocus) {
-        
+
         if (election.wantsSide() != hadTokens) {
             hadTokens = election.wantsSide();
             tokensInFront = hadTokens;
@@ -86,8 +84,6 @@ final class SidePanel extends VBox {
             lower.show(overview, home);
         }
     }
-
-
 
     /** Lets the inspector cover the tokens of the election that is on show. */
     void preferInspector() {

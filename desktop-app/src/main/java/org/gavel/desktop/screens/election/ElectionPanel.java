@@ -94,7 +94,6 @@ public final class ElectionPanel {
 
     private void fit() {
         slot.getChildren().forEach(card -> card.pseudoClassStateChanged(COMPACT, isCompact()));
-        
     }
 
     private boolean isCompact() {
@@ -187,16 +186,20 @@ public final class ElectionPanel {
     }
 
     /** Returns the result on show in one line, or an empty string. */
-public String summary() {
-return result == null || player.outcome().isEmpty() ? "" : result.summary();
-}
+    public String summary() {
+        return result == null || player.outcome().isEmpty() ? "" : result.summary();
+    }
 
-/** Closes the result of an election that ended before this time. */
-public void dismissResultBefore(long atMs) {
-if (player.outcome().filter(outcome -> outcome.script().endedMs() < atMs).isPresent()) { dismissResult(); }
-}
+    /** Closes the result of an election that ended before this time. */
+    public void dismissResultBefore(long atMs) {
+        if (player.outcome()
+                .filter(outcome -> outcome.script().endedMs() < atMs)
+                .isPresent()) {
+            dismissResult();
+        }
+    }
 
-/** Closes the result card, as its own button does. */
+    /** Closes the result card, as its own button does. */
     public void dismissResult() {
         player.dismissOutcome();
     }

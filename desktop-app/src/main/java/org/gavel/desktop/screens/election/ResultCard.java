@@ -35,7 +35,7 @@ final class ResultCard {
 
     ResultCard(Runnable onReplay, Runnable onClose) {
         root = Fxml.load(this, "result-card.fxml");
-        
+
         detail.setTooltip(new Tooltip());
         replay.setGraphic(new FontIcon(Feather.ROTATE_CCW));
         replay.setOnAction(event -> onReplay.run());
@@ -52,12 +52,15 @@ final class ResultCard {
         return root;
     }
 
-String summary() {
-if (shown == null) { return ""; }
-String numbers = shown.figures().stream().map(figure -> figure.value() + " " + figure.label()).collect(Collectors.joining(", "));
-return shown.headline() + (numbers.isEmpty() ? "" : " (" + numbers + ")");
-}
-
+    String summary() {
+        if (shown == null) {
+            return "";
+        }
+        String numbers = shown.figures().stream()
+                .map(figure -> figure.value() + " " + figure.label())
+                .collect(Collectors.joining(", "));
+        return numbers.isEmpty() ? shown.headline() : shown.headline().replaceFirst("\\.$", "") + " (" + numbers + ").";
+    }
 
     void show(ResultModel result) {
         if (!result.equals(shown)) {

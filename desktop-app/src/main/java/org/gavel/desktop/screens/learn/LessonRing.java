@@ -23,7 +23,7 @@ final class LessonRing extends VBox {
     private final RingPane ring = new RingPane(this::select);
     private final RingLegend legend = new RingLegend(ring);
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
-    
+
     private int fontPx = Preferences.FONT_PX;
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
@@ -38,7 +38,7 @@ final class LessonRing extends VBox {
         picture.setMinSize(0, 0);
         picture.setPrefSize(0, 0);
         StackPane.setAlignment(simulated, Pos.BOTTOM_LEFT);
-        
+
         VBox.setVgrow(picture, Priority.ALWAYS);
         getChildren().addAll(picture, chosen, legend);
     }
@@ -66,7 +66,6 @@ final class LessonRing extends VBox {
     /** Draws a partition with the next view. */
     void showPartition(Partition partition) {
         ring.showPartition(partition);
-        
     }
 
     /** Hides the legend to leave more room for the ring. */

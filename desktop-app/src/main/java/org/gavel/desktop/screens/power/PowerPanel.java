@@ -27,7 +27,7 @@ public final class PowerPanel {
     private final Button cut = new Button("Cut power…", new FontIcon(Feather.POWER));
     private final Button restart = new Button("Restart all", new FontIcon(Feather.REFRESH_CW));
     private final Button restore = new Button("Restore power");
-private final HBox buttons = new HBox(GAP, restore, restart, cut);
+    private final HBox buttons = new HBox(GAP, restore, restart, cut);
     private double fontPx = Preferences.FONT_PX;
 
     public PowerPanel(Desk desk) {
@@ -40,7 +40,9 @@ private final HBox buttons = new HBox(GAP, restore, restart, cut);
         restart.setId(Ids.Cluster.SWITCH_ON);
         restart.setAccessibleText("Restart all stopped nodes");
         restart.setOnAction(event -> power.startStoppedNodes());
-        restore.getStyleClass().add("accent"); restore.setOnAction(event -> power.startStoppedNodes()); buttons.setAlignment(Pos.CENTER_RIGHT);
+        restore.getStyleClass().add("accent");
+        restore.setOnAction(event -> power.startStoppedNodes());
+        buttons.setAlignment(Pos.CENTER_RIGHT);
         buttons.setMinWidth(Region.USE_PREF_SIZE);
         Visibility.show(false, buttons, restart);
     }
@@ -63,8 +65,9 @@ private final HBox buttons = new HBox(GAP, restore, restart, cut);
         boolean available = power.isAvailable();
         Visibility.show(available, buttons);
         cut.setDisable(view.alive() == 0);
-        restore.setId(view.power().isCut() ? PowerSwitch.RESTORE_ID : null); Visibility.show(view.power().isCut(), restore);
-// A single node has its own button.
+        restore.setId(view.power().isCut() ? PowerSwitch.RESTORE_ID : null);
+        Visibility.show(view.power().isCut(), restore);
+        // A single node has its own button.
         Visibility.show(
                 available && !view.power().isCut() && power.stoppedNodes(view).size() > 1, restart);
     }

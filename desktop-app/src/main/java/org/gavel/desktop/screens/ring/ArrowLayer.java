@@ -11,23 +11,29 @@ import org.gavel.desktop.screens.ring.Arrows.Arrow;
 /** Draws an arrow from each node to the successor that it reports. */
 final class ArrowLayer extends Group {
     private List<Set<Arrow>> links = List.of();
-private Seating seating;
+    private Seating seating;
 
-void show(ClusterView view, Seating newSeating, Set<Mark> marks) {
-List<Seating.Circle> circles = newSeating.circles();
-List<Set<Arrow>> now = circles.stream().map(circle -> circles.size() == 1 ? Arrows.of(view) : Arrows.ofSide(view, circle.nodes())).toList();
-if (!now.get(0).isEmpty()) { marks.add(Mark.SUCCESSOR); }
-if (newSeating != seating || !now.equals(links)) {
-seating = newSeating;
-links = now;
-getChildren().clear();
-for (int side = 0; side < circles.size(); side++) {
-for (Arrow link : links.get(side)) { draw(link, circles.get(side).layout()); }
-}
-}
-}
+    void show(ClusterView view, Seating newSeating, Set<Mark> marks) {
+        List<Seating.Circle> circles = newSeating.circles();
+        List<Set<Arrow>> now = circles.stream()
+                .map(circle -> circles.size() == 1 ? Arrows.of(view) : Arrows.ofSide(view, circle.nodes()))
+                .toList();
+        if (!now.get(0).isEmpty()) {
+            marks.add(Mark.SUCCESSOR);
+        }
+        if (newSeating != seating || !now.equals(links)) {
+            seating = newSeating;
+            links = now;
+            getChildren().clear();
+            for (int side = 0; side < circles.size(); side++) {
+                for (Arrow link : links.get(side)) {
+                    draw(link, circles.get(side).layout());
+                }
+            }
+        }
+    }
 
-private void draw(Arrow link, RingLayout layout) {
+    private void draw(Arrow link, RingLayout layout) {
         double clearance = layout.nodeRadius() * 1.24;
         Route route = Route.link(layout, link.from(), link.to()).trimmed(clearance, clearance);
         double head = Math.min(route.length() * 0.8, Math.max(6, layout.nodeRadius() * 0.24));
@@ -37,7 +43,6 @@ private void draw(Arrow link, RingLayout layout) {
         line.setStrokeWidth(Math.max(1.25, layout.nodeRadius() / 24));
         getChildren().add(line);
         getChildren().add(head(route, head));
-        
     }
 
     /** Returns the head of an arrow at the end of a route. */
@@ -55,6 +60,4 @@ private void draw(Arrow link, RingLayout layout) {
         head.getStyleClass().add("arrow-head");
         return head;
     }
-
-
 }

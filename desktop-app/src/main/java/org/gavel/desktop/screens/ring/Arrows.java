@@ -17,7 +17,7 @@ import org.gavel.protocol.monitor.NodeStatus;
 /** Decides which nodes take part in the ring, and which arrows join them. */
 public final class Arrows {
     /** An arrow between two seats. */
-public record Arrow(int from, int to) {}
+    public record Arrow(int from, int to) {}
 
     private Arrows() {}
 
@@ -38,7 +38,7 @@ public record Arrow(int from, int to) {}
      * would pass a member of its own ring is left out.
      */
     public static Set<Arrow> of(ClusterView view) {
-        
+
         List<NodeView> nodes = view.nodes();
         Map<String, Integer> seats = new HashMap<>();
         nodes.forEach(node -> seats.put(node.status().uid(), seats.size()));
@@ -53,16 +53,21 @@ public record Arrow(int from, int to) {}
                     .mapToInt(uid -> Math.floorMod(seats.get(uid) - from, nodes.size()))
                     .toArray();
             if (steps.length > 0 && IntStream.of(steps).allMatch(step -> step >= steps[0])) {
-                
+
                 arrows.add(new Arrow(from, (from + steps[0]) % nodes.size()));
             }
         }
         return arrows;
     }
 
-/** Returns the way that a token would take around one side of a partition, whose ring may not have changed. */
-static Set<Arrow> ofSide(ClusterView view, List<Uid> side) {
-int[] living = IntStream.range(0, side.size()).filter(seat -> view.node(side.get(seat)).orElseThrow().health().isLiving()).toArray();
-return IntStream.range(0, living.length).mapToObj(i -> new Arrow(living[i], living[(i + 1) % living.length])).filter(arrow -> arrow.from() != arrow.to()).collect(Collectors.toSet());
-}
+    /** Returns the way that a token would take around one side of a partition, whose ring may not have changed. */
+    static Set<Arrow> ofSide(ClusterView view, List<Uid> side) {
+        int[] living = IntStream.range(0, side.size())
+                .filter(seat -> view.node(side.get(seat)).orElseThrow().health().isLiving())
+                .toArray();
+        return IntStream.range(0, living.length)
+                .mapToObj(i -> new Arrow(living[i], living[(i + 1) % living.length]))
+                .filter(arrow -> arrow.from() != arrow.to())
+                .collect(Collectors.toSet());
+    }
 }

@@ -119,7 +119,10 @@ final class BidLayer extends Group {
     private static double cost(Bounds place, RingLayout layout, int auctioneer, List<Bounds> obstacles) {
         Route line = Route.straight(
                 place.getCenterX(), place.getCenterY(), layout.seatX(auctioneer), layout.seatY(auctioneer));
-        double cost = line.length() + (obstacles.stream().anyMatch(place::intersects) ? 10 * layout.area().getMaxX() : 0);
+        double cost = line.length()
+                + (obstacles.stream().anyMatch(place::intersects)
+                        ? 10 * layout.area().getMaxX()
+                        : 0);
         for (double along = 0; along < line.length(); along += STEP) {
             double x = line.x(along / line.length());
             double y = line.y(along / line.length());

@@ -41,7 +41,8 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
                         group.priceCents(),
                         group.bids(),
                         MoneyFormat.of(view, group.auctionId())));
-        String trouble = view.isStale() || view.isCutOff() ? "Connection lost"
+        String trouble = view.isStale() || view.isCutOff()
+                ? "Connection lost"
                 : view.market()
                         .standstill(group.auctionId())
                         .map(copies -> (line.paused() ? "" : "Paused: ") + copies.here() + " of " + copies.total()

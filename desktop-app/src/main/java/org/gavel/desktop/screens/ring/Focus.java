@@ -13,32 +13,40 @@ import org.gavel.protocol.identity.Uid;
  * @param auctionId the auction, or an empty string for the manager's group, to which all nodes belong
  */
 public record Focus(ClusterView view, String auctionId) {
-/** Returns the group whose election is playing, or else the chosen one. */
-public static Focus of(ClusterView view, String chosen) {
-ElectionScene scene = view.elections().scene();
-String served = view.group(chosen).isPresent() ? chosen : "";
-return new Focus(view, scene.isShown() ? scene.auctionId() : served);
-}
+    /** Returns the group whose election is playing, or else the chosen one. */
+    public static Focus of(ClusterView view, String chosen) {
+        ElectionScene scene = view.elections().scene();
+        String served = view.group(chosen).isPresent() ? chosen : "";
+        return new Focus(view, scene.isShown() ? scene.auctionId() : served);
+    }
 
-/** Returns whether the node works for another auction, and is therefore drawn as an outline. */
-public boolean isElsewhere(NodeView node) {
-RoleMark.Kind kind = RoleMark.Kind.of(node, view);
-return (kind == RoleMark.Kind.AUCTIONEER || kind == RoleMark.Kind.FOLLOWER) && (auctionId.isEmpty() ? view.groups().size() > 1 : !includes(node.uid()));
-}
+    /** Returns whether the node works for another auction, and is therefore drawn as an outline. */
+    public boolean isElsewhere(NodeView node) {
+        RoleMark.Kind kind = RoleMark.Kind.of(node, view);
+        return (kind == RoleMark.Kind.AUCTIONEER || kind == RoleMark.Kind.FOLLOWER)
+                && (auctionId.isEmpty() ? view.groups().size() > 1 : !includes(node.uid()));
+    }
 
-boolean includes(Uid node) {
-return auctionId.isEmpty() || auctionOf(node).equals(auctionId) || view.group(auctionId).filter(group -> group.members().contains(node)).isPresent();
-}
+    boolean includes(Uid node) {
+        return auctionId.isEmpty()
+                || auctionOf(node).equals(auctionId)
+                || view.group(auctionId)
+                        .filter(group -> group.members().contains(node))
+                        .isPresent();
+    }
 
-/** Returns whether the heartbeats between two nodes belong to this group. */
-boolean joins(Uid one, Uid other) {
-if (auctionId.isEmpty()) {
-return auctionOf(one).isEmpty() || !auctionOf(one).equals(auctionOf(other));
-}
-return includes(one) && includes(other);
-}
+    /** Returns whether the heartbeats between two nodes belong to this group. */
+    boolean joins(Uid one, Uid other) {
+        if (auctionId.isEmpty()) {
+            return auctionOf(one).isEmpty() || !auctionOf(one).equals(auctionOf(other));
+        }
+        return includes(one) && includes(other);
+    }
 
-private String auctionOf(Uid uid) {
-return view.node(uid).filter(node -> node.role() != Role.INM).map(NodeView::auctionId).orElse("");
-}
+    private String auctionOf(Uid uid) {
+        return view.node(uid)
+                .filter(node -> node.role() != Role.INM)
+                .map(NodeView::auctionId)
+                .orElse("");
+    }
 }

@@ -21,8 +21,8 @@ import org.gavel.protocol.monitor.NodeStatus;
 final class Heartbeats {
     /** A heartbeat that was due this long before its receiver's report has not arrived. */
     private static final long JITTER_MS = 50;
-/** A node's heart is enlarged for this long. */
-private static final long BEAT_MS = 250;
+    /** A node's heart is enlarged for this long. */
+    private static final long BEAT_MS = 250;
 
     /** The direction in which heartbeats travel between two nodes. */
     record Link(Uid from, Uid to) {}
@@ -46,9 +46,9 @@ private static final long BEAT_MS = 250;
     private final Map<Uid, Map<Uid, State>> states = new HashMap<>();
 
     /** When the app saw each node's last beat, by the feed's clock. */
-private final Map<Uid, Long> seenBeatsMs = new HashMap<>();
+    private final Map<Uid, Long> seenBeatsMs = new HashMap<>();
 
-private Set<Link> links = Set.of();
+    private Set<Link> links = Set.of();
 
     /** Takes the next view, and returns the links on which a heartbeat has just been sent. */
     List<Link> advance(ClusterView view, Partition partition) {
@@ -64,14 +64,16 @@ private Set<Link> links = Set.of();
                 if (reports.put(node.uid(), node.status()) != node.status()) {
                     read(node, view.nowMs());
                     if (beats(node)) {
-                        beating.add(node.uid()); seenBeatsMs.put(node.uid(), view.nowMs());
+                        beating.add(node.uid());
+                        seenBeatsMs.put(node.uid(), view.nowMs());
                     }
                 }
             }
         }
         reports.keySet().retainAll(living);
         beatsMs.keySet().retainAll(living);
-        states.keySet().retainAll(living); seenBeatsMs.values().removeIf(seenMs -> Math.abs(view.nowMs() - seenMs) > BEAT_MS);
+        states.keySet().retainAll(living);
+        seenBeatsMs.values().removeIf(seenMs -> Math.abs(view.nowMs() - seenMs) > BEAT_MS);
         List<Link> sent = new ArrayList<>();
         Set<Link> carrying = new HashSet<>();
         states.forEach((to, senders) -> senders.forEach((from, state) -> {
@@ -97,9 +99,11 @@ private Set<Link> links = Set.of();
         return links;
     }
 
-    boolean isBeating(Uid node) { return seenBeatsMs.containsKey(node); }
+    boolean isBeating(Uid node) {
+        return seenBeatsMs.containsKey(node);
+    }
 
-void clear() {
+    void clear() {
         reports.clear();
         beatsMs.clear();
         states.clear();

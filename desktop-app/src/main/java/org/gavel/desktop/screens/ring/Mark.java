@@ -4,7 +4,12 @@ import java.util.Locale;
 
 /** The marks of the ring other than the nodes, in the order of the legend. */
 enum Mark {
-    ELSEWHERE("In another auction", ""), SUCCESSOR("Next node", "successor"), HEARTBEAT("Heartbeat", "heartbeat"), MISSED("Missed", "heartbeat"), PROBE("Probes", "suspected"), COMMITTED("Committed entry", "committed"),
+    ELSEWHERE("In another auction", ""),
+    SUCCESSOR("Next node", "successor"),
+    HEARTBEAT("Heartbeat", "heartbeat"),
+    MISSED("Missed", "heartbeat"),
+    PROBE("Probes", "suspected"),
+    COMMITTED("Committed entry", "committed"),
     HELD("Stored, not committed", ""),
     MISSING("Missing entry", ""),
     LOST("Lost entry", ""),

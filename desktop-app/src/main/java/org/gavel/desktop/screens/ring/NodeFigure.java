@@ -22,8 +22,8 @@ public final class NodeFigure extends Group {
     private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
     private static final PseudoClass DETECTED = PseudoClass.getPseudoClass("detected");
     private static final PseudoClass ELSEWHERE = PseudoClass.getPseudoClass("elsewhere");
-/** A larger ring has room only for IDs. */
-private static final int NAMED_MAX = 48;
+    /** A larger ring has room only for IDs. */
+    private static final int NAMED_MAX = 48;
 
     private final NodeShape shape;
     private final NodeLabel label;
@@ -85,7 +85,8 @@ private static final int NAMED_MAX = 48;
             glide = new Glide(this, new Point2D(layout.centreX(), layout.centreY()), from, to);
             glide.play();
         }
-        shape.setRadius(layout.nodeRadius()); named = layout.count() <= NAMED_MAX;
+        shape.setRadius(layout.nodeRadius());
+        named = layout.count() <= NAMED_MAX;
     }
 
     /** Ends a glide at its destination. */
@@ -98,11 +99,14 @@ private static final int NAMED_MAX = 48;
         }
     }
 
-    void setHeart(boolean alive, boolean beating) { shape.setHeart(alive, beating); }
+    void setHeart(boolean alive, boolean beating) {
+        shape.setHeart(alive, beating);
+    }
 
-/** Shows the node's state, and returns whether its label must be placed again. */
-boolean show(NodeView node, Focus focus, NodeNote note, List<LogCell.State> cells, boolean restartable, int missed) {
-ClusterView view = focus.view();
+    /** Shows the node's state, and returns whether its label must be placed again. */
+    boolean show(
+            NodeView node, Focus focus, NodeNote note, List<LogCell.State> cells, boolean restartable, int missed) {
+        ClusterView view = focus.view();
         Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
             setAccessibleText(NodeWords.spoken(node, now, view));
@@ -118,8 +122,8 @@ ClusterView view = focus.view();
         shape.setSuspected(kind != Kind.SUSPECTED
                 && node.uid().equals(view.elections().scene().suspect()));
         pseudoClassStateChanged(ELSEWHERE, focus.isElsewhere(node));
-// An election has its own notes.
-boolean detected = missed > 0 && !view.elections().scene().isShown();
+        // An election has its own notes.
+        boolean detected = missed > 0 && !view.elections().scene().isShown();
         if (detected != getPseudoClassStates().contains(DETECTED)) {
             pseudoClassStateChanged(DETECTED, detected);
             restyled = true;
@@ -130,8 +134,14 @@ boolean detected = missed > 0 && !view.elections().scene().isShown();
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
         String name = compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
-boolean important = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected;
-boolean reworded = label.show(new NodeLabel.Content(named || important ? name : node.shortUid(), detected ? NodeNote.missed(missed) : note, cells, restartable, missed, important));
+        boolean important = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected;
+        boolean reworded = label.show(new NodeLabel.Content(
+                named || important ? name : node.shortUid(),
+                detected ? NodeNote.missed(missed) : note,
+                cells,
+                restartable,
+                missed,
+                important));
         return reworded || restyled;
     }
 }

@@ -23,18 +23,24 @@ final class NodeLabel extends VBox {
     /** The forms of a label, from the one that says most to the one that needs least room. */
     enum Form {
         WIDE,
-        TWO_LINES, STATE,
+        TWO_LINES,
+        STATE,
         NAME
     }
 
     /** What a label shows. That of a leader or a failed node is important, and chooses its place first. */
     record Content(
-            String name, NodeNote note, List<LogCell.State> cells, boolean restartable, int missed, boolean important) {}
+            String name,
+            NodeNote note,
+            List<LogCell.State> cells,
+            boolean restartable,
+            int missed,
+            boolean important) {}
 
     private final Label name = Labels.of("", "name");
     private final Label note = Labels.untruncated("", "note");
     private final HBox hearts = new HBox(2);
-private final HBox heading = new HBox(name, hearts);
+    private final HBox heading = new HBox(name, hearts);
     private final HBox cells = new HBox();
     private final String restartId;
     private final Runnable onRestart;
@@ -42,8 +48,6 @@ private final HBox heading = new HBox(name, hearts);
     private Button restart;
 
     private Content content = new Content("", new NodeNote("", ""), List.of(), false, 0, false);
-
-    
 
     NodeLabel(String restartId, Runnable onRestart) {
         this.restartId = restartId;
@@ -53,7 +57,9 @@ private final HBox heading = new HBox(name, hearts);
         cells.getStyleClass().add("cells");
         cells.setMaxWidth(Region.USE_PREF_SIZE);
         heading.getStyleClass().add("heading");
-        hearts.setAlignment(Pos.CENTER); getChildren().addAll(heading, note, cells); setFillWidth(false);
+        hearts.setAlignment(Pos.CENTER);
+        getChildren().addAll(heading, note, cells);
+        setFillWidth(false);
     }
 
     /** Shows this content, and returns whether the label must be placed again. */
@@ -78,9 +84,10 @@ private final HBox heading = new HBox(name, hearts);
             restart.setAccessibleText("Restart " + now.name());
         }
         hearts.getChildren().clear();
-for (int beat = 0; now.missed() > 0 && beat < HeartbeatSettings.MISSED_MAX; beat++) {
-hearts.getChildren().add(new Group(PulseLayer.heart(13, beat < now.missed() ? "missed-heart" : "due-heart")));
-}
+        for (int beat = 0; now.missed() > 0 && beat < HeartbeatSettings.MISSED_MAX; beat++) {
+            hearts.getChildren()
+                    .add(new Group(PulseLayer.heart(13, beat < now.missed() ? "missed-heart" : "due-heart")));
+        }
         content = now;
         name.setText(now.name());
         return true;
@@ -92,29 +99,31 @@ hearts.getChildren().add(new Group(PulseLayer.heart(13, beat < now.missed() ? "m
         return cell;
     }
 
-boolean isImportant() { return content.important(); }
+    boolean isImportant() {
+        return content.important();
+    }
 
+    /** Takes a form and sizes the label for it. A name that is wider than {@code nameWidth} is shortened. */
+    void shape(Form form, double nameWidth) {
+        name.setMaxWidth(nameWidth);
+        note.setText(
+                switch (form) {
+                    case WIDE -> content.note().joined(" · ");
+                    case TWO_LINES -> content.note().joined("\n");
+                    case STATE, NAME -> content.note().state();
+                });
+        Visibility.show(form != Form.NAME, note);
+        Visibility.show(form != Form.NAME && content.missed() > 0, hearts);
+        Visibility.show(form != Form.NAME && !content.cells().isEmpty(), cells);
+        if (restart != null) {
+            Visibility.show(form != Form.NAME && content.restartable(), restart);
+        }
+        autosize();
+    }
 
-/** Takes a form and sizes the label for it. A name that is wider than {@code nameWidth} is shortened. */
-void shape(Form form, double nameWidth) {
-name.setMaxWidth(nameWidth);
-note.setText(switch (form) {
-case WIDE -> content.note().joined(" · ");
-case TWO_LINES -> content.note().joined("\n");
-case STATE, NAME -> content.note().state();
-});
-Visibility.show(form != Form.NAME, note);
-Visibility.show(form != Form.NAME && content.missed() > 0, hearts);
-Visibility.show(form != Form.NAME && !content.cells().isEmpty(), cells);
-if (restart != null) {
-Visibility.show(form != Form.NAME && content.restartable(), restart);
-}
-autosize();
-}
-
-/** Aligns the lines with the edge that faces the node. */
-void align(HPos edge) {
-setAlignment(Pos.valueOf("TOP_" + edge));
-note.setTextAlignment(TextAlignment.valueOf(edge.name()));
-}
+    /** Aligns the lines with the edge that faces the node. */
+    void align(HPos edge) {
+        setAlignment(Pos.valueOf("TOP_" + edge));
+        note.setTextAlignment(TextAlignment.valueOf(edge.name()));
+    }
 }

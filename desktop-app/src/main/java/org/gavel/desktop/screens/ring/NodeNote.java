@@ -20,17 +20,18 @@ import org.gavel.protocol.monitor.NodeStatus;
  */
 record NodeNote(String state, String detail) {
     static NodeNote missed(int count) {
-return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
-}
+        return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
+    }
 
-/**
- * Words a node's state.
- *
- * @param auction the title of the node's auction if that is not in focus; otherwise empty
- * @param machine the node's machine if there are several; otherwise empty
- */
-static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction, String machine) {
-String state = auction.isEmpty() ? state(node, kind, view) : auction;
+    /**
+     * Words a node's state.
+     *
+     * @param auction the title of the node's auction if that is not in focus; otherwise empty
+     * @param machine the node's machine if there are several; otherwise empty
+     */
+    static NodeNote of(NodeView node, Kind kind, ClusterView view, String auction, String machine) {
+        String state =
+                auction.isEmpty() ? state(node, kind, view) : kind == Kind.AUCTIONEER ? "Runs " + auction : auction;
         if (lacksQuorum(node, kind)) {
             return new NodeNote(state, "no quorum");
         }
@@ -38,8 +39,10 @@ String state = auction.isEmpty() ? state(node, kind, view) : auction;
         String fault = told.isEmpty() && !node.status().faultsAfter(0).isEmpty()
                 ? InjectedFaults.of(view).note(node.uid())
                 : told;
-        if (!fault.isEmpty()) { return new NodeNote(state, fault); }
-return new NodeNote(state, machine.isEmpty() && auction.isEmpty() ? detail(node, kind, view) : machine);
+        if (!fault.isEmpty()) {
+            return new NodeNote(state, fault);
+        }
+        return new NodeNote(state, machine.isEmpty() && auction.isEmpty() ? detail(node, kind, view) : machine);
     }
 
     /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */
@@ -102,7 +105,7 @@ return new NodeNote(state, machine.isEmpty() && auction.isEmpty() ? detail(node,
         if (!view.elections().scene().isShown() && isBehind(node)) {
             return "is behind";
         }
-        
+
         return Spares.includes(node, view) ? "does not vote" : "stores the bids";
     }
 

@@ -27,8 +27,8 @@ final class NodeShape extends Group {
 
     private static final double ENLARGEMENT = 1.4;
     private static final double FOCUS_SCALE = 1.16;
-    private static final double HEART_OFFSET = 34;
-private static final double BEAT_SCALE = 1.5;
+    private static final double HEART_OFFSET = 31;
+    private static final double BEAT_SCALE = 1.5;
     private static final String CIRCLE = "M -44 0 A 44 44 0 1 0 44 0 A 44 44 0 1 0 -44 0 Z";
     private static final String SMALL_CIRCLE = "M -34 0 A 34 34 0 1 0 34 0 A 34 34 0 1 0 -34 0 Z";
     private static final String SNUG_CIRCLE = "M -41 0 A 41 41 0 1 0 41 0 A 41 41 0 1 0 -41 0 Z";
@@ -45,11 +45,10 @@ private static final double BEAT_SCALE = 1.5;
     private final Circle doubt = new Circle(15);
     private final Text id;
     private final Scale scale = new Scale();
-    private final Group heart = new Group(PulseLayer.heart(26, "own-heart"));
+    private final Group heart = new Group(PulseLayer.heart(24, "own-heart"));
     private Group badge;
     private Kind kind = Kind.IDLE;
     private double radius = RADIUS;
-    
 
     NodeShape(String shortId) {
         id = new Text(shortId);
@@ -61,7 +60,9 @@ private static final double BEAT_SCALE = 1.5;
         doubt.getStyleClass().add("doubt");
         focus.setScaleX(FOCUS_SCALE);
         focus.setScaleY(FOCUS_SCALE);
-        heart.setTranslateX(HEART_OFFSET); heart.setTranslateY(HEART_OFFSET); getChildren().addAll(focus, core, doubt, sign, id, heart);
+        heart.setTranslateX(HEART_OFFSET);
+        heart.setTranslateY(-HEART_OFFSET);
+        getChildren().addAll(focus, core, doubt, sign, id, heart);
         getTransforms().add(scale);
     }
 
@@ -82,8 +83,10 @@ private static final double BEAT_SCALE = 1.5;
         arrange();
     }
 
-void setRadius(double pixels) { radius = pixels; arrange(); }
-
+    void setRadius(double pixels) {
+        radius = pixels;
+        arrange();
+    }
 
     /** Adds the question mark to the edge of a shape that has another sign, such as that of a crash. */
     void setSuspected(boolean suspected) {
@@ -100,13 +103,12 @@ void setRadius(double pixels) { radius = pixels; arrange(); }
         }
     }
 
-/** Shows the heart of a node that sends heartbeats. It is larger just after one was sent. */
-void setHeart(boolean alive, boolean beating) {
-heart.setVisible(alive && radius >= ENLARGED_BELOW);
-heart.setScaleX(beating ? BEAT_SCALE : 1);
-heart.setScaleY(beating ? BEAT_SCALE : 1);
-}
-
+    /** Shows the heart of a node that sends heartbeats. It is larger just after one was sent. */
+    void setHeart(boolean alive, boolean beating) {
+        heart.setVisible(alive && radius >= ENLARGED_BELOW);
+        heart.setScaleX(beating ? BEAT_SCALE : 1);
+        heart.setScaleY(beating ? BEAT_SCALE : 1);
+    }
 
     boolean showsId() {
         return id.isVisible();

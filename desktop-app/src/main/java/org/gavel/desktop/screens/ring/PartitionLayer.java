@@ -13,57 +13,63 @@ import org.gavel.desktop.ui.Labels;
 
 /** Draws the area of each side of a partition, with what that side can do, and the dividers between the areas. */
 final class PartitionLayer extends Group {
-private Seating seating;
-private List<Split.Side> sides = List.of();
-private int unheard;
+    private Seating seating;
+    private List<Split.Side> sides = List.of();
+    private int unheard;
 
-void show(Optional<Split> split, Seating newSeating) {
-List<Split.Side> now = split.map(Split::sides).orElse(List.of());
-int nowUnheard = split.flatMap(Split::unheard).map(now::indexOf).orElse(-1);
-if (newSeating == seating && now.equals(sides) && nowUnheard == unheard) {
-return;
-}
-seating = newSeating;
-sides = now;
-unheard = nowUnheard;
-getChildren().clear();
-for (int i = 0; i < sides.size(); i++) {
-Bounds frame = seating.circles().get(i).frame();
-drawArea(sides.get(i), frame);
-if (i > 0) {
-drawDivider(frame, i);
-}
-}
-}
+    void show(Optional<Split> split, Seating newSeating) {
+        List<Split.Side> now = split.map(Split::sides).orElse(List.of());
+        int nowUnheard = split.flatMap(Split::unheard).map(now::indexOf).orElse(-1);
+        if (newSeating == seating && now.equals(sides) && nowUnheard == unheard) {
+            return;
+        }
+        seating = newSeating;
+        sides = now;
+        unheard = nowUnheard;
+        getChildren().clear();
+        for (int i = 0; i < sides.size(); i++) {
+            Bounds frame = seating.circles().get(i).frame();
+            drawArea(sides.get(i), frame);
+            if (i > 0) {
+                drawDivider(frame, i);
+            }
+        }
+    }
 
-private void drawArea(Split.Side side, Bounds frame) {
-VBox area = new VBox(Labels.wrapping(side.title(), "side-title"), Labels.wrapping(side.ability(), "side-ability"));
-area.getStyleClass().addAll("side-area", side.majority() ? "majority" : "minority");
-area.setManaged(false);
-getChildren().add(area);
-area.resizeRelocate(frame.getMinX(), frame.getMinY(), frame.getWidth(), frame.getHeight());
-area.applyCss();
-area.layout();
-}
+    private void drawArea(Split.Side side, Bounds frame) {
+        VBox area =
+                new VBox(Labels.wrapping(side.title(), "side-title"), Labels.wrapping(side.ability(), "side-ability"));
+        area.getStyleClass().addAll("side-area", side.majority() ? "majority" : "minority");
+        area.setManaged(false);
+        getChildren().add(area);
+        area.resizeRelocate(frame.getMinX(), frame.getMinY(), frame.getWidth(), frame.getHeight());
+        area.applyCss();
+        area.layout();
+    }
 
-/** The arrow of a one-way cut points in the direction in which datagrams still arrive. */
-private void drawDivider(Bounds right, int side) {
-double em = seating.layout().em();
-double x = right.getMinX() - Seating.GAP_EM * em / 2;
-Line line = new Line(x, right.getMinY(), x, right.getMaxY());
-line.getStyleClass().add("partition-line");
-getChildren().add(line);
-if (unheard == side || unheard == side - 1) {
-Pill arrow = new Pill();
-arrow.setGraphic(Glyphs.shape(unheard == side ? "M 0 0 H 64 M 56 -6 L 64 0 L 56 6" : "M 64 0 H 0 M 8 -6 L 0 0 L 8 6", "one-way-arrow"));
-getChildren().add(arrow);
-arrow.dress("This way only", "one-way");
-arrow.centreAt(x, right.getMaxY() - arrow.getHeight() / 2);
-}
-}
+    /** The arrow of a one-way cut points in the direction in which datagrams still arrive. */
+    private void drawDivider(Bounds right, int side) {
+        double em = seating.layout().em();
+        double x = right.getMinX() - Seating.GAP_EM * em / 2;
+        Line line = new Line(x, right.getMinY(), x, right.getMaxY());
+        line.getStyleClass().add("partition-line");
+        getChildren().add(line);
+        if (unheard == side || unheard == side - 1) {
+            Pill arrow = new Pill();
+            arrow.setGraphic(Glyphs.shape(
+                    unheard == side ? "M 0 0 H 64 M 56 -6 L 64 0 L 56 6" : "M 64 0 H 0 M 8 -6 L 0 0 L 8 6",
+                    "one-way-arrow"));
+            getChildren().add(arrow);
+            arrow.dress("This way only", "one-way");
+            arrow.centreAt(x, right.getMaxY() - arrow.getHeight() / 2);
+        }
+    }
 
-/** Returns the room that labels must leave free. */
-List<Bounds> taken() {
-return getChildren().stream().filter(Pill.class::isInstance).map(Node::getBoundsInParent).toList();
-}
+    /** Returns the room that labels must leave free. */
+    List<Bounds> taken() {
+        return getChildren().stream()
+                .filter(Pill.class::isInstance)
+                .map(Node::getBoundsInParent)
+                .toList();
+    }
 }

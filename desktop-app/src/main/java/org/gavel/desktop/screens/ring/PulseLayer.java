@@ -11,6 +11,7 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.protocol.identity.Uid;
@@ -60,10 +61,17 @@ final class PulseLayer extends Group {
 
     /** Shows the heartbeats in focus. They give way to an election, which is played slower than they happen. */
     void show(Focus focus, Partition partition, Seating newSeating, boolean calm, long clockMs, Set<Mark> marks) {
-        ClusterView view = focus.view(); List<Heartbeats.Link> sent = heartbeats.advance(view, partition);
+        ClusterView view = focus.view();
+        List<Heartbeats.Link> sent = heartbeats.advance(view, partition);
+        List<Uid> silent = view.nodes().stream()
+                .filter(Detections::isSilent)
+                .map(NodeView::uid)
+                .toList();
         boolean hidden = view.elections().scene().isShown();
         Set<Heartbeats.Link> links = heartbeats.links().stream()
-                .filter(link -> !hidden && newSeating.onSameSide(link.from(), link.to()) && focus.joins(link.from(), link.to()))
+                .filter(link ->
+                        !hidden && newSeating.onSameSide(link.from(), link.to()) && focus.joins(link.from(), link.to()))
+                .filter(link -> !silent.contains(link.from()) && !silent.contains(link.to()))
                 .collect(Collectors.toSet());
         if (newSeating != seating || hidden || calm != still) {
             endPulses();
@@ -75,7 +83,9 @@ final class PulseLayer extends Group {
             drawn = links;
             drawLines();
         }
-        if (!hidden) { marks.add(Mark.HEARTBEAT); }
+        if (!hidden) {
+            marks.add(Mark.HEARTBEAT);
+        }
         for (Heartbeats.Link link : sent) {
             if (links.contains(link) && pulses.size() < LINKS_MAX) {
                 pulses.computeIfAbsent(link, key -> start(key, now(clockMs)));
@@ -101,7 +111,6 @@ final class PulseLayer extends Group {
                     line.getStyleClass().add("heartbeat-line");
                     lines.getChildren().add(line);
                 });
-        
     }
 
     private Pulse start(Heartbeats.Link link, long startMs) {
@@ -135,9 +144,11 @@ final class PulseLayer extends Group {
         return !pulses.isEmpty();
     }
 
-    boolean isBeating(Uid node) { return !still && heartbeats.isBeating(node); }
+    boolean isBeating(Uid node) {
+        return !still && heartbeats.isBeating(node);
+    }
 
-void clear() {
+    void clear() {
         heartbeats.clear();
         endPulses();
     }

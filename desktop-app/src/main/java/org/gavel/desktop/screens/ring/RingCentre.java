@@ -10,7 +10,7 @@ import org.gavel.desktop.ui.Visibility;
 /** Shows the auction in the middle of a ring that has no bid panel beside it. Its text is sized to the room there. */
 final class RingCentre extends VBox {
     private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
-    
+
     private static final double FONT_MIN = 10.5;
     /** The free radius, in font sizes, that the text needs. */
     private static final double RADIUS_EM = 6.6;
@@ -44,7 +44,7 @@ final class RingCentre extends VBox {
         if (text == null || !now.tone().equals(text.tone())) {
             state.getStyleClass().setAll("label", "auction-state", now.tone());
         }
-        
+
         text = now;
         title.setText(now.title());
         price.setText(now.price());

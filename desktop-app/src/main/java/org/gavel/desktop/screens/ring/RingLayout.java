@@ -4,78 +4,77 @@ import java.util.stream.IntStream;
 import javafx.geometry.Bounds;
 
 /**
- * The geometry of one ring, in pixels. The seats follow each other clockwise from the top. A large ring is an oval that fills its area: two half circles, joined by straight rows at the top and the bottom.
+ * The geometry of one ring, in pixels. The seats follow each other clockwise from the top. A large ring is an oval that
+ * fills its area: two half circles, joined by straight rows at the top and the bottom.
  */
 final class RingLayout {
-/** Up to this many nodes sit on a circle. More sit on an oval. */
-static final int CIRCLE_MAX = 14;
-/** Fonts above this size are meant for an audience. */
-static final double AUDIENCE_FONT_FROM = 18;
+    /** Up to this many nodes sit on a circle. More sit on an oval. */
+    static final int CIRCLE_MAX = 14;
+    /** Fonts above this size are meant for an audience. */
+    static final double AUDIENCE_FONT_FROM = 18;
 
-/** The radius of the room that a node needs, in node radii. */
-private static final double HALO = 1.2;
-/** The largest node radius, as a share of the area's height. */
-private static final double NODE_SHARE = 0.075;
-/** A node's radius is at most this share of the distance between two seats. */
-private static final double SEAT_SHARE = 0.3;
-/** The room, in font sizes, from which the text grows with the ring. */
-private static final double GROWTH_FROM_EM = 46;
+    /** The radius of the room that a node needs, in node radii. */
+    private static final double HALO = 1.2;
+    /** The largest node radius, as a share of the area's height. */
+    private static final double NODE_SHARE = 0.075;
+    /** A node's radius is at most this share of the distance between two seats. */
+    private static final double SEAT_SHARE = 0.3;
+    /** The room, in font sizes, from which the text grows with the ring. */
+    private static final double GROWTH_FROM_EM = 46;
 
-private static final double GROWTH_MAX = 1.3;
-private static final double SIDE_LABEL_EM = 6.5;
-private static final double LINE_EM = 1.3;
-private static final double MESSAGE_FONT_MIN = 11;
-private static final double RADIUS_MIN = 20;
-private static final double MARGIN = 6;
+    private static final double GROWTH_MAX = 1.3;
+    private static final double SIDE_LABEL_EM = 6.5;
+    private static final double LINE_EM = 1.3;
+    private static final double MESSAGE_FONT_MIN = 11;
+    private static final double RADIUS_MIN = 20;
+    private static final double MARGIN = 6;
 
-private final int count;
-private final Bounds area;
-private final double em;
-private final double radius;
-private final double nodeRadius;
-/** Half the length of an oval's straight rows; 0 for a circle. */
-private final double stretch;
+    private final int count;
+    private final Bounds area;
+    private final double em;
+    private final double radius;
+    private final double nodeRadius;
+    /** Half the length of an oval's straight rows; 0 for a circle. */
+    private final double stretch;
 
-/**
- * Fits a ring and its labels into an area.
- *
- * @param em the font size of the labels
- * @param logs whether labels include log cells
- */
-RingLayout(int seats, Bounds area, double em, boolean logs) {
-count = Math.max(1, seats);
-this.area = area;
-this.em = em;
-int lines = isCircle() ? 2 : 1;
-double above = (lines + (logs ? 1 : 0)) * LINE_EM * em + MARGIN;
-// The labels of up to four nodes fit above and below them.
-double halfWidth = area.getWidth() / 2 - (count == 2 || count == 4 ? 2 : count == 3 ? 3 : SIDE_LABEL_EM) * em;
-double half = Math.max(RADIUS_MIN, Math.min(area.getHeight() / 2 - above, halfWidth));
-stretch = isCircle() ? 0 : Math.max(0, halfWidth - half);
-// The nodes take their room from the ring, whose length in turn decides their size.
-double fitting = SEAT_SHARE * (4 * stretch + 2 * Math.PI * half) / (Math.max(count, 6) + 2 * Math.PI * HALO * SEAT_SHARE);
-nodeRadius = Math.max(1, Math.min(fitting, NODE_SHARE * area.getHeight()));
-radius = half - HALO * nodeRadius;
-}
-
-/** Returns the font size for a picture of this many nodes, whose shorter edge has this length. */
-static double fontFor(int nodes, double room, double userFontPx) {
-double wanted = userFontPx * Math.max(1, Math.min(GROWTH_MAX, room / (GROWTH_FROM_EM * userFontPx)));
-double lines = Math.min(60, 22 + Math.max(0, nodes - 4) * (nodes <= CIRCLE_MAX ? 1.4 : 0.9));
-return Math.rint(Math.max(MESSAGE_FONT_MIN, Math.min(wanted, room / lines)));
-}
-
-Bounds area() {
-return area;
-}
-
-int count() {
-        return count;
+    /**
+     * Fits a ring and its labels into an area.
+     *
+     * @param em the font size of the labels
+     * @param logs whether labels include log cells
+     */
+    RingLayout(int seats, Bounds area, double em, boolean logs) {
+        count = Math.max(1, seats);
+        this.area = area;
+        this.em = em;
+        int lines = isCircle() ? 2 : 1;
+        double above = (lines + (logs ? 1 : 0)) * LINE_EM * em + MARGIN;
+        // The labels of up to four nodes fit above and below them.
+        double halfWidth = area.getWidth() / 2 - (count == 2 || count == 4 ? 2 : count == 3 ? 3 : SIDE_LABEL_EM) * em;
+        double half = Math.max(RADIUS_MIN, Math.min(area.getHeight() / 2 - above, halfWidth));
+        stretch = isCircle() ? 0 : Math.max(0, halfWidth - half);
+        // The nodes take their room from the ring, whose length in turn decides their size.
+        double fitting = SEAT_SHARE
+                * (4 * stretch + 2 * Math.PI * half)
+                / (Math.max(count, 6) + 2 * Math.PI * HALO * SEAT_SHARE);
+        nodeRadius = Math.max(1, Math.min(fitting, NODE_SHARE * area.getHeight()));
+        radius = half - HALO * nodeRadius;
     }
 
+    /** Returns the font size for a picture of this many nodes, whose shorter edge has this length. */
+    static double fontFor(int nodes, double room, double userFontPx) {
+        double wanted = userFontPx * Math.max(1, Math.min(GROWTH_MAX, room / (GROWTH_FROM_EM * userFontPx)));
+        double lines = Math.min(60, 22 + Math.max(0, nodes - 4) * (nodes <= CIRCLE_MAX ? 1.4 : 0.9));
+        return Math.rint(Math.max(MESSAGE_FONT_MIN, Math.min(wanted, room / lines)));
+    }
 
+    Bounds area() {
+        return area;
+    }
 
-
+    int count() {
+        return count;
+    }
 
     /** Returns the font size of the ring's text. */
     double em() {
@@ -127,8 +126,6 @@ int count() {
         return count <= CIRCLE_MAX;
     }
 
-
-
     /** Returns the distance between two seats, along the ring. */
     double spacing() {
         return 2 * halfLength() / count;
@@ -179,12 +176,6 @@ int count() {
         return Math.hypot(Math.max(0, Math.abs(x - centreX()) - stretch), y - centreY()) <= radius;
     }
 
-
-
-
-
-
-
     double seatX(int seat) {
         return x(seat, radius);
     }
@@ -193,13 +184,14 @@ int count() {
         return y(seat, radius);
     }
 
-/** Returns whether a box touches any node. */
-boolean touches(Bounds box) {
-return IntStream.range(0, count).anyMatch(seat -> Math.hypot(
-Math.max(0, Math.abs(box.getCenterX() - seatX(seat)) - box.getWidth() / 2),
-Math.max(0, Math.abs(box.getCenterY() - seatY(seat)) - box.getHeight() / 2)) < haloRadius() - 1);
-}
-
+    /** Returns whether a box touches any node. */
+    boolean touches(Bounds box) {
+        return IntStream.range(0, count)
+                .anyMatch(seat -> Math.hypot(
+                                Math.max(0, Math.abs(box.getCenterX() - seatX(seat)) - box.getWidth() / 2),
+                                Math.max(0, Math.abs(box.getCenterY() - seatY(seat)) - box.getHeight() / 2))
+                        < haloRadius() - 1);
+    }
 
     /** Returns the number of clockwise steps from one seat to another. */
     int clockwise(int from, int to) {

@@ -20,12 +20,11 @@ import org.gavel.desktop.ui.glossary.GlossaryTerm;
 
 /** Explains the marks of a ring in one row, so that the ring keeps its size. Everyday entries give way if they must. */
 public final class RingLegend extends HBox {
-/** With a font for an audience, a card lower than this, in font sizes, gives all its room to the ring. */
-private static final double CARD_HEIGHT_MIN_EM = 26;
+    /** With a font for an audience, a card lower than this, in font sizes, gives all its room to the ring. */
+    private static final double CARD_HEIGHT_MIN_EM = 26;
 
     private final Map<Kind, Label> kinds = new EnumMap<>(Kind.class);
     private final Map<Mark, Label> marks = new EnumMap<>(Mark.class);
-    
 
     public RingLegend(RingPane ring) {
         getStyleClass().addAll("ring-legend", "card-footer");
@@ -49,23 +48,19 @@ private static final double CARD_HEIGHT_MIN_EM = 26;
             entries.add(marks.computeIfAbsent(mark, key -> entry(key.word(), sample(key), key.term())));
         }
         getChildren().setAll(entries);
-        
     }
 
-
-
-/** The roles come first, and give way first, because the labels name them too. */
-@Override
-protected void layoutChildren() {
-double free = getWidth() - snappedLeftInset() - snappedRightInset() + getSpacing();
-for (int i = getChildren().size() - 1; i >= 0; i--) {
-Node entry = getChildren().get(i);
-free -= Math.ceil(entry.prefWidth(-1) + getSpacing());
-Visibility.show(free >= 0, entry);
-}
-super.layoutChildren();
-}
-
+    /** The roles come first, and give way first, because the labels name them too. */
+    @Override
+    protected void layoutChildren() {
+        double free = getWidth() - snappedLeftInset() - snappedRightInset() + getSpacing();
+        for (int i = getChildren().size() - 1; i >= 0; i--) {
+            Node entry = getChildren().get(i);
+            free -= Math.ceil(entry.prefWidth(-1) + getSpacing());
+            Visibility.show(free >= 0, entry);
+        }
+        super.layoutChildren();
+    }
 
     private static Label entry(String word, Node sample, String term) {
         Label entry = Labels.untruncated(word, "legend-entry");
@@ -90,11 +85,11 @@ super.layoutChildren();
         return switch (mark) {
             case SUCCESSOR -> Glyphs.shape("M 0 0 H 12 M 8 -4 L 12 0 L 8 4", "arrow-sample");
             case ELSEWHERE -> styled(new RoleMark(Kind.FOLLOWER), "outlined");
-case HEARTBEAT -> new Group(PulseLayer.heart(12, "pulse"));
-case MISSED -> new Group(PulseLayer.heart(12, "missed-heart"));
-case PROBE -> styled(new Line(0, 0, 17, 0), "probe-line");
-case COMMITTED, HELD, MISSING, LOST -> NodeLabel.cell(LogCell.State.valueOf(mark.name()));
-            
+            case HEARTBEAT -> new Group(PulseLayer.heart(12, "pulse"));
+            case MISSED -> new Group(PulseLayer.heart(12, "missed-heart"));
+            case PROBE -> styled(new Line(0, 0, 17, 0), "probe-line");
+            case COMMITTED, HELD, MISSING, LOST -> NodeLabel.cell(LogCell.State.valueOf(mark.name()));
+
             default -> styled(new Region(), "sample", "pill", mark.styleClass());
         };
     }

@@ -45,7 +45,7 @@ public final class RingPane extends Pane {
     static final String STYLE_SHEET = RingPane.class.getResource("ring.css").toExternalForm();
 
     /** A longer title of an auction is shortened beside a node. */
-private static final int TITLE_MAX = 18;
+    private static final int TITLE_MAX = 18;
 
     private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
     private static final long NS_PER_MS = 1_000_000;
@@ -57,7 +57,7 @@ private static final int TITLE_MAX = 18;
     private record Room(List<List<Uid>> sides, double width, double height, double fontPx, boolean logs) {}
 
     private final Consumer<Uid> select;
-    
+
     private final ArrowLayer links = new ArrowLayer();
     private final PartitionLayer cuts = new PartitionLayer();
     private final Group figureLayer = new Group();
@@ -66,17 +66,16 @@ private static final int TITLE_MAX = 18;
     private final Detections detections = new Detections();
     private final ProbeLayer probes = new ProbeLayer();
     private final RingCentre centre = new RingCentre();
-/** The style sheet hides this where a bid panel shows the auction. */
-private final Group middle = new Group(centre);
+    /** The style sheet hides this where a bid panel shows the auction. */
+    private final Group middle = new Group(centre);
 
     private final BidLayer bids = new BidLayer();
     private final TokenLayer tokens = new TokenLayer();
     private final Map<Uid, NodeFigure> figures = new HashMap<>();
-    
+
     private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
     /** The arrows appear while the nodes glide to the places that they join. */
-    private final Timeline fade = new Timeline(new KeyFrame(
-            Glide.DURATION, new KeyValue(links.opacityProperty(), 1)));
+    private final Timeline fade = new Timeline(new KeyFrame(Glide.DURATION, new KeyValue(links.opacityProperty(), 1)));
 
     private final AnimationTimer timer = new AnimationTimer() {
         @Override
@@ -88,7 +87,7 @@ private final Group middle = new Group(centre);
     private List<BoardLine> board = List.of();
     private Partition partition = Partition.NONE;
     private String chosen = "";
-    
+
     private Uid selected = Uid.NOBODY;
     private Predicate<Uid> restartable = uid -> false;
     private Consumer<Uid> restart = uid -> {};
@@ -108,11 +107,12 @@ private final Group middle = new Group(centre);
         setId(Ids.Cluster.RING);
         getStyleClass().add("ring");
         getStylesheets().add(STYLE_SHEET);
-        middle.getStyleClass().add("ring-middle"); setMinSize(0, 0);
+        middle.getStyleClass().add("ring-middle");
+        setMinSize(0, 0);
         setPrefSize(0, 0);
         getChildren().addAll(backdrop, pulses, probes, middle, bids, tokens);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of( pulses.lines(), links, cuts, pulses, probes, bids, tokens)
+        List.of(pulses.lines(), links, cuts, pulses, probes, bids, tokens)
                 .forEach(layer -> layer.setMouseTransparent(true));
     }
 
@@ -154,12 +154,6 @@ private final Group middle = new Group(centre);
         partition = newPartition;
     }
 
-
-
-
-
-
-
     /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is in flight. */
     public void absorb(Tick tick) {
         observe(tick);
@@ -196,7 +190,7 @@ private final Group middle = new Group(centre);
         figures.values().forEach(NodeFigure::rest);
         fade.stop();
         links.setOpacity(1);
-        
+
         pulses.clear();
         bids.clear();
         setAnimating(false);
@@ -210,7 +204,8 @@ private final Group middle = new Group(centre);
     /** Moves the focus by this many seats, or to the first seat if no node is selected. */
     public void walk(int by) {
         if (!figures.isEmpty()) {
-            int seat = seating.has(selected) ? Math.floorMod(seating.order().indexOf(selected) + by, figures.size()) : 0;
+            int seat =
+                    seating.has(selected) ? Math.floorMod(seating.order().indexOf(selected) + by, figures.size()) : 0;
             figures.get(seating.order().get(seat)).requestFocus();
         }
     }
@@ -237,22 +232,24 @@ private final Group middle = new Group(centre);
             applyCss();
         }
         placeCentre();
-if (labelsStale) {
-labelsStale = false;
-figureLayer.applyCss();
-List<Bounds> taken = new ArrayList<>(cuts.taken());
-taken.add(centreBounds());
-for (Seating.Circle circle : seating.circles()) {
-List<NodeLabel> labels = circle.nodes().stream().map(uid -> figures.get(uid).label()).toList();
-taken = new LabelPlacer(circle.layout(), labels, taken).place();
-}
-bids.avoid(taken);
-probes.avoid(taken);
-}
-}
+        if (labelsStale) {
+            labelsStale = false;
+            figureLayer.applyCss();
+            List<Bounds> taken = new ArrayList<>(cuts.taken());
+            taken.add(centreBounds());
+            for (Seating.Circle circle : seating.circles()) {
+                List<NodeLabel> labels = circle.nodes().stream()
+                        .map(uid -> figures.get(uid).label())
+                        .toList();
+                taken = new LabelPlacer(circle.layout(), labels, taken).place();
+            }
+            bids.avoid(taken);
+            probes.avoid(taken);
+        }
+    }
 
-private Bounds centreBounds() {
-return Visibility.isVisible(centre) ? centre.getBoundsInParent() : new BoundingBox(0, 0, 0, 0);
+    private Bounds centreBounds() {
+        return Visibility.isVisible(centre) ? centre.getBoundsInParent() : new BoundingBox(0, 0, 0, 0);
     }
 
     private void placeCentre() {
@@ -264,8 +261,8 @@ return Visibility.isVisible(centre) ? centre.getBoundsInParent() : new BoundingB
 
     private void draw() {
         Optional<Split> split = Split.of(view, partition);
-Focus focus = Focus.of(split.isPresent() ? asHeard(view) : view, chosen);
-Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, logs);
+        Focus focus = Focus.of(split.isPresent() ? asHeard(view) : view, chosen);
+        Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, logs);
         if (!now.equals(room)) {
             boolean gliding = room != null
                     && room.width() == now.width()
@@ -275,7 +272,7 @@ Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, logs);
                     && Visibility.isVisible(this);
             if (gliding && !figures.isEmpty() && !room.sides().equals(now.sides())) {
                 links.setOpacity(0);
-                
+
                 fade.playFromStart();
             }
             room = now;
@@ -284,11 +281,11 @@ Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, logs);
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
         Map<Uid, Detection> detected = detections.at(view);
-// The areas already explain why the sides of a partition miss each other.
-detected.values().removeIf(detection -> split.isPresent() && !detection.silent());
-pulses.show(focus, partition, seating, still, clockMs(), marks);
-drawNodes(focus, detected, marks);
-figures.values().forEach(figure -> kinds.add(figure.kind()));
+        // The areas already explain why the sides of a partition miss each other.
+        detected.values().removeIf(detection -> split.isPresent() && !detection.silent());
+        pulses.show(focus, partition, seating, still, clockMs(), marks);
+        drawNodes(focus, detected, marks);
+        figures.values().forEach(figure -> kinds.add(figure.kind()));
         if (seating.has(view.elections().scene().suspect())) {
             kinds.add(Kind.SUSPECTED);
         }
@@ -296,10 +293,10 @@ figures.values().forEach(figure -> kinds.add(figure.kind()));
         centreStale |= newText;
         placeCentre();
         centre.setVisible(split.isEmpty());
-links.show(focus.view(), seating, marks);
-cuts.show(split, seating);
-probes.show(detected, focus, seating, marks);
-tokens.show(view, seating, centreBounds(), still, marks);
+        links.show(focus.view(), seating, marks);
+        cuts.show(split, seating);
+        probes.show(detected, focus, seating, marks);
+        tokens.show(view, seating, centreBounds(), still, marks);
         bids.show(view, board, seating, still, marks);
         move();
         onShow.set(new OnShow(kinds, marks));
@@ -309,51 +306,68 @@ tokens.show(view, seating, centreBounds(), still, marks);
         }
     }
 
-/** Returns the view in which every node that the app hears is alive, whatever the other side thinks of it. */
-public static ClusterView asHeard(ClusterView view) {
-List<NodeView> nodes = view.nodes().stream().map(node -> Detections.isSilent(node) || Failure.of(node.why()) != Failure.SILENT ? node : node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, node.electing())).toList();
-return view.with(nodes, view.elections());
-}
+    /** Returns the view in which every node that the app hears is alive, whatever the other side thinks of it. */
+    public static ClusterView asHeard(ClusterView view) {
+        List<NodeView> nodes = view.nodes().stream()
+                .map(node -> Detections.isSilent(node) || Failure.of(node.why()) != Failure.SILENT
+                        ? node
+                        : node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, node.electing()))
+                .toList();
+        return view.with(nodes, view.elections());
+    }
 
-/** Returns the nodes of each area. A node that belongs to no side is drawn with the largest. */
-private List<List<Uid>> sides(Optional<Split> split) {
-List<Uid> rest = new ArrayList<>(view.nodes().stream().map(NodeView::uid).toList());
-List<List<Uid>> sides = new ArrayList<>(List.of(rest));
-split.stream().flatMap(each -> each.sides().stream().skip(1)).forEach(side -> {
-sides.add(rest.stream().filter(side.nodes()::contains).toList());
-rest.removeAll(side.nodes());
-});
-return sides;
-}
+    /** Returns the nodes of each area. A node that belongs to no side is drawn with the largest. */
+    private List<List<Uid>> sides(Optional<Split> split) {
+        List<Uid> rest =
+                new ArrayList<>(view.nodes().stream().map(NodeView::uid).toList());
+        List<List<Uid>> sides = new ArrayList<>(List.of(rest));
+        split.stream().flatMap(each -> each.sides().stream().skip(1)).forEach(side -> {
+            sides.add(rest.stream().filter(side.nodes()::contains).toList());
+            rest.removeAll(side.nodes());
+        });
+        return sides;
+    }
 
-private void drawNodes(Focus focus, Map<Uid, Detection> detected, Set<Mark> marks) {
-Map<Uid, String> tags = new HashMap<>();
-if (machines) {
-MachineView.several(view).forEach(machine -> machine.nodes().forEach(node -> tags.put(node.uid(), machine.tag())));
-}
-for (NodeView node : focus.view().nodes()) {
-Kind kind = Kind.of(node, view);
-boolean elsewhere = focus.isElsewhere(node);
-int missed = detected.getOrDefault(node.uid(), Detection.NONE).missed();
-NodeNote note = NodeNote.of(node, kind, view, elsewhere ? title(node) : "", tags.getOrDefault(node.uid(), ""));
-boolean offered = kind == Kind.CRASHED && restartable.test(node.uid());
-NodeFigure figure = figures.get(node.uid());
-labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
-figure.setHeart(node.health().isLiving() && !Detections.isSilent(node), pulses.isBeating(node.uid()));
-if (elsewhere) { marks.add(Mark.ELSEWHERE); }
-if (missed > 0) { marks.add(Mark.MISSED); }
-}
-}
-
+    private void drawNodes(Focus focus, Map<Uid, Detection> detected, Set<Mark> marks) {
+        Map<Uid, String> tags = new HashMap<>();
+        if (machines) {
+            MachineView.several(view)
+                    .forEach(machine -> machine.nodes().forEach(node -> tags.put(node.uid(), machine.tag())));
+        }
+        for (NodeView node : focus.view().nodes()) {
+            Kind kind = Kind.of(node, view);
+            boolean elsewhere = focus.isElsewhere(node);
+            int missed = detected.getOrDefault(node.uid(), Detection.NONE).missed();
+            NodeNote note =
+                    NodeNote.of(node, kind, view, elsewhere ? title(node) : "", tags.getOrDefault(node.uid(), ""));
+            if (seating.circles().size() > 1
+                    && !view.elections().scene().isShown()
+                    && !NodeNote.lacksQuorum(node, kind)) {
+                // The heading of the node's side names the machines and says what they can do.
+                note = new NodeNote(note.state(), "");
+            }
+            boolean offered = kind == Kind.CRASHED && restartable.test(node.uid());
+            NodeFigure figure = figures.get(node.uid());
+            labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
+            figure.setHeart(node.health().isLiving() && !Detections.isSilent(node), pulses.isBeating(node.uid()));
+            if (elsewhere) {
+                marks.add(Mark.ELSEWHERE);
+            }
+            if (missed > 0) {
+                marks.add(Mark.MISSED);
+            }
+        }
+    }
 
     /** Returns the title of a node's auction, if there are several auctions to tell apart. */
     private String title(NodeView node) {
-        if ( view.groups().size() < 2 || node.auctionId().isEmpty()) {
+        if (view.groups().size() < 2 || node.auctionId().isEmpty()) {
             return "";
         }
         return board.stream()
                 .filter(line -> line.auctionId().equals(node.auctionId()))
-                .map(BoardLine::title).map(title -> title.length() > TITLE_MAX ? title.substring(0, TITLE_MAX - 1) + "…" : title)
+                .map(BoardLine::title)
+                .map(title -> title.length() > TITLE_MAX ? title.substring(0, TITLE_MAX - 1) + "…" : title)
                 .findFirst()
                 .orElse(node.auctionId());
     }
@@ -368,10 +382,6 @@ if (missed > 0) { marks.add(Mark.MISSED); }
                 .forEach(cell -> marks.add(Mark.valueOf(cell.name())));
         return cells;
     }
-
-
-
-
 
     private void seat(boolean gliding) {
         seating = new Seating(room.sides(), new BoundingBox(0, 0, room.width(), room.height()), fontPx, logs);
@@ -400,8 +410,6 @@ if (missed > 0) { marks.add(Mark.MISSED); }
         labelsStale = true;
         centreStale = true;
     }
-
-
 
     private void move() {
         long clockMs = clockMs();

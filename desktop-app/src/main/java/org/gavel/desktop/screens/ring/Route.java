@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
-/** A way across the ring, as a line through evenly spread points.  */
+/** A way across the ring, as a line through evenly spread points. */
 final class Route {
     private static final int SAMPLES = 96;
     /** The length in pixels of the straight pieces in which a route is drawn. */
@@ -80,8 +80,6 @@ final class Route {
         return polar(layout, from, 1, t -> layout.nodeRadius() + layout.messageEm());
     }
 
-
-
     /** Returns the route of a message that is sent directly: the shorter way, curved around the middle. */
     static Route direct(RingLayout layout, int from, int to) {
         int clockwise = layout.clockwise(from, to);
@@ -102,12 +100,9 @@ final class Route {
             double seat = from + steps / 2.0 + Math.atan2(y, x) / (2 * Math.PI) * layout.count();
             xs[i] = layout.innerX(seat, Math.hypot(x, y));
             ys[i] = layout.y(seat, Math.hypot(x, y));
-            
         }
         return new Route(xs, ys);
     }
-
-
 
     private static Route polar(RingLayout layout, double from, double steps, DoubleUnaryOperator depth) {
         double[] xs = new double[SAMPLES + 1];

@@ -43,7 +43,7 @@ final class TokenFigure {
                 : toSuccessor ? Route.link(layout, from, to) : Route.around(layout, from, to);
         double clearance = layout.nodeRadius() * 1.1 + PILL_REACH_EM * layout.messageEm();
         way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
-         if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
+        if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {
             route = whole.trimmed(clearance, clearance);
         } else {
             Route beside = Route.beside(layout, from);

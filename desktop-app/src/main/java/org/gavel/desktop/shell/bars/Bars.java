@@ -96,7 +96,7 @@ public final class Bars extends VBox {
         } else {
             top.show(front, view);
             // The Cluster screen has a slot for news above its ring.
-banners.show(front == ScreenId.CLUSTER && !view.nodes().isEmpty() ? List.of() : view.banners());
+            banners.show(front == ScreenId.CLUSTER && !view.nodes().isEmpty() ? List.of() : view.banners());
         }
         simulation.show(desk.feed());
         replay.show(desk.feed());

@@ -47,8 +47,11 @@ class CheckDialogTest {
             TestWindow.await(
                     "the auction beside the ring",
                     () -> window.window()
-                                    .scene()
-                                    .getRoot().lookupAll(".focus-tabs > .toggle-button").size() == 2
+                                            .scene()
+                                            .getRoot()
+                                            .lookupAll(".focus-tabs > .toggle-button")
+                                            .size()
+                                    == 2
                             && window.window()
                                     .view()
                                     .get()

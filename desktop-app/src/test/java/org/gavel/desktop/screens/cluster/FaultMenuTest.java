@@ -53,23 +53,25 @@ class FaultMenuTest {
             unplugAMachine();
             partitionBothWays();
             partitionOneWay();
-            loseAndDelay(); isolateByKeyboard();
+            loseAndDelay();
+            isolateByKeyboard();
         }
     }
 
     private void isolateByKeyboard() {
-NodeView node = view().nodes().get(0);
-TestWindow.run(() -> window.window().selectedNode().set(node.uid()));
-choose("Isolate the selected node…");
-Spinner<?> seconds = window.find(Ids.Cluster.SECONDS, Spinner.class);
-TestWindow.await("the number is selected", () -> "8".equals(seconds.getEditor().getSelectedText()));
-robot.write("900");
-assertThat(TestWindow.call(seconds.getEditor()::getText)).isEqualTo("900");
-robot.type(KeyCode.ENTER);
-awaitFault("Isolated: " + node.name());
-}
+        NodeView node = view().nodes().get(0);
+        TestWindow.run(() -> window.window().selectedNode().set(node.uid()));
+        choose("Isolate the selected node…");
+        Spinner<?> seconds = window.find(Ids.Cluster.SECONDS, Spinner.class);
+        TestWindow.await(
+                "the number is selected", () -> "8".equals(seconds.getEditor().getSelectedText()));
+        robot.write("900");
+        assertThat(TestWindow.call(() -> seconds.getEditor().getText())).isEqualTo("900");
+        robot.type(KeyCode.ENTER);
+        awaitFault("Isolated: " + node.name());
+    }
 
-private void unplugAMachine() {
+    private void unplugAMachine() {
         choose("Unplug a machine…");
         confirm(900);
         awaitFault("Unplugged: machine ");
@@ -91,12 +93,13 @@ private void unplugAMachine() {
                 .isTrue();
         robot.clickOn("#" + ClusterIds.pick(manager.name()));
         confirm(900);
-        awaitFault("Partition: " + manager.name() + " | 5 nodes");
+        awaitFault(manager.name() + " is cut off from the other 5 nodes");
         see(
                 "two sides whose nodes are all alive",
                 view -> view.sides().size() == 2
                         && view.nodes().stream().allMatch(node -> node.health() == NodeHealth.ALIVE));
-        awaitParts(".side-area", 2); awaitParts(".one-way", 0);
+        awaitParts(".side-area", 2);
+        awaitParts(".one-way", 0);
         heal();
         awaitParts(".side-area", 0);
     }
@@ -108,7 +111,8 @@ private void unplugAMachine() {
         ChoiceBox<?> direction = window.find(ClusterIds.FAULT_DIRECTION, ChoiceBox.class);
         TestWindow.run(() -> direction.getSelectionModel().selectLast());
         confirm(900);
-        awaitFault("One way: 5 nodes cannot send to " + name); awaitParts(".one-way", 1);
+        awaitFault("5 nodes cannot send to " + name);
+        awaitParts(".one-way", 1);
         heal();
     }
 
@@ -180,10 +184,13 @@ private void unplugAMachine() {
 
     private void heal() {
         TestWindow.await("Heal all is pressed", () -> {
-boolean offered = !news().isEmpty() && window.find(ClusterIds.HEAL_ALL, Node.class).isVisible();
-if (offered) { window.find(ClusterIds.HEAL_ALL, Button.class).fire(); }
-return offered;
-});
+            boolean offered = !news().isEmpty()
+                    && window.find(ClusterIds.HEAL_ALL, Node.class).isVisible();
+            if (offered) {
+                window.find(ClusterIds.HEAL_ALL, Button.class).fire();
+            }
+            return offered;
+        });
         TestWindow.await("no fault", this::showsNoFault);
         awaitWholeRing(6);
     }
@@ -202,23 +209,30 @@ return offered;
         TestWindow.await(beginning, () -> news().contains(beginning));
     }
 
-private void awaitParts(String selector, int count) {
-TestWindow.await(selector, () -> { skipElection(); return robot.lookup(selector).queryAll().size() == count; });
-}
+    private void awaitParts(String selector, int count) {
+        TestWindow.await(selector, () -> {
+            skipElection();
+            return robot.lookup(selector).queryAll().size() == count;
+        });
+    }
 
-private void skipElection() {
-if (window.window().scene().lookup("#election-skip") instanceof Button skip && Visibility.isVisible(skip)) { skip.fire(); }
-}
+    private void skipElection() {
+        if (window.window().scene().lookup("#election-skip") instanceof Button skip && Visibility.isVisible(skip)) {
+            skip.fire();
+        }
+    }
 
-private boolean showsNoFault() {
-return !news().contains("left)") && InjectedFaults.of(window.window().view().get()).lines().isEmpty();
-}
+    private boolean showsNoFault() {
+        return !news().contains("ends in")
+                && InjectedFaults.of(window.window().view().get()).lines().isEmpty();
+    }
 
-private String news() {
-skipElection();
-return window.window().scene().getRoot().lookupAll(".news-words > .label").stream().map(line -> ((Label) line).getText()).collect(Collectors.joining(" "));
-}
-
+    private String news() {
+        skipElection();
+        return window.window().scene().getRoot().lookupAll(".news-words > .label").stream()
+                .map(line -> ((Label) line).getText())
+                .collect(Collectors.joining(" "));
+    }
 
     private void see(String what, Predicate<ClusterView> condition) {
         TestWindow.await(what, () -> condition.test(window.window().view().get()));

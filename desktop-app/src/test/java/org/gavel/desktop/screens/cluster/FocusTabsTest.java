@@ -76,32 +76,47 @@ class FocusTabsTest {
                 .collect(Collectors.joining("|"));
     }
 
-@Test
-void shouldFocusOnTheChosenGroupAndOutlineTheOtherAuctions() {
-list(LAMP);
-TestWindow.await("the lamp is on show", () -> words(ClusterIds.SIDE).contains("125.00") && outlined().isEmpty());
-for (int i = 5; i <= 8; i++) { feed.say(Statuses.of(i, RING, i == 5 ? "active" : "follower", "vase-2", null)); }
-list(LAMP, VASE);
-choose("Tall vase");
-TestWindow.await("the vase is on show", () -> words(ClusterIds.SIDE).contains("310.00") && outlined().equals(List.of(1, 2, 3, 4)));
-assertThat(TestWindow.call(() -> window.window().selectedNode().get().isNobody())).as("the inspector stays closed").isTrue();
-choose("Manager");
-TestWindow.await("both auctions are outlined", () -> outlined().size() == 8);
-}
+    @Test
+    void shouldFocusOnTheChosenGroupAndOutlineTheOtherAuctions() {
+        list(LAMP);
+        TestWindow.await(
+                "the lamp is on show",
+                () -> words(ClusterIds.SIDE).contains("125.00") && outlined().isEmpty());
+        for (int i = 5; i <= 8; i++) {
+            feed.say(Statuses.of(i, RING, i == 5 ? "active" : "follower", "vase-2", null));
+        }
+        list(LAMP, VASE);
+        choose("Tall vase");
+        TestWindow.await(
+                "the vase is on show",
+                () -> words(ClusterIds.SIDE).contains("310.00") && outlined().equals(List.of(1, 2, 3, 4)));
+        assertThat(TestWindow.call(() -> window.window().selectedNode().get().isNobody()))
+                .as("the inspector stays closed")
+                .isTrue();
+        choose("Manager");
+        TestWindow.await("both auctions are outlined", () -> outlined().size() == 8);
+    }
 
+    private void choose(String title) {
+        TestWindow.await(title, () -> words(ClusterIds.FOCUS).contains(title));
+        TestWindow.run(() -> window.find(ClusterIds.FOCUS, Node.class).lookupAll(".toggle-button").stream()
+                .map(ToggleButton.class::cast)
+                .filter(tab -> title.equals(tab.getText()))
+                .forEach(ToggleButton::fire));
+    }
 
-private void choose(String title) {
-TestWindow.await(title, () -> words(ClusterIds.FOCUS).contains(title));
-TestWindow.run(() -> window.find(ClusterIds.FOCUS, Node.class).lookupAll(".toggle-button").stream().map(ToggleButton.class::cast).filter(tab -> title.equals(tab.getText())).forEach(ToggleButton::fire));
-}
-
-private List<Integer> outlined() {
-return IntStream.range(0, RING).filter(i -> window.find(Ids.Cluster.node(Statuses.uid(i)), Node.class).getPseudoClassStates().contains(PseudoClass.getPseudoClass("elsewhere"))).boxed().toList();
-}
-
+    private List<Integer> outlined() {
+        return IntStream.range(0, RING)
+                .filter(i -> window.find(Ids.Cluster.node(Statuses.uid(i)), Node.class)
+                        .getPseudoClassStates()
+                        .contains(PseudoClass.getPseudoClass("elsewhere")))
+                .boxed()
+                .toList();
+    }
 
     @Test
-    void shouldShowNoPriceThatNobodyHasReported() { TestWindow.run(() -> window.window().scene().getRoot().getStyleClass().add("audience"));
+    void shouldShowNoPriceThatNobodyHasReported() {
+        TestWindow.run(() -> window.window().scene().getRoot().getStyleClass().add("audience"));
         list(LAMP);
         TestWindow.await(
                 "the price is in the ring", () -> words(Ids.Cluster.RING).contains("125.00"));

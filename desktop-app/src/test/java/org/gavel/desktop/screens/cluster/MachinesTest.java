@@ -59,8 +59,10 @@ class MachinesTest {
                     () -> count(window, ".machine-row:silent") == 1
                             && count(window, ".node-figure.crashed") == 2
                             && count(window, ".ring .arrow") == 5);
-            assertThat(TestWindow.call(() -> count(window, ".machine-row .role-mark"))).isEqualTo(7);
-assertThat(TestWindow.call(() -> count(window, ".machine-row .mark-crashed"))).isEqualTo(2);
+            assertThat(TestWindow.call(() -> count(window, ".machine-row .role-mark")))
+                    .isEqualTo(7);
+            assertThat(TestWindow.call(() -> count(window, ".machine-row .mark-crashed")))
+                    .isEqualTo(2);
             Path picture =
                     Files.createDirectories(Path.of("target", "pictures")).resolve("machines.png");
             PngFile.write(TestWindow.call(() -> window.window().scene().snapshot(null)), picture);

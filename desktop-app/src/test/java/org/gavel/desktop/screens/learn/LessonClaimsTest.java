@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Split;
 import org.gavel.desktop.screens.learn.PlayedLesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Arrow;
@@ -133,23 +134,23 @@ class LessonClaimsTest {
                 .hasSize(2)
                 .allMatch(row -> row.cells().size() == 5)
                 .anyMatch(row -> row.name().equals(old.name()) && row.note().equals("no quorum"));
-        assertThat(partitionLines(page)).as("each side is one arc of the ring").isEqualTo(2);
+        assertThat(areas(page)).as("each side has its own area").isEqualTo(2);
     }
 
-    private static int partitionLines(Page page) {
-        return page.partition()
-                .gaps(page.ring().nodes().stream().map(NodeView::uid).toList())
-                .size();
+    private static int areas(Page page) {
+        return Split.of(page.ring(), page.partition())
+                .map(split -> split.sides().size())
+                .orElse(0);
     }
 
     private static void oldManagerReturns(PlayedLesson lesson) {
         assertThat(lesson.page(1).drawnAs(Kind.MANAGER))
                 .hasSize(2)
                 .anyMatch(node -> lesson.page(1).text().contains("have elected " + node.name()));
-        assertThat(partitionLines(lesson.page(1))).isEqualTo(2);
+        assertThat(areas(lesson.page(1))).isEqualTo(2);
         highestSurvivorWins(lesson.page(2), 0);
         assertThat(lesson.page(2).drawnAs(Kind.IDLE)).hasSize(4);
-        assertThat(partitionLines(lesson.page(2))).isZero();
+        assertThat(areas(lesson.page(2))).isZero();
     }
 
     private static void frozenAuctioneerIsReplaced(PlayedLesson lesson) {

@@ -22,9 +22,14 @@ import org.junit.jupiter.api.Test;
 class DetectionsTest {
     private record Frame(ClusterView view, Map<Uid, Detection> detected) {
         String stage(Uid node) {
-Detection detection = detected.getOrDefault(node, Detection.NONE);
-return detection.foremost().stream().map(accuser -> view.nameOf(accuser.uid()) + (accuser.decided() ? " decided after " : " sent ") + ProbeLayer.words(accuser)).findFirst().orElse(detection.missed() + " missed");
-}
+            Detection detection = detected.getOrDefault(node, Detection.NONE);
+            return detection.foremost().stream()
+                    .map(accuser -> view.nameOf(accuser.uid())
+                            + (accuser.decided() ? " decided after " : " sent ")
+                            + ProbeLayer.words(accuser))
+                    .findFirst()
+                    .orElse(detection.missed() + " missed");
+        }
     }
 
     private final WatchedWorld watched = new WatchedWorld(5);
@@ -70,8 +75,15 @@ return detection.foremost().stream().map(accuser -> view.nameOf(accuser.uid()) +
         run(16_000);
         // Each of the two rounds has a direct and a relayed probe.
         String manager = world.manager().name();
-assertThat(frames.stream().map(frame -> frame.stage(silent.uid())).distinct()).containsExactly("0 missed", "1 missed", "2 missed", manager + " sent 2 probes", manager + " sent 4 probes", manager + " decided after 4 probes");
-assertThat(frames.get(frames.size() - 1).detected()).isEmpty();
+        assertThat(frames.stream().map(frame -> frame.stage(silent.uid())).distinct())
+                .containsExactly(
+                        "0 missed",
+                        "1 missed",
+                        "2 missed",
+                        manager + " sent 2 probes",
+                        manager + " sent 4 probes",
+                        manager + " decided after 4 probes");
+        assertThat(frames.get(frames.size() - 1).detected()).isEmpty();
     }
 
     @Test
@@ -79,14 +91,16 @@ assertThat(frames.get(frames.size() - 1).detected()).isEmpty();
         machine.forEach(node -> node.isolate(60_000));
         run(16_000);
         List<Uid> unplugged = machine.stream().map(SimulatedNode::uid).toList();
-        assertThat(frames).anyMatch(frame -> unplugged.stream().allMatch(node -> frame.stage(node).matches("[12] missed")));
+        assertThat(frames).anyMatch(frame -> unplugged.stream()
+                .allMatch(node -> frame.stage(node).matches("[12] missed")));
         assertThat(frames).anyMatch(frame -> unplugged.stream()
                 .allMatch(node ->
                         frame.detected().getOrDefault(node, Detection.NONE).isDecided()));
         assertThat(frames)
                 .filteredOn(frame -> frame.view().alive() == 4)
                 .isNotEmpty()
-                .noneMatch(frame -> unplugged.stream().anyMatch(node -> frame.stage(node).contains(" sent ")));
+                .noneMatch(frame ->
+                        unplugged.stream().anyMatch(node -> frame.stage(node).contains(" sent ")));
         for (Frame frame : frames) {
             assertThat(unplugged).containsAll(frame.detected().keySet());
             frame.detected().forEach((node, detection) -> assertThat(detection.accusers())

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RingLayoutTest {
     private static RingLayout ring(int nodes, double width, double height, double fontPx) {
-        return new RingLayout(nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx), false);
+        return new RingLayout(
+                nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx), false);
     }
 
     @ParameterizedTest
@@ -75,6 +76,4 @@ class RingLayoutTest {
             assertThat(ring.seatY(seat) - ring.haloRadius()).isGreaterThan(48);
         }
     }
-
-
 }

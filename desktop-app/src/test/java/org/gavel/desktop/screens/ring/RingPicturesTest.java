@@ -73,8 +73,13 @@ class RingPicturesTest {
             WritableImage picture = draw(view, fontPx, width, height, ring -> {
                 List<Bounds> labels = new ArrayList<>();
                 for (NodeView node : view.nodes()) {
-                    if (nodes == 100 && !ring.figure(node.uid()).label().isVisible()) { continue; }
-assertThat(ring.figure(node.uid()).label().isVisible()).as(node.name()).isTrue(); Bounds label = bounds(ring.figure(node.uid()).label());
+                    if (nodes == 100 && !ring.figure(node.uid()).label().isVisible()) {
+                        continue;
+                    }
+                    assertThat(ring.figure(node.uid()).label().isVisible())
+                            .as(node.name())
+                            .isTrue();
+                    Bounds label = bounds(ring.figure(node.uid()).label());
                     assertThat(bounds(ring).contains(label)).as(node.name()).isTrue();
                     assertThat(labels).as(node.name()).noneMatch(label::intersects);
                     labels.add(label);
@@ -104,8 +109,6 @@ assertThat(ring.figure(node.uid()).label().isVisible()).as(node.name()).isTrue()
         });
     }
 
-
-
     @Test
     void shouldExplainADiscardedTokenAndEveryOtherMark() {
         draw(crisis(8, List.of(token(1, Flight.Fate.DISCARDED, "bccd < deef"))), 14, 965, 580, ring -> {
@@ -117,7 +120,9 @@ assertThat(ring.figure(node.uid()).label().isVisible()).as(node.name()).isTrue()
                             "Idle",
                             "Down",
                             "Suspected",
-                            "Probes", "Heartbeat", "Next node",
+                            "Probes",
+                            "Heartbeat",
+                            "Next node",
                             "Committed entry",
                             "Stored, not committed",
                             "Discarded token");

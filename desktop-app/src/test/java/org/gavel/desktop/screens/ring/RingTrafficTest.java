@@ -97,14 +97,16 @@ class RingTrafficTest {
         assertThat(pulses).isNotEmpty().noneMatch(link -> link.from().equals(follower.uid()));
     }
 
-@Test
-void shouldShowEachHeartbeatInExactlyOneFocus() {
-run(4_000);
-Focus auction = Focus.of(watched.view(), AUCTION);
-Focus manager = Focus.of(watched.view(), "");
-assertThat(pulses).anyMatch(link -> auction.joins(link.from(), link.to())).anyMatch(link -> manager.joins(link.from(), link.to())).noneMatch(link -> auction.joins(link.from(), link.to()) == manager.joins(link.from(), link.to()));
-}
-
+    @Test
+    void shouldShowEachHeartbeatInExactlyOneFocus() {
+        run(4_000);
+        Focus auction = Focus.of(watched.view(), AUCTION);
+        Focus manager = Focus.of(watched.view(), "");
+        assertThat(pulses)
+                .anyMatch(link -> auction.joins(link.from(), link.to()))
+                .anyMatch(link -> manager.joins(link.from(), link.to()))
+                .noneMatch(link -> auction.joins(link.from(), link.to()) == manager.joins(link.from(), link.to()));
+    }
 
     @Test
     void shouldStopThePulsesOfALinkThatLosesItsHeartbeats() {
