@@ -190,7 +190,8 @@ public final class ClusterScreen implements Screen {
             // An earlier result would read as the consequence of this fault.
             election.dismissResultBefore(desk.view().get().nowMs() - FAULT_NOTICED_MS);
         }
-        guideInFront &= guide.isWanted() && urgency.compareTo(before) <= 0
+        guideInFront &= guide.isWanted()
+                && urgency.compareTo(before) <= 0
                 && !election.isPresenting()
                 && !presented.power().isCut();
         if (guideInFront) {

@@ -50,9 +50,11 @@ record News(Urgency urgency, List<String> lines) {
             lines.addAll(sentences(banners, Banner.Kind.NO_QUORUM));
         }
         List<String> warnings = sentences(banners, Banner.Kind.WARNING);
-boolean fault = !lines.isEmpty() || view.isStale() || view.isCutOff();
-if (!lines.isEmpty() && !result.isEmpty()) { lines.add(result); }
-lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
+        boolean fault = !lines.isEmpty() || view.isStale() || view.isCutOff();
+        if (!lines.isEmpty() && !result.isEmpty()) {
+            lines.add(result);
+        }
+        lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
         Urgency urgency = fault ? Urgency.FAULT : lines.isEmpty() ? Urgency.CALM : Urgency.WARNING;
         if (lines.isEmpty()) {
             lines.add(health(view));
@@ -75,7 +77,10 @@ lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
                 .toList();
     }
 
-    private static String health(ClusterView view) { if (view.isCutOff()) { return "Most nodes are out of this computer's reach."; }
+    private static String health(ClusterView view) {
+        if (view.isCutOff()) {
+            return "Most nodes are out of this computer's reach.";
+        }
         List<NodeView> absent = view.nodes().stream()
                 .filter(node -> !node.health().isLiving() || node.health() != NodeHealth.ALIVE && node.beat() <= 0)
                 .toList();

@@ -64,7 +64,7 @@ final class RingLayout {
     /** Returns the font size for a picture of this many nodes, whose shorter edge has this length. */
     static double fontFor(int nodes, double room, double userFontPx) {
         double wanted = userFontPx * Math.max(1, Math.min(GROWTH_MAX, room / (GROWTH_FROM_EM * userFontPx)));
-        double lines = Math.min(60, 22 + Math.max(0, nodes - 4) * (nodes <= CIRCLE_MAX ? 1.4 : 0.9));
+        double lines = Math.min(50, 22 + Math.max(0, nodes - 4) * (nodes <= CIRCLE_MAX ? 1.4 : 0.9));
         return Math.rint(Math.max(MESSAGE_FONT_MIN, Math.min(wanted, room / lines)));
     }
 
