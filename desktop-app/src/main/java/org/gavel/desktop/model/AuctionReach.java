@@ -1,5 +1,6 @@
 package org.gavel.desktop.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.FeedBuffer;
@@ -49,8 +50,11 @@ public final class AuctionReach {
     /** Returns the auctioneer, if the app hears it and it reports a quorum. */
     static Optional<NodeView> auctioneer(AuctionInfo info, ClusterView view) {
         return NodeView.perAuction(view.nodes()).stream()
-                .filter(node -> Served.by(node.status()).isThatOf(info) && takesBids(node))
-                .findFirst();
+                .filter(node -> Served.by(node.status()).isThatOf(info)
+                        && node.leadsAuction()
+                        && node.status().auction() != null)
+                .max(Comparator.comparingLong(node -> node.status().auction().epoch()))
+                .filter(AuctionReach::takesBids);
     }
 
     /**

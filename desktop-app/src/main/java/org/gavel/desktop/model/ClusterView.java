@@ -81,7 +81,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
 
     /** Returns whether some nodes may be silent only because the app itself is cut off, or was a moment ago. */
     public boolean isCutOff() {
-        return nodes.stream().anyMatch(node -> node.why().equals(OwnReach.WHY));
+        return nodes.stream().anyMatch(NodeView::isOutOfReach);
     }
 
     public boolean isStale() {

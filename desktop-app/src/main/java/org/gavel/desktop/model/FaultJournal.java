@@ -35,8 +35,10 @@ public final class FaultJournal {
             add(new Seen(view.nowMs(), "This app lost contact with all nodes"), 0, auctions);
         }
         for (NodeView node : view.nodes()) {
-            // An app that hears nobody may be cut off itself, so silence then says nothing about a node.
-            if (!node.health().isLiving() && (!view.isStale() || Failure.of(node.why()) != Failure.SILENT)) {
+            // An app that hears few nodes may be cut off itself, so silence then says nothing about a node.
+            if (!node.health().isLiving()
+                    && !node.isOutOfReach()
+                    && (!view.isStale() || Failure.of(node.why()) != Failure.SILENT)) {
                 before.node(node.uid())
                         .filter(earlier -> earlier.health().isLiving())
                         .ifPresent(earlier -> add(new Seen(view.nowMs(), failure(earlier, node)), 0, auctions));

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,13 +65,14 @@ public final class InjectedFaults {
     }
 
     public Partition partition() {
-        Map<Uid, List<Uid>> peers = new LinkedHashMap<>();
+        Map<Uid, Set<Uid>> peers = new LinkedHashMap<>();
         where(Kind::separates)
-                .forEach(hit -> peers.put(hit.node().uid(), hit.fault().peers()));
+                .forEach(hit ->
+                        peers.put(hit.node().uid(), Set.copyOf(hit.fault().peers())));
         return peers.isEmpty()
                 ? Partition.NONE
-                : (one, other) -> peers.getOrDefault(one, List.of()).contains(other)
-                        || peers.getOrDefault(other, List.of()).contains(one);
+                : (one, other) -> peers.getOrDefault(one, Set.of()).contains(other)
+                        || peers.getOrDefault(other, Set.of()).contains(one);
     }
 
     /** Returns whether a one-way partition drops what these nodes send. */

@@ -40,11 +40,19 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
 
     /** Returns the nodes with one entry for each auction that they serve, since those of an event serve several. */
     static List<NodeView> perAuction(List<NodeView> nodes) {
+        if (nodes.stream().allMatch(node -> node.status.details() == null || node.status.details().otherAuctions() == null)) {
+            return nodes;
+        }
         return nodes.stream().flatMap(node -> node.status.perAuction().stream().map(node::about)).toList();
     }
 
     private NodeView about(NodeStatus part) {
         return part == status ? this : new NodeView(uid, name, Role.of(part.role()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, why, List.of(), readOnly, part);
+    }
+
+    /** Returns whether it may be silent only because the app itself is cut off. */
+    public boolean isOutOfReach() {
+        return why.equals(OwnReach.WHY);
     }
 
     public String shortUid() {

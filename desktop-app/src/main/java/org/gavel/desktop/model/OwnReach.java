@@ -40,7 +40,10 @@ final class OwnReach {
 
     /** Returns the reason to show for a node, given the one that the reports suggest. */
     String why(String uid, String reported) {
-        return unheard.contains(uid) && Failure.of(reported) == Failure.SILENT ? WHY : reported;
+        if (unheard.contains(uid) && Failure.of(reported) == Failure.SILENT) {
+            return WHY;
+        }
+        return reported.equals(WHY) ? "it is not responding" : reported; // A recording keeps a node's first reason.
     }
 
     void clear() {

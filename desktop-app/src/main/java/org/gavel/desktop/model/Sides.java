@@ -22,7 +22,7 @@ final class Sides {
     private boolean lasting;
     private List<List<Uid>> connected = List.of();
     private long certainAtMs;
-    private long nowMs;
+    private List<List<Uid>> confirmed = List.of();
     private final MachineRiskBanner machineRisk = new MachineRiskBanner();
 
     List<Banner> banners(List<NodeView> all, List<GroupView> groups, Map<Uid, String> names, PowerView power, FeedFrame frame) {
@@ -100,7 +100,7 @@ final class Sides {
 
     /** The sides as of the last banners; empty unless they have lasted. */
     List<List<Uid>> lasting() {
-        return lasting && connected.size() == sides.size() && nowMs >= certainAtMs ? connected : List.of();
+        return lasting ? confirmed : List.of();
     }
 
     /** A node may name the other side's manager for a while, so the sides are read from whom the nodes hear. */
@@ -113,7 +113,12 @@ final class Sides {
         // A node that follows a restarted manager is in contact with nobody for three heartbeats.
         certainAtMs = latest.equals(connected) ? certainAtMs : now + (contacts.areKnown() ? 4 * ClusterModel.HEARTBEAT_MS : LASTING_MS);
         connected = latest;
-        nowMs = now;
+        if (!lasting) {
+            confirmed = List.of();
+        } else if (now >= certainAtMs && latest.size() == sides.size()
+            && !latest.stream().allMatch(side -> confirmed.stream().anyMatch(known -> known.containsAll(side)) && confirmed.size() == latest.size())) {
+            confirmed = latest; // A node that has merely died stays on its side.
+        }
     }
 
     /** Members by the INM they name; those that name none are one side, the caretaker's. */

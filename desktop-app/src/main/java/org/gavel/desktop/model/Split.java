@@ -5,6 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
@@ -91,7 +94,7 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         long heard = group.stream().filter(AuctionReach::isHeard).count();
         boolean majority = 2 * heard > view.nodes().size() || manages && 2 * heard > view.alive();
         List<String> abilities = new ArrayList<>();
-        if (served(group) > 0) {
+        if (served(group, view) > 0) {
             abilities.add("takes bids");
         }
         if (majority) {
@@ -116,10 +119,15 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
     }
 
     /** Counts the auctions that have their auctioneer and most of its acceptors among these nodes. */
-    private static long served(List<NodeView> group) {
-        List<String> here = group.stream().map(node -> node.status().uid()).toList();
+    private static long served(List<NodeView> group, ClusterView view) {
+        List<String> here = group.stream()
+                .filter(AuctionReach::isHeard)
+                .map(node -> node.status().uid())
+                .toList();
         return NodeView.perAuction(group).stream()
-                .filter(node -> AuctionReach.takesBids(node) && hasQuorumAmong(node.status(), here))
+                .filter(node -> AuctionReach.takesBids(node)
+                        && !hasEnded(node.auctionId(), view)
+                        && hasQuorumAmong(node.status(), here))
                 .count();
     }
 
@@ -134,6 +142,16 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
                         < AuctionReach.QUORUM;
     }
 
+    private static Stream<AuctionInfo> listed(ClusterView view) {
+        return Stream.ofNullable(view.market().status()).flatMap(status -> status.auctions().stream());
+    }
+
+    private static boolean hasEnded(String auctionId, ClusterView view) {
+        return listed(view)
+                .anyMatch(info -> info.auctionId().equals(auctionId)
+                        && (info.status().isOver() || info.status() == AuctionStatus.CLOSED));
+    }
+
     private static String fault(List<NodeView> subject, List<NodeView> others, boolean oneWay, ClusterView view) {
         List<String> names = names(subject, view);
         String who = names.isEmpty() ? subject.size() + " nodes" : join(names);
@@ -144,16 +162,18 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
     }
 
     private static String auctions(List<List<NodeView>> groups, ClusterView view) {
-        int all = view.groups().size();
-        long running = groups.stream().mapToLong(Split::served).sum();
-        if (all == 0 || view.isCutOff()) {
+        long all = view.groups().stream()
+                .filter(group -> !hasEnded(group.auctionId(), view))
+                .count();
+        long running = groups.stream().mapToLong(group -> served(group, view)).sum();
+        if (all == 0 || view.isCutOff() || listed(view).anyMatch(info -> AuctionReach.isOutOfReach(info, view))) {
             return "";
         } else if (running == 0) {
             return "No auction is taking bids.";
         } else if (running < all) {
             return running + " of " + all + (running == 1 ? " auctions is" : " auctions are") + " taking bids.";
         }
-        long onFirst = served(groups.get(0));
+        long onFirst = served(groups.get(0), view);
         String where =
                 groups.size() > 2 || groups.get(0).size() == groups.get(1).size()
                         ? ""

@@ -47,6 +47,9 @@ public final class RoleMark extends StackPane {
             if (power != NodePower.ON) {
                 return power == NodePower.STARTING ? STARTING : OFF;
             }
+            if (node.isOutOfReach()) {
+                return UNKNOWN;
+            }
             // If no node responds, silence proves nothing: this computer may be the one that is cut off.
             if (node.health() == NodeHealth.DEAD && !(view.isStale() && Failure.of(node.why()) == Failure.SILENT)) {
                 return CRASHED;

@@ -126,7 +126,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param promisedEpoch lower ones are refused
      * @param firstIndex    oldest entry kept; what is older is in the snapshot
      * @param holders       what each peer holds, leader only
-     * @param endsInMs the time left by an auctioneer's own clock, once it has opened its auction; otherwise null
+     * @param endsInMs the time left by an auctioneer's own clock, while its auction runs; otherwise null
      */
     public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs) {
         /** Describes a log without a clock. */

@@ -131,7 +131,7 @@ final class Captions {
         }
         return rival.equals(hop.candidate())
                 ? ", because it has sent it on before"
-                : ", because the election has moved on there";
+                : ", because it has seen this ID, a higher one or the result";
     }
 
     Caption rounds(List<Uid> discarded, List<Uid> left) {

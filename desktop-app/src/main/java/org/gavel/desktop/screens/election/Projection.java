@@ -206,10 +206,9 @@ final class Projection {
             health = stage == Stage.CRASH ? NodeHealth.LATE : NodeHealth.SUSPECTED;
         } else if (script.cause() == Cause.UNKNOWN
                 && isBeforeTokens()
-                && restarted
                 && node.role() != leaderRole()
-                && health.isLiving()) {
-            health = NodeHealth.LATE;
+                && health == NodeHealth.ALIVE) {
+            return node;
         }
         if (health.isLiving() && !isBeforeTokens() && isCutOff(node)) {
             health = NodeHealth.SUSPECTED;

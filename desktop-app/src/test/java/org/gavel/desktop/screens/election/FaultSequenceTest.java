@@ -21,6 +21,7 @@ import org.gavel.desktop.screens.auctions.BidPanelChecks;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.desktop.ui.RoleMark;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -126,10 +127,9 @@ class FaultSequenceTest {
 
         lab.heal();
         for (long ms = 0; ms < 8_000; ms += Pump.PERIOD_MS) {
-            assertThat(watched.view().isCutOff()
-                            || watched.view().alive() == world.nodes().size())
-                    .as("no running node is called dead %d ms after the app's return", ms)
-                    .isTrue();
+            assertThat(watched.view().nodes())
+                    .as("the nodes %d ms after the app's return", ms)
+                    .noneMatch(node -> RoleMark.Kind.of(node, watched.view()) == RoleMark.Kind.CRASHED);
             run(Pump.PERIOD_MS);
         }
         assertThat(watched.view().isCutOff()).isFalse();

@@ -608,9 +608,9 @@ public final class Auctioneer {
         }
     }
 
-    /** Returns the time left, or null while the auction has no closing time. */
+    /** Returns the time left, or null if the auction has no closing time or is over. */
     public Long endsInMs() {
         long endsAtMs = state().standing().endsAtMs();
-        return endsAtMs <= 0 ? null : Math.max(0, endsAtMs - clock.nowMs());
+        return endsAtMs <= 0 || replica.isOver() ? null : Math.max(0, endsAtMs - clock.nowMs());
     }
 }
