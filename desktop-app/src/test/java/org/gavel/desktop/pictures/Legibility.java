@@ -20,6 +20,7 @@ import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -30,7 +31,7 @@ final class Legibility {
     /** The share of the font size that a line leaves empty above its letters, and below them. */
     private static final double LEADING = 0.2;
 
-    private static final Pattern AMOUNT = Pattern.compile("\\d\\.\\d\\d");
+    private static final Pattern AMOUNT = Pattern.compile("\\d[.,]\\d\\d|€\\d");
 
     private final Scene scene;
     private final Sample sample;
@@ -118,8 +119,8 @@ final class Legibility {
     private void checkEllipsis(Text text) {
         if (text.getParent() instanceof Labeled label && label.getGraphic() != text) {
             String full = plain(label.getText());
-            if (!plain(text.getText()).equals(full)
-                    && !(endsWithUsers(full) && !AMOUNT.matcher(full).find() && isReadableNearby(label, full))) {
+            boolean mayBeShortened = (endsWithUsers(full) || label.getProperties().containsKey(Labels.USER_TEXT)) && !AMOUNT.matcher(full).find();
+if (!plain(text.getText()).equals(full) && !(mayBeShortened && isReadableNearby(label, full))) {
                 findings.add("cut: \"" + full + "\" to " + quote(text) + " in " + place(text));
             }
         }

@@ -5,6 +5,7 @@ import java.util.function.LongFunction;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * Words what happened in a sale, for the terminal and the app. A sentence starts in lower case and has no full stop. It
@@ -57,10 +58,15 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
             case RESTORE -> lot + " is back in the sale";
             case REOFFER -> lot + " is offered again, without its bids" + because(outcome);
             case END -> "the sale has ended";
-            case CLERK, ADMIT -> outcome.name() + " is a clerk now";
+            case CLERK, ADMIT -> isNamed(outcome) ? outcome.name() + " is a clerk now" : "the sale has a new clerk";
             case CLOSE_DESK -> "the desk is closed; only the organiser and admitted clerks can run the sale";
             case OPEN_DESK -> "the desk is open";
         };
+    }
+
+    /** A sale knows only the names of its bidders, and gives anybody else's ID in place of a name. */
+    private static boolean isNamed(Outcome outcome) {
+        return outcome.by().isEmpty() || !outcome.name().equals(Uid.parseHex(outcome.by()).shortForm());
     }
 
     /** Describes an accepted outcome to the clerk who sent the command, which says more than the outcome does. */

@@ -15,6 +15,14 @@ import org.gavel.protocol.identity.Uid;
  * @param reason why it was made, or an empty string
  */
 public record LedgerEntry(int number, Uid by, String byName, long atMs, String reason, Change change) {
+    /** Names who made the entry. Gavel itself enters the title of a new event. */
+    public String author() {
+        if (!byName.isEmpty()) {
+            return byName;
+        }
+        return number == 1 && change instanceof Change.Title ? "Gavel" : "unnamed (" + by.shortForm() + ")";
+    }
+
     /** Returns the entries that have an effect: those that are neither reversed nor a reversal. */
     static List<LedgerEntry> inEffect(List<LedgerEntry> entries) {
         Set<Integer> reversed = reversed(entries);

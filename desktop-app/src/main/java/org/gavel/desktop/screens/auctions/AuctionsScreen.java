@@ -19,6 +19,7 @@ import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.screens.bidform.Mine;
+import org.gavel.desktop.screens.hosting.BiddingStart;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.BidSender;
 import org.gavel.desktop.screens.sale.LotDetail;
@@ -28,6 +29,7 @@ import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.SaleControls;
+import org.gavel.desktop.ui.SaleStep;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -44,6 +46,7 @@ public final class AuctionsScreen implements Screen {
     private Desk desk;
     private BoardModel model;
     private Board board;
+    private EventSaleList saleList;
     private LotDetail detail;
     private BidSender bidding;
     private StartController starting;
@@ -91,9 +94,11 @@ public final class AuctionsScreen implements Screen {
         detail = new LotDetail(desk, "auction", sender(desk));
         board = new Board(desk, detail, new Board.Actions(this::select, this::refresh, () -> starting(true), openSale::prepare,
             () -> openSale.open(selected), () -> BidsExport.ask(desk, model)));
+        saleList = new EventSaleList(desk, saleControls(), () -> BidsExport.ask(desk, model));
         openSale.opensFrom(board.listArea(), () -> selected);
         if (!desk.readOnly()) {
             openSale.acceptLists(board.dropArea());
+            openSale.acceptLists(saleList);
         }
         starting.form().root().setMinHeight(VBox.USE_PREF_SIZE);
         root = new VBox(board);
@@ -200,6 +205,8 @@ public final class AuctionsScreen implements Screen {
     private void focus() {
         if (isSaleInFront()) {
             openSale.page().focus();
+        } else if (saleList.getParent() != null) {
+            saleList.requestFocus();
         } else {
             board.focus();
         }
@@ -233,6 +240,10 @@ public final class AuctionsScreen implements Screen {
         openSale.show();
         boolean wasEmpty = !board.isFilled();
         boolean replaced = arrange();
+        if (saleList.getParent() != null) {
+            ledger.poll(view.nowMs());
+            saleList.show(ledger);
+        }
         board.show(model, selected, starting.isOpen());
         if (view.isStale() != root.getStyleClass().contains(STALE)) {
             root.getStyleClass().setAll(view.isStale() ? List.of("auctions", "bidding", STALE) : List.of("auctions", "bidding"));
@@ -260,7 +271,8 @@ public final class AuctionsScreen implements Screen {
                 root.getChildren().remove(startForm);
             }
         }
-        Node main = starting.isOpen() ? board : openSale.instead().orElse(board);
+        boolean onlySales = desk.event().isPresent() && !model.rows().isEmpty() && model.rows().stream().allMatch(AuctionRow::sale);
+        Node main = starting.isOpen() ? board : openSale.instead().orElse(onlySales ? saleList : board);
         int last = root.getChildren().size() - 1;
         boolean other = root.getChildren().get(last) != main;
         if (other) {
@@ -402,6 +414,22 @@ public final class AuctionsScreen implements Screen {
         public void showClerk(String saleId) {
             openSale.page().openClerkTab();
             showSale(saleId);
+        }
+
+        @Override
+        public void take(SaleStep step, String saleId) {
+            SaleModel sale = model.sales().get(saleId);
+            if (sale == null) {
+                return;
+            }
+            if (step == SaleStep.START) {
+                new BiddingStart(desk, sale.info()).ask(this);
+                return;
+            }
+            if (step != SaleStep.END) {
+                showSale(saleId);
+            }
+            openSale.page().take(step, sale);
         }
 
         @Override

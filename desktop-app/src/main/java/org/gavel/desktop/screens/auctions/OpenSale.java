@@ -16,7 +16,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 
 /**
- * Decides which sale is shown in place of the board. If a sale is the only running auction, it opens automatically,
+ * Decides which sale is shown in place of the board. Outside an event, if a sale is the only running auction, it opens automatically,
  * because it is what users came for.
  */
 final class OpenSale {
@@ -153,7 +153,9 @@ final class OpenSale {
         auctions.sales().values().forEach(page::tick);
         start.tick(auctions.sales().values());
         lookUps.tick(desk.view().get().nowMs());
-        openTheOnlyOne();
+        if (desk.event().isEmpty()) {
+openTheOnlyOne();
+}
     }
 
     private void openTheOnlyOne() {

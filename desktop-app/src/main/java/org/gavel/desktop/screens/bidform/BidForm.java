@@ -23,7 +23,7 @@ import org.gavel.node.client.prompts.BidConfirmation;
 
 /**
  * The bid control: minus, the amount, plus and one button, with a switch between a bid and a maximum and, if it is
- * offered, buy now. Only the button or Ctrl+Enter sends a bid. A stray Enter does nothing and never confirms a
+ * offered, buy now. Only the button or Ctrl+Enter sends a bid. A stray Enter only says so, and never confirms a
  * question. Messages and questions appear below the buttons, so that these never move and the second half of a double
  * click cannot confirm a bid.
  */
@@ -105,7 +105,7 @@ public final class BidForm extends VBox {
         bid.setTooltip(new Tooltip(KeyNames.in(
                 "Press Ctrl+Enter in the amount field, or Space on this button. Enter alone does not bid.")));
         bid.setOnAction(event -> onBid.run());
-        bid.addEventFilter(KeyEvent.ANY, BidForm::ignoreEnter);
+        bid.addEventFilter(KeyEvent.ANY, this::ignoreEnter);
         who.setTooltip(whoInFull);
         getChildren().add(otherBidder);
         Visibility.show(false, otherBidder);
@@ -146,7 +146,7 @@ public final class BidForm extends VBox {
                 (model.isMaximum() ? plain : maximum).fire();
             }
         });
-        buyNow.addEventFilter(KeyEvent.ANY, BidForm::ignoreEnter);
+        buyNow.addEventFilter(KeyEvent.ANY, this::ignoreEnter);
         buyNow.setOnAction(event -> {
             model.buyNow();
             refresh();
@@ -166,11 +166,15 @@ public final class BidForm extends VBox {
     }
 
     /** Ignores Enter, including the one from a Ctrl+Enter that was held too long. */
-    private static void ignoreEnter(KeyEvent event) {
-        if (event.getCode() == KeyCode.ENTER) {
-            event.consume();
-        }
-    }
+    private void ignoreEnter(KeyEvent event) {
+if (event.getCode() == KeyCode.ENTER) {
+event.consume();
+if (event.getEventType() == KeyEvent.KEY_PRESSED && !event.isShortcutDown()) {
+model.remind("Enter alone does not bid. Press Space, or click the button.");
+refresh();
+}
+}
+}
 
     private void step(int increments) {
         model.step(increments);
@@ -183,8 +187,11 @@ public final class BidForm extends VBox {
             event.consume();
             if (event.isShortcutDown()) {
                 onBid.run();
-            }
-        } else if (event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN) {
+} else {
+model.remind(KeyNames.in("Enter alone does not bid. Press Ctrl+Enter, or click the button."));
+refresh();
+}
+} else if (event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN) {
             event.consume();
             step(event.getCode() == KeyCode.UP ? 1 : -1);
         }
@@ -273,7 +280,8 @@ public final class BidForm extends VBox {
         }
         showQuestion(confirmation != null);
         showOptions();
-        bid.setText(model.buttonText());
+        control.pseudoClassStateChanged(BiddingStyles.LONG, BiddingStyles.isLong(model.text()));
+bid.setText(model.buttonText());
         bid.setAccessibleText(model.buttonText() + " on " + model.title());
         bid.setDisable(!model.canSubmit());
         message.setText(model.message());
@@ -315,6 +323,6 @@ public final class BidForm extends VBox {
             focusAfterBid();
         }
         Visibility.show(asked, question);
-        Visibility.show(!asked, message);
+        Visibility.show(!asked || model.isReminding(), message);
     }
 }

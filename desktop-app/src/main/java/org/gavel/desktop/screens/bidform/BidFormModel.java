@@ -43,6 +43,7 @@ public final class BidFormModel {
     private String text = "";
     private Phase phase = Phase.EDITING;
     private String statusText = "";
+private String reminder = "";
     private BidConfirmation confirmation;
     /** What the typed amount means: a bid or a maximum. */
     private BidKind kind = BidKind.BID;
@@ -72,7 +73,17 @@ public final class BidFormModel {
         phase = next;
         statusText = status;
         confirmation = null;
-    }
+reminder = "";
+}
+
+/** Says how to send the offer, until it is changed or sent. Any reason why it cannot be sent comes first. */
+void remind(String sentence) {
+reminder = sentence;
+}
+
+boolean isReminding() {
+return !reminder.isEmpty() && phase != Phase.UNANSWERED && (canSubmit() || phase == Phase.ASKING);
+}
 
     /** Updates the auction's current state. */
     public void market(BidStanding now, long atMs) {
@@ -436,6 +447,10 @@ public final class BidFormModel {
 
     /** Returns the form's message: an error, the bid's status or the minimum bid. */
     public String message() {
+return isReminding() ? reminder : status();
+}
+
+private String status() {
         String waiting = standing.waiting();
         if (phase == Phase.SENDING) {
             return waiting.isEmpty() ? "Sending…" : "Sending… " + waiting;
@@ -479,8 +494,7 @@ public final class BidFormModel {
 
     /** Returns whether the message reports an accepted bid that is winning. */
     public boolean isGood() {
-        return phase == Phase.ACCEPTED
-                && (standing.leads() || isCounting())
+        return phase == Phase.ACCEPTED && !isReminding() && (standing.leads() || isCounting())
                 && !standing.belowReserve()
                 && isOpen()
                 && standing.waiting().isEmpty();

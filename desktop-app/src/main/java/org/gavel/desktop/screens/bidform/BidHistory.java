@@ -50,9 +50,9 @@ public final class BidHistory extends VBox {
     }
 
     private static final class BidCell extends ListCell<HistoryRow> {
-        private final Label bidder = Labels.of("");
+        private final Label bidder = Labels.shortenable("");
         private final Label note = Labels.untruncated("", "chip");
-        private final Label origin = Labels.of("", "caption");
+        private final Label origin = Labels.untruncated("", "caption");
         private final Label when = Labels.untruncated("", "caption");
         private final Label amount = Labels.untruncated("");
         private final Tooltip details = new Tooltip();

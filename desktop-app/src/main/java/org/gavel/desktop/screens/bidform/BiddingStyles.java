@@ -1,11 +1,21 @@
 package org.gavel.desktop.screens.bidform;
 
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
 
 /** Applies the styles of the bidding views. */
 public final class BiddingStyles {
-    private BiddingStyles() {}
+    /** Marks a part whose amount needs smaller figures. */
+static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+
+private static final int SHORT_AMOUNT_CHARS = 10;
+
+private BiddingStyles() {}
+
+static boolean isLong(String amount) {
+return amount.length() > SHORT_AMOUNT_CHARS;
+}
 
     /** Returns the style sheet of this package's views. */
     public static String stylesheet() {
@@ -13,7 +23,7 @@ public final class BiddingStyles {
     }
 
     /** Replaces a node's style classes only if they differ, because every change restyles the node. */
-    static void set(Node node, String... classes) {
+    public static void set(Node node, String... classes) {
         if (!node.getStyleClass().equals(List.of(classes))) {
             node.getStyleClass().setAll(classes);
         }

@@ -13,14 +13,17 @@ final class CardRows extends Pane {
     }
 
     private int columns(double width) {
-        return getChildren().isEmpty()
-                ? 1
-                : Math.max(1, (int) ((width + GAP) / (getChildren().get(0).prefWidth(-1) + GAP)));
-    }
+        double cardWidth = getChildren().stream().mapToDouble(card -> Math.max(card.minWidth(-1), card.prefWidth(-1))).max().orElse(width);
+return Math.max(1, (int) ((width + GAP) / (cardWidth + GAP)));
+}
 
-    private double rowHeight() {
+private double cardWidth(double width) {
+return Math.floor((width + GAP) / columns(width) - GAP);
+}
+
+private double rowHeight(double cardWidth) {
         return getChildren().stream()
-                .mapToDouble(card -> card.prefHeight(-1))
+                .mapToDouble(card -> card.prefHeight(cardWidth))
                 .max()
                 .orElse(0);
     }
@@ -42,16 +45,17 @@ final class CardRows extends Pane {
 
     @Override
     protected double computePrefHeight(double width) {
-        int columns = columns(width < 0 ? getWidth() : width);
+        double available = width < 0 ? getWidth() : width;
+int columns = columns(available);
         int rows = (getChildren().size() + columns - 1) / columns;
-        return Math.max(0, rows * (rowHeight() + GAP) - GAP);
+        return Math.max(0, rows * (rowHeight(cardWidth(available)) + GAP) - GAP);
     }
 
     @Override
     protected void layoutChildren() {
         int columns = columns();
-        double width = Math.floor((getWidth() + GAP) / columns - GAP);
-        double height = snapSizeY(rowHeight());
+        double width = cardWidth(getWidth());
+        double height = snapSizeY(rowHeight(width));
         for (int i = 0; i < getChildren().size(); i++) {
             int row = i / columns;
             getChildren().get(i).resizeRelocate(i % columns * (width + GAP), row * (height + GAP), width, height);

@@ -5,6 +5,7 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -46,6 +47,7 @@ final class ItemCard extends VBox {
 
     ItemCard() {
         Fxml.loadInto(this, "item-card.fxml");
+Labels.allowShortening(title, description);
     }
 
     ItemView item() {
@@ -63,7 +65,8 @@ final class ItemCard extends VBox {
         String name = item.about().label();
         label.setText(name.length() <= LABEL_CHARS_MAX ? name : "…" + name.substring(name.length() - LABEL_CHARS_MAX));
         description.setText(item.about().description().replace('\n', ' '));
-        badge.setText(item.badge().label());
+        description.setWrapText(ItemView.SALE_LABEL.equals(name));
+badge.setText(item.badge().label());
         badge.setVisible(item.badge() != Badge.NONE);
         badgeIcon.setIconCode(item.badge().icon());
         BiddingStyles.set(badge, "label", "chip", item.badge().tone(), item.badge() == Badge.WON ? "solid" : "tinted");

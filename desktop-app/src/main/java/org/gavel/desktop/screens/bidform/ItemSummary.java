@@ -5,10 +5,10 @@ import javafx.animation.Transition;
 import javafx.animation.TranslateTransition;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import javafx.util.Duration;
 import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -54,8 +54,7 @@ public final class ItemSummary extends VBox {
     @FXML
     private FontIcon statusIcon;
 
-    private final Tooltip wholeStatus = new Tooltip();
-    private final Tooltip wholeDescription = new Tooltip();
+    
     private ItemView shown;
     private Transition moment;
 
@@ -67,9 +66,7 @@ public final class ItemSummary extends VBox {
         price.setId(idPrefix + "-price");
         time.setId(idPrefix + "-countdown");
         status.setId(idPrefix + "-status");
-        status.setTooltip(wholeStatus);
-        wholeDescription.getStyleClass().add("telling");
-        description.setTooltip(wholeDescription);
+        Labels.allowShortening(title, description);
     }
 
     /** Sets what a click on the picture does, if that is a photo. */
@@ -103,10 +100,11 @@ public final class ItemSummary extends VBox {
         Visibility.show(priced, figures);
         title.setText(ReadingOrder.leftToRight(item.about().title()));
         description.setText(item.about().description());
-        wholeDescription.setText(item.about().description());
+        
         priceCaption.setText(item.price().caption());
         price.setText(item.price().amount());
-        timeCaption.setText(item.clock().caption());
+        pseudoClassStateChanged(BiddingStyles.LONG, BiddingStyles.isLong(price.getText()));
+timeCaption.setText(item.clock().caption());
         time.setText(item.clock().figure());
         BiddingStyles.set(
                 time,
@@ -114,7 +112,7 @@ public final class ItemSummary extends VBox {
                 item.clock().leftMs() < 0 ? "item-state" : "item-countdown",
                 item.clock().needsAttention() ? "soon" : "later");
         status.setText(ReadingOrder.leftToRight(item.status()));
-        wholeStatus.setText(status.getText());
+        
         statusIcon.setIconCode(item.badge().icon());
         BiddingStyles.set(
                 status,

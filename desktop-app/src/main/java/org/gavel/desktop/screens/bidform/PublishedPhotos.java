@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javafx.scene.image.Image;
 import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.node.catalogue.pictures.PictureClient;
 import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.protocol.client.LotInfo;
 
 /** Gives the photos that an organiser has published, and downloads them from the web nodes when they are shown. */
 public final class PublishedPhotos {
@@ -55,7 +57,12 @@ public final class PublishedPhotos {
         return id == null || phones.links().isEmpty() ? Photo.NONE : new Published(this, id);
     }
 
-    /** Returns the photo of an item, which counts as a sale with one lot. */
+    /** Returns the photos for a sale's {@link Thumbnails}. */
+public List<Photo> firstOf(SaleSummary sale) {
+return sale.lots().stream().map(LotInfo::lot).filter(desk.phones().get().directory().pictures(sale.id())::containsKey).limit(Thumbnails.COUNT).map(lot -> of(sale.id(), lot)).toList();
+}
+
+/** Returns the photo of an item, which counts as a sale with one lot. */
     public Photo ofItem(String itemId) {
         return of(itemId, "1");
     }

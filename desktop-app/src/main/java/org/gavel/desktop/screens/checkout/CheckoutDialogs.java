@@ -204,9 +204,9 @@ final class CheckoutDialogs {
         PlainTables.column(table, "No.", 45, entry -> Integer.toString(entry.number()));
         PlainTables.column(table, "When", 110, entry -> TIME.format(Instant.ofEpochMilli(entry.atMs())));
         PlainTables.column(
-                table, "Who", 90, entry -> entry.byName().isEmpty() ? entry.by().shortForm() : entry.byName());
-        PlainTables.wrappingColumn(table, "What", 440, entry -> describe(ledger, entry));
-        PlainTables.wrappingColumn(table, "Why", 140, LedgerEntry::reason);
+                table, "Who", 90, LedgerEntry::author);
+        PlainTables.column(table, "What", 440, entry -> describe(ledger, entry));
+        PlainTables.column(table, "Why", 140, LedgerEntry::reason);
         List<LedgerEntry> entries = new ArrayList<>(ledger.entries());
         Collections.reverse(entries);
         table.getItems().setAll(entries);

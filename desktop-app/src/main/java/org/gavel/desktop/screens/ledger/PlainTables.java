@@ -10,9 +10,13 @@ import org.gavel.desktop.ui.ReadingOrder;
 
 /** Builds and fills tables whose cells are plain text. */
 public final class PlainTables {
-    private PlainTables() {}
+    private static final String NUMBER = "number";
+private static final double DIGIT_PX = 8;
+private static final double PADDING_PX = 20;
 
-    /** Adds a column. The columns share the table's width in the proportion of their {@code widthPx}. */
+private PlainTables() {}
+
+    /** Adds a column whose texts wrap. The columns share the table's width in the proportion of their {@code widthPx}. */
     public static <T> TableColumn<T, String> column(
             TableView<T> table, String name, double widthPx, Function<T, String> text) {
         TableColumn<T, String> column = new TableColumn<>(name);
@@ -22,13 +26,12 @@ public final class PlainTables {
         column.setReorderable(false);
         column.setPrefWidth(widthPx);
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
-        table.getColumns().add(column);
+        column.setCellFactory(PlainTables::wrappingCell);
+table.getColumns().add(column);
         return column;
     }
 
-    /** Adds a column whose text continues on further lines instead of being cut off. */
-    public static <T> void wrappingColumn(TableView<T> table, String name, double widthPx, Function<T, String> text) {
-        column(table, name, widthPx, text).setCellFactory(column -> {
+    private static <T> TableCell<T, String> wrappingCell(TableColumn<T, String> column) {
             TableCell<T, String> cell = new TableCell<>() {
                 @Override
                 protected double computePrefHeight(double width) {
@@ -38,13 +41,12 @@ public final class PlainTables {
             cell.setWrapText(true);
             cell.textProperty().bind(cell.itemProperty());
             return cell;
-        });
     }
 
     /** Adds a column that is aligned to the right and never becomes narrower, because a cut amount is misread. */
     public static <T> void numberColumn(TableView<T> table, String name, double widthPx, Function<T, String> text) {
         TableColumn<T, String> column = column(table, name, widthPx, text);
-        column.getStyleClass().add("number");
+        column.getStyleClass().add(NUMBER);
         column.setMinWidth(widthPx);
     }
 
@@ -54,13 +56,27 @@ public final class PlainTables {
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
     }
 
-    /** Replaces the rows if they differ, and keeps the selection on the row with the same key. */
+    private static <T> void widenNumbers(TableView<T> table) {
+for (TableColumn<T, ?> column : table.getColumns()) {
+if (column.getStyleClass().contains(NUMBER)) {
+int chars = table.getItems().stream().mapToInt(row -> column.getCellData(row).toString().length()).max().orElse(0);
+double widthPx = chars * DIGIT_PX + PADDING_PX;
+if (widthPx > column.getMinWidth()) {
+column.setMinWidth(widthPx);
+fitColumns(table);
+}
+}
+}
+}
+
+/** Replaces the rows if they differ, and keeps the selection on the row with the same key. */
     public static <T> void fill(TableView<T> table, List<T> rows, Function<T, ?> key) {
         if (table.getItems().equals(rows)) {
             return;
         }
         T selected = table.getSelectionModel().getSelectedItem();
         table.getItems().setAll(rows);
+widenNumbers(table);
         table.getSelectionModel().clearSelection();
         if (selected != null) {
             rows.stream()

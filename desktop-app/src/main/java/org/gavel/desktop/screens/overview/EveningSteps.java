@@ -2,10 +2,12 @@ package org.gavel.desktop.screens.overview;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.screens.overview.ReadyStep.Kind;
+import org.gavel.desktop.ui.SaleStep;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.ledger.Ledger;
@@ -35,7 +37,15 @@ final class EveningSteps {
                 steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names(eventName, off));
     }
 
-    private ReadyStep selling() {
+    static Optional<SaleSummary> saleToEnd(List<SaleSummary> sales) {
+return sales.stream().filter(sale -> SaleStep.of(sale) == SaleStep.END).findFirst();
+}
+
+private ReadyStep selling() {
+Optional<SaleSummary> toEnd = saleToEnd(sales);
+if (toEnd.isPresent()) {
+return new ReadyStep(Kind.SELLING, false, "No lots are left in " + toEnd.get().title(), SaleStep.END.label());
+}
         long ready = sales.stream().filter(SaleSummary::isReady).count();
         String state =
                 switch (BiddingState.of(sales)) {

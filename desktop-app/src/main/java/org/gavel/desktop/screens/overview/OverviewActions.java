@@ -3,12 +3,7 @@ package org.gavel.desktop.screens.overview;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalTime;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -18,6 +13,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
+import org.gavel.desktop.screens.hosting.BiddingStart;
 import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
@@ -28,20 +24,16 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.SaleControls;
+import org.gavel.desktop.ui.SaleStep;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.catalogue.pictures.PictureFolder;
-import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.EventHealth;
-import org.gavel.node.text.ClosingSentences;
-import org.gavel.protocol.auction.SaleWay;
-import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.SaleInfo;
 
 /** Does what the Overview's buttons and the files dropped on it ask for. */
 final class OverviewActions {
     static final String START = "start-bidding";
 
-    private static final DateTimeFormatter END_TIME = DateTimeFormatter.ofPattern("HH:mm");
+    
     private static final double WIDTH_EM = 36;
     private static final double GAP_PX = 12;
 
@@ -65,7 +57,7 @@ final class OverviewActions {
             case RESULTS -> new LedgerFiles(desk).results();
             case RETURN -> returnComputer();
             case ERASE -> eraseOrDelete(step.done());
-            default -> startBidding();
+            default -> EveningSteps.saleToEnd(sales.sales()).ifPresentOrElse(sale -> sales.take(SaleStep.END, sale.id()), this::startBidding);
         }
     }
 
@@ -170,50 +162,12 @@ final class OverviewActions {
         Choices choices = new Choices(START, "Start bidding");
         for (SaleSummary sale :
                 sales.sales().stream().filter(SaleSummary::isReady).toList()) {
-            SaleInfo info = sale.details().orElseThrow();
-            String effect =
-                    switch (info.saleWay()) {
-                        case SILENT -> "Opens all its lots to your guests." + firstEnd(info);
-                        case TIMED -> "Opens its first lot, and starts the clock.";
-                        case LIVE -> "Opens its first lot, with you as the clerk.";
-                    };
-            choices.add("Start “" + sale.title() + "”", effect, () -> desk.feeds()
-                            .withClerkName(() -> start(info)))
+            BiddingStart start = new BiddingStart(desk, sale.details().orElseThrow());
+choices.add("Start “" + sale.title() + "”", start.effect(), () -> start.run(sales))
                     .getStyleClass()
                     .add("accent");
         }
         choices.show();
-    }
-
-    private static String firstEnd(SaleInfo sale) {
-        if (sale.plannedCloseMs() != null) {
-            return " It " + ClosingSentences.of(sale, ZonedDateTime.now()).orElseThrow() + ".";
-        }
-        return sale.terms() == null
-                ? ""
-                : " The first ends at about "
-                        + END_TIME.format(LocalTime.now().plus(sale.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
-    }
-
-    private void start(SaleInfo sale) {
-        AuctionHouse house = desk.house();
-        CompletableFuture<?> asClerk =
-                sale.clerks().contains(desk.settings().bidder().toString())
-                        ? CompletableFuture.completedFuture(null)
-                        : house.say(sale.saleId(), SaleWord.clerk());
-        desk.notifyFailure(
-                asClerk.thenCompose(any -> house.say(sale.saleId(), SaleWord.begin()))
-                        .thenAcceptAsync(
-                                result -> {
-                                    if (!result.accepted()) {
-                                        desk.notify(Notice.warning(
-                                                "Bidding did not start", LedgerModel.sentence(result.reason())));
-                                    } else if (sale.saleWay() == SaleWay.LIVE) {
-                                        sales.showClerk(sale.saleId());
-                                    }
-                                },
-                                desk.ui()),
-                "The start was not confirmed");
     }
 
     /** A dialog with a button and an explanation for each choice. The first one has the focus. */

@@ -260,7 +260,7 @@ public final class OverviewScreen implements Screen {
             askAboutOldCopies(event.local());
             computers.show(event, BiddingState.of(all) == BiddingState.ENDED);
             showCode(event, phones);
-            salesCard.show(all, phones.directory(), known);
+            salesCard.show(all, known);
             showTotals(
                     source.isLoaded()
                             ? EventTotals.of(

@@ -3,42 +3,36 @@ package org.gavel.desktop.screens.overview;
 import java.time.ZonedDateTime;
 import java.util.List;
 import javafx.geometry.Pos;
-import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
-import javafx.scene.image.Image;
-import javafx.scene.image.ImageView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.scene.shape.Rectangle;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
+import org.gavel.desktop.screens.bidform.Thumbnails;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.web.WebDirectory;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The card "Sales", with a row for each sale. */
 final class SalesCard extends VBox {
-    private static final int THUMBNAILS = 3;
+    
     private static final double THUMBNAIL_PX = 48;
-    private static final double CORNER_PX = 10;
+    
     private static final double GAP_PX = 6;
 
     private final SaleControls controls;
@@ -81,9 +75,9 @@ final class SalesCard extends VBox {
     }
 
     /** @param known false until the event has listed its sales */
-    void show(List<SaleSummary> sales, WebDirectory directory, boolean known) {
+    void show(List<SaleSummary> sales,  boolean known) {
         rows.setVisible(known);
-        List<Line> lines = sales.stream().map(sale -> line(sale, directory)).toList();
+        List<Line> lines = sales.stream().map(this::line).toList();
         if (lines.equals(shown)) {
             return;
         }
@@ -100,7 +94,7 @@ final class SalesCard extends VBox {
         }
     }
 
-    private Line line(SaleSummary sale, WebDirectory directory) {
+    private Line line(SaleSummary sale) {
         String detail = sale.details()
                 .map(info -> ReadyStep.count(info.lots().size(), "lot") + " · "
                         + switch (info.saleWay()) {
@@ -109,10 +103,7 @@ final class SalesCard extends VBox {
                             case TIMED -> "Timed: one lot at a time";
                         })
                 .orElse("Waiting for the computers that have its lots");
-        List<Photo> first = ReadyStep.pictured(sale, directory).stream()
-                .limit(THUMBNAILS)
-                .map(lot -> photos.of(sale.id(), lot))
-                .toList();
+        
         return new Line(
                 sale.id(),
                 sale.title(),
@@ -120,7 +111,7 @@ final class SalesCard extends VBox {
                 sale.details().map(SalesCard::closing).orElse(""),
                 sale.state(),
                 sale.details().isPresent(),
-                first);
+                photos.firstOf(sale));
     }
 
     private static String closing(SaleInfo sale) {
@@ -145,16 +136,11 @@ final class SalesCard extends VBox {
     }
 
     private Node row(Line line) {
-        HBox thumbnails = new HBox();
-        thumbnails.getStyleClass().add("thumbnails");
-        for (int i = 0; i < THUMBNAILS; i++) {
-            thumbnails
-                    .getChildren()
-                    .add(thumbnail(i < line.photos().size() ? line.photos().get(i) : Photo.NONE));
-        }
-        VBox words = new VBox(
-                Labels.of(ReadingOrder.leftToRight(line.title()), "strong"),
-                Labels.of(line.detail(), "small", "subtle"));
+        Thumbnails thumbnails = new Thumbnails(THUMBNAIL_PX);
+thumbnails.show(line.photos());
+VBox words = new VBox(
+                Labels.shortenable(ReadingOrder.leftToRight(line.title()), "strong"),
+                Labels.wrapping(line.detail(), "small", "subtle"));
         words.getStyleClass().add("words");
         HBox.setHgrow(words, Priority.ALWAYS);
         Button view = new Button("View lots");
@@ -173,29 +159,4 @@ final class SalesCard extends VBox {
         return row;
     }
 
-    private static Node thumbnail(Photo photo) {
-        StackPane frame = new StackPane(new FontIcon(Feather.IMAGE));
-        frame.getStyleClass().add("thumbnail");
-        frame.setMinSize(THUMBNAIL_PX, THUMBNAIL_PX);
-        frame.setMaxSize(THUMBNAIL_PX, THUMBNAIL_PX);
-        photo.load(PictureSize.SMALL).thenAccept(image -> {
-            if (image != null && !image.isError()) {
-                frame.getChildren().setAll(square(image));
-            }
-        });
-        return frame;
-    }
-
-    private static Node square(Image image) {
-        double side = Math.min(image.getWidth(), image.getHeight());
-        ImageView view = new ImageView(image);
-        view.setViewport(new Rectangle2D((image.getWidth() - side) / 2, (image.getHeight() - side) / 2, side, side));
-        view.setFitWidth(THUMBNAIL_PX);
-        view.setFitHeight(THUMBNAIL_PX);
-        Rectangle clip = new Rectangle(THUMBNAIL_PX, THUMBNAIL_PX);
-        clip.setArcWidth(CORNER_PX);
-        clip.setArcHeight(CORNER_PX);
-        view.setClip(clip);
-        return view;
-    }
 }

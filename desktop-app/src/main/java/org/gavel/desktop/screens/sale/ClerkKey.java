@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
+import org.gavel.desktop.ui.SaleStep;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -58,7 +59,11 @@ public enum ClerkKey {
         LotRow front = sale.currentLot();
         return switch (this) {
             case GOING -> front != null && front.lot().isOpen() && front.lot().calls() > 0 ? "Going twice" : title;
-            case NEXT -> sale.info().phase() == SalePhase.PREPARED ? "Start" : title;
+            case NEXT -> switch (SaleStep.of(sale.info())) {
+case START -> "Start";
+case OPEN -> title;
+default -> SaleStep.of(sale.info()).label();
+};
             case BREAK -> sale.info().phase() == SalePhase.PAUSED ? "Resume" : title;
             case UNDO ->
                 front != null && front.lot().phase().isOver()

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -27,6 +28,7 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.SaleStep;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.ClerkNaming;
 import org.gavel.node.client.ClerkRefund;
@@ -56,6 +58,7 @@ final class ClerkPane extends HBox implements SaleTab {
     private static final double COMMANDS_WIDTH_EM = 60;
 
     private final Desk desk;
+private final Consumer<SaleStep> onStep;
     private final ClerkController controller;
     private final ClerkQuestionBox question;
     private final Label lot = Labels.wrapping("", "clerk-lot");
@@ -73,13 +76,17 @@ final class ClerkPane extends HBox implements SaleTab {
     private final Button becomeClerk = new Button("Become a clerk");
     private final VBox work = new VBox();
     private final VBox nonClerk = new VBox();
-    private final Label toCome = new Label();
+    private final Label toCome = Labels.wrapping("");
     private final ListView<String> eventLog = new ListView<>();
     private SaleModel sale;
 
-    /** @param onProjector opens or closes the projector view */
-    ClerkPane(Desk desk, Runnable onProjector) {
-        super();
+    /**
+ * @param onProjector opens or closes the projector view
+ * @param onStep takes the next step when there is no lot to open
+ */
+ClerkPane(Desk desk, Runnable onProjector, Consumer<SaleStep> onStep) {
+super();
+this.onStep = onStep;
         this.desk = desk;
         controller = new ClerkController(
                 this::say, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
@@ -106,7 +113,7 @@ final class ClerkPane extends HBox implements SaleTab {
         work.getChildren().addAll(lot, figures, entry, answer, question, keyButtons(onProjector), help);
         VBox side = new VBox(toCome, eventLog);
         side.getStyleClass().addAll("card", "clerk-side");
-        toCome.setMinHeight(USE_PREF_SIZE);
+        
         eventLog.setId(Ids.Sale.CLERK_SAID);
         eventLog.setCellFactory(list -> new EventCell());
         eventLog.setFocusTraversable(false);
@@ -142,7 +149,7 @@ final class ClerkPane extends HBox implements SaleTab {
         HBox.setHgrow(line, Priority.ALWAYS);
         line.addEventFilter(KeyEvent.KEY_TYPED, event -> {
             ClerkKey key = line.getText().isEmpty() ? ClerkKey.of(event.getCharacter()) : null;
-            if (key != null && controller.press(key)) {
+            if (key != null && press(key)) {
                 event.consume();
             }
         });
@@ -165,7 +172,16 @@ final class ClerkPane extends HBox implements SaleTab {
         return line;
     }
 
-    private void showCommands() {
+    private boolean press(ClerkKey key) {
+SaleStep step = SaleStep.of(sale.info());
+if (key != ClerkKey.NEXT || step == SaleStep.START || step == SaleStep.OPEN || controller.question().isPresent()) {
+return controller.press(key);
+}
+onStep.accept(step);
+return true;
+}
+
+private void showCommands() {
         Label commands = Labels.wrapping(ClerkSyntax.help().formatted(), "mono", "small");
         Overlay overlay = new Overlay("clerk-commands", "Commands that can follow /", commands, COMMANDS_WIDTH_EM);
         overlay.setDefault(overlay.addButton("Close", () -> {}));
@@ -180,8 +196,8 @@ final class ClerkPane extends HBox implements SaleTab {
             button.setMinWidth(USE_PREF_SIZE);
             button.setFocusTraversable(false);
             button.setOnAction(event -> {
-                controller.press(key);
                 line.requestFocus();
+press(key);
             });
             keys.put(key, button);
             keyRow.getChildren().add(button);
@@ -197,7 +213,8 @@ final class ClerkPane extends HBox implements SaleTab {
 
     /** Builds the view for a user who is not a clerk, so that opening the tab changes nothing. */
     private void nonClerk() {
-        becomeClerk.setId(Ids.Sale.CLERK_TAKE);
+        becomeClerk.getStyleClass().add("accent");
+becomeClerk.setId(Ids.Sale.CLERK_TAKE);
         becomeClerk.setOnAction(event -> desk.feeds().withClerkName(() -> controller.submit(SaleWord.clerk())));
         nonClerk.getStyleClass().addAll("card", "clerk-work");
         HBox.setHgrow(nonClerk, Priority.ALWAYS);
@@ -272,7 +289,7 @@ final class ClerkPane extends HBox implements SaleTab {
         keys.forEach((key, button) -> {
             button.setText(key.title(sale) + "  " + key.letter());
             button.getStyleClass().removeAll("accent");
-            Visibility.show(key.appliesTo(sale), button);
+            Visibility.show(key.appliesTo(sale) || key == ClerkKey.NEXT && sale.isOver(), button);
             if (key == expected(front)) {
                 button.getStyleClass().add("accent");
             }
@@ -333,7 +350,7 @@ final class ClerkPane extends HBox implements SaleTab {
 
     private String headline() {
         return switch (sale.info().phase()) {
-            case PREPARED -> "Press N to start the sale";
+            case PREPARED -> SaleStep.of(sale.info()) == SaleStep.START ? "Press N to start the sale" : "The sale has no lots yet";
             case FINISHED -> "The sale has ended: " + sale.soldSummary();
             case RUNNING, PAUSED -> sale.info().title();
         };
@@ -380,19 +397,23 @@ final class ClerkPane extends HBox implements SaleTab {
      */
     @Override
     public boolean onKey(KeyEvent event) {
-        if (event.getCode().isLetterKey() || event.getCode().isDigitKey()) {
+        if (event.getCode() == KeyCode.N && sale.isOver()) {
+return press(ClerkKey.NEXT);
+}
+if (event.getCode().isLetterKey() || event.getCode().isDigitKey()) {
             focus();
             return true;
         }
         return false;
     }
 
-    /** A cell that is as wide as the list and shortens long text with an ellipsis. */
+    /** A cell that is as wide as the list and wraps long text. */
     private static final class EventCell extends ListCell<String> {
         EventCell() {
-            super();
-            setPrefWidth(0);
-        }
+super();
+setPrefWidth(0);
+setWrapText(true);
+}
 
         @Override
         protected void updateItem(String text, boolean empty) {

@@ -5,7 +5,6 @@ import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.MoneyFormat;
@@ -17,6 +16,7 @@ import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 
 /** The detail panel of a lot or a single auction: its status, the bid control and its bids. */
@@ -29,7 +29,7 @@ public final class LotDetail extends VBox {
     private final BidSender bids;
     private final ItemSummary summary;
     private final PriceChart chart = new PriceChart();
-    private final Tooltip wholeCaption = new Tooltip();
+    
     private final BidForm form;
 
     @FXML
@@ -66,7 +66,7 @@ public final class LotDetail extends VBox {
         form = bids.newForm();
         body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
         Visibility.show(false, chart, star);
-        wholeCaption.getStyleClass().add("telling");
+        Labels.allowShortening(caption);
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
         summary.setOnPhotoClicked(enlarge::fire);
         heightProperty().addListener((property, was, now) -> {
@@ -103,8 +103,7 @@ public final class LotDetail extends VBox {
         Visibility.show(!ofLots && heightEm() >= CHART_FROM_EM && steps.size() > 1, chart);
         chart.show(steps, sale.log().estimatedTimeMs(), standing.money());
         caption.setText(ofLots ? "" : LotViews.participants(sale, item));
-        wholeCaption.setText(caption.getText());
-        caption.setTooltip(wholeCaption);
+        
     }
 
     void showLot(SaleModel sale, LotRow row, ItemView item) {

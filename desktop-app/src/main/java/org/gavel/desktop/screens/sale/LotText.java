@@ -9,6 +9,7 @@ import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
@@ -33,7 +34,10 @@ public final class LotText {
         if (event.kind() == EventKind.BID) {
             return bids(event.outcome(), sale);
         }
-        return NOT_LOGGED.contains(event.action())
+        if (event.action() == SaleAction.CLERK && sale.isUser(event.outcome().by())) {
+return "You are a clerk now";
+}
+return NOT_LOGGED.contains(event.action())
                 ? ""
                 : capitalised(sentences(sale).describe(event.outcome()));
     }
@@ -51,22 +55,27 @@ public final class LotText {
                         + PlainText.line(sentence).substring(1);
     }
 
-    /** Formats the bids of an event, newest first and one to a line, for example "12: 45.00 17 Anna". */
+    /** Formats the bids of an event, newest first and one to a line, for example "Lot 12: Anna (paddle 17) bids 45.00". */
     private static String bids(Outcome outcome, SaleModel sale) {
         Deque<String> lines = new ArrayDeque<>();
         for (PlacedBid bid : outcome.placedBids()) {
-            String text =
-                    sale.money().format(bid.amountCents()) + "  " + bidderLabel(bid.bidder(), bid.shownName(), sale);
-            lines.addFirst(outcome.lot() + ": " + BidOrigin.of(bid, outcome).addTo(text));
+            String verb = outcome.purchased() > 0 ? " buys " + outcome.purchased() + " at " : " bids ";
+String text = bidder(bid, sale) + verb + sale.money().format(bid.amountCents());
+lines.addFirst("Lot " + outcome.lot() + ": " + BidOrigin.of(bid, outcome).addTo(text));
         }
         return String.join("\n", lines);
     }
 
-    static String bidderLabel(String bidderId, String name, SaleModel sale) {
+    private static String bidder(PlacedBid bid, SaleModel sale) {
+return sale.info().bidders().stream().filter(one -> one.uid().equals(bid.bidder())).findFirst().map(BidderInfo::paddle)
+.map(paddle -> sale.nameOf(paddle).isEmpty() ? "paddle " + paddle : sale.nameOf(paddle) + " (paddle " + paddle + ")").orElse(PlainText.line(bid.shownName()));
+}
+
+static String bidderLabel(String bidderId, String name, SaleModel sale) {
         return sale.info().bidders().stream()
                 .filter(one -> one.uid().equals(bidderId))
                 .findFirst()
-                .map(one -> one.paddle() + " " + sale.nameOf(one.paddle()))
+                .map(one -> sale.nameOf(one.paddle()).isEmpty() ? "Paddle " + one.paddle() : one.paddle() + " " + sale.nameOf(one.paddle()))
                 .orElse(PlainText.line(name));
     }
 }

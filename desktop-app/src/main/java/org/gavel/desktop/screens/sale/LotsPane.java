@@ -10,6 +10,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
 import org.gavel.desktop.screens.bidform.ItemFilter;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -112,7 +113,8 @@ final class LotsPane extends HBox implements SaleTab {
         LotRow row = sale.row(chosen);
         chosenWasShown = row != null;
         Visibility.show(mayEdit(), add, edit);
-        edit.setDisable(row == null || row.lot().isSold());
+        BiddingStyles.set(add, "button", sale.rows().isEmpty() ? "accent" : "plain");
+edit.setDisable(row == null || row.lot().isSold());
         browser.show(items(), chosen);
         card.setVisible(row != null);
         if (row != null) {
@@ -180,7 +182,11 @@ final class LotsPane extends HBox implements SaleTab {
         return true;
     }
 
-    void focusSearch() {
+    void addLot() {
+add.fire();
+}
+
+void focusSearch() {
         search.requestFocus();
         search.selectAll();
     }

@@ -249,8 +249,8 @@ public final class SaleForm extends VBox {
                 .ifPresent(note -> notes.add(LedgerModel.sentence(note)));
         preview.show(list == null ? "" : draft.summary(), notes);
         choose.getStyleClass().remove("accent");
-        if (model.file() == null && list == null) {
-            choose.getStyleClass().add("accent");
+        if (model.file() == null && list == null && !draft.firstError().isEmpty()) {
+choose.getStyleClass().add("accent");
         }
         String complaint = draft.firstError();
         boolean inFlight = !progress.isEmpty();

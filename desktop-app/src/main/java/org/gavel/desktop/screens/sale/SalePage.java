@@ -26,8 +26,10 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.SaleStep;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -52,7 +54,7 @@ public final class SalePage extends VBox {
     private static final long CLOCK_MS = 250;
 
     private final Desk desk;
-    private final Label title = Labels.of("", "headline");
+    private final Label title = Labels.shortenable("", "headline");
     private final Label state = Labels.untruncated("");
     private final Label mine = Labels.wrapping("", "subtle");
     private final Label delayMessage = Labels.of("", "trouble-line");
@@ -88,7 +90,7 @@ public final class SalePage extends VBox {
         lots = new LotsPane(desk, pictures, sales);
         projector = new ProjectorWindow(desk, pictures);
         tabs.put(Tab.LOTS, lots);
-        tabs.put(Tab.CLERK, new ClerkPane(desk, this::toggleProjector));
+        tabs.put(Tab.CLERK, new ClerkPane(desk, this::toggleProjector, step -> take(step, sale)));
         tabs.put(Tab.RESULTS, new ResultsPane(desk));
         VBox.setVgrow(this, Priority.ALWAYS);
         VBox.setVgrow(area, Priority.ALWAYS);
@@ -158,7 +160,24 @@ public final class SalePage extends VBox {
         new ClerkDialogs(desk, () -> of).setClosingTime();
     }
 
-    /** Opens the tab with the lots. */
+    /** Shows the tab or the dialog for a step. Only a sale that is to end need not be on show. */
+public void take(SaleStep step, SaleModel of) {
+if (step == SaleStep.END) {
+new ClerkDialogs(desk, () -> of).end();
+return;
+}
+open(switch (step) {
+case RESULTS -> Tab.RESULTS;
+case ADD_LOT -> Tab.LOTS;
+default -> of.isClerk() && of.info().saleWay() == SaleWay.LIVE ? Tab.CLERK : Tab.LOTS;
+});
+focus();
+if (step == SaleStep.ADD_LOT) {
+lots.addLot();
+}
+}
+
+/** Opens the tab with the lots. */
     public void openLotsTab() {
         open(Tab.LOTS);
     }

@@ -20,7 +20,7 @@ class PlainTablesTest {
             TestWindow.run(() -> {
                 TableView<String> table = new TableView<>();
                 PlainTables.column(table, "No.", 300, text -> "1");
-                PlainTables.wrappingColumn(table, "What", 300, text -> text);
+                PlainTables.column(table, "What", 300, text -> text);
                 table.getItems().add(SENTENCE);
                 window.window().overlays().show(new Overlay("table", "History", table, 40));
                 Parent root = window.window().scene().getRoot();

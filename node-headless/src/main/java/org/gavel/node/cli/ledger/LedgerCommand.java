@@ -91,7 +91,7 @@ public final class LedgerCommand extends EntryCommand {
     /** Returns a line instead of a table row, because a table would cut long descriptions short. */
     private static String line(Ledger ledger, LedgerEntry entry) {
         return entry.number() + "  " + Timestamps.text(entry.atMs(), ZoneId.systemDefault(), LocalDate.now()) + "  "
-                + (entry.byName().isEmpty() ? entry.by().shortForm() : entry.byName()) + ": "
+                + entry.author() + ": "
                 + ledger.describe(entry.change())
                 + (entry.reason().isEmpty() ? "" : "; reason: " + entry.reason())
                 + (ledger.isReversed(entry.number()) ? " [reversed]" : "");
