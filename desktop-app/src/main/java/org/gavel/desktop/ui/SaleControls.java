@@ -18,8 +18,8 @@ public interface SaleControls {
 
     void showClerk(String saleId);
 
-/** Takes the next step of a sale. It asks before it starts or ends one. */
-void take(SaleStep step, String saleId);
+    /** Takes the next step of a sale. It asks before it starts or ends one. */
+    void take(SaleStep step, String saleId);
 
     /** Asks when a silent sale is to close. */
     void setClosingTime(String saleId);

@@ -1,6 +1,5 @@
 package org.gavel.desktop.ui;
 
-import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleWay;
@@ -29,9 +28,13 @@ public enum SaleStep {
         };
     }
 
-    /** A sale whose lots are not known can at most be opened. */
+    /** A sale that is held up, or whose lots are not known, can at most be opened. */
     public static SaleStep of(SaleSummary sale) {
-        return sale.state() == BiddingState.ENDED ? RESULTS : sale.details().map(SaleStep::of).orElse(OPEN);
+        return switch (sale.state()) {
+            case ENDED -> RESULTS;
+            case PAUSED, UNKNOWN -> OPEN;
+            case OPEN, NOT_STARTED -> sale.details().map(SaleStep::of).orElse(OPEN);
+        };
     }
 
     private static boolean hasLotsLeft(SaleInfo sale) {

@@ -8,6 +8,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.event.Protection;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -51,6 +52,7 @@ final class EveningTour {
         visitScreens("open");
         visitSale("silent", silent);
         visitSale("live", live);
+        belowReserve(timed);
         say(live, SaleWord.sold("1"), SaleWord.next("2"), SaleWord.bid("2", sample.cents(60), 17), SaleWord.sold("2"));
         visitSale("last-lot", live);
         event.report(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED));
@@ -59,11 +61,18 @@ final class EveningTour {
         visitScreens("last-lot");
         say(silent, SaleWord.closeLots(""));
         say(live, SaleWord.end());
-        say(timed, SaleWord.end());
+        say(timed, SaleWord.closeLots(""));
         visitScreens("ended");
         visitSale("ended", live);
         TestWindow.run(studio.app()::newAuction);
         take("new-sale");
+    }
+
+    /** Makes the user the high bidder below a reserve, which has the longest status. */
+    private void belowReserve(String saleId) {
+        SaleLot lot = new SaleLot("1", "Cake", "", sample.cents(20), 5_00, sample.cents(99), "", "");
+        say(saleId, SaleWord.lots(List.of(lot)), SaleWord.begin(), SaleWord.maximum("1", sample.cents(90), 0));
+        visitSale("below-reserve", saleId);
     }
 
     /** Adds a sale without lots, and returns its ID. */

@@ -119,8 +119,10 @@ final class Legibility {
     private void checkEllipsis(Text text) {
         if (text.getParent() instanceof Labeled label && label.getGraphic() != text) {
             String full = plain(label.getText());
-            boolean mayBeShortened = (endsWithUsers(full) || label.getProperties().containsKey(Labels.USER_TEXT)) && !AMOUNT.matcher(full).find();
-if (!plain(text.getText()).equals(full) && !(mayBeShortened && isReadableNearby(label, full))) {
+            boolean mayBeShortened =
+                    (endsWithUsers(full) || label.getProperties().containsKey(Labels.USER_TEXT))
+                            && !AMOUNT.matcher(full).find();
+            if (!plain(text.getText()).equals(full) && !(mayBeShortened && isReadableNearby(label, full))) {
                 findings.add("cut: \"" + full + "\" to " + quote(text) + " in " + place(text));
             }
         }

@@ -5,6 +5,7 @@ import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.Protection;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
@@ -19,11 +20,12 @@ class NextStepTest {
     private final Studio studio = new Studio(1_366, 768);
     private final EveningTour evening = new EveningTour(studio, Sample.USUAL, (state, scene) -> {});
     private final AuctionHouse house = studio.app().house();
+    private final FakeEvent event = new FakeEvent();
     private String sale;
 
     @BeforeEach
     void addSale() {
-        studio.openEvent(new FakeEvent(), "Fair");
+        studio.openEvent(event, "Fair");
         sale = evening.add("Evening", SaleWay.LIVE);
         studio.open(ScreenId.AUCTIONS);
     }
@@ -39,7 +41,16 @@ class NextStepTest {
     }
 
     private void sellEverything() {
-        evening.say(sale, evening.lots(), SaleWord.paddle(17, "Ada"), SaleWord.begin(), SaleWord.bid("1", 90_00, 23), SaleWord.sold("1"), SaleWord.next("2"), SaleWord.bid("2", 60_00, 17), SaleWord.sold("2"));
+        evening.say(
+                sale,
+                evening.lots(),
+                SaleWord.paddle(17, "Ada"),
+                SaleWord.begin(),
+                SaleWord.bid("1", 90_00, 23),
+                SaleWord.sold("1"),
+                SaleWord.next("2"),
+                SaleWord.bid("2", 60_00, 17),
+                SaleWord.sold("2"));
     }
 
     @Test
@@ -62,7 +73,8 @@ class NextStepTest {
         studio.awaitText("#sales-row-" + sale, "No lots are left");
         pressPrimary("sales-next-" + sale, "End the sale…");
         studio.press(Ids.yes(Ids.Sale.END_QUESTION));
-        studio.answer(house.record(studio.answer(house.ledger()).changes().correct(sale, "2", 17, null, 70_00L), "misheard"));
+        studio.answer(
+                house.record(studio.answer(house.ledger()).changes().correct(sale, "2", 17, null, 70_00L), "misheard"));
         studio.awaitText("#sales-total", "€160 in total");
         studio.press("sales-next-" + sale);
         studio.awaitText("#" + Ids.Sale.RESULTS, "Quilt");
@@ -75,6 +87,15 @@ class NextStepTest {
         pressPrimary("ready-selling", "End the sale…");
         studio.press(Ids.yes(Ids.Sale.END_QUESTION));
         studio.awaitText("#ready-selling-detail", "Bidding has ended");
+    }
+
+    @Test
+    void shouldNotCallASalePausedWhileThisComputerIsCutOff() {
+        sellEverything();
+        event.report(event.withoutDesk2(Protection.Kind.CUT_OFF));
+        studio.awaitText("#sales-row-" + sale, "Unknown");
+        studio.awaitText("#bidding-chip", "Bidding unknown");
+        studio.awaitText("#sales-next-" + sale, "Open");
     }
 
     private void openClerk() {
@@ -91,7 +112,7 @@ class NextStepTest {
         pressPrimary(Ids.Sale.key('N'), "End the sale…");
         studio.press(Ids.yes(Ids.Sale.END_QUESTION));
         pressPrimary(Ids.Sale.key('N'), "Results");
-        studio.awaitText("#" + Ids.Sale.RESULTS, "Quilt");
+        pressPrimary("results-checkout", "Checkout");
     }
 
     @Test
@@ -100,7 +121,8 @@ class NextStepTest {
         studio.answer(studio.inWorld(world -> studio.bidder(world, "").record(new Change.Title("Fair"), "")));
         sellEverything();
         studio.answer(studio.inWorld(world -> studio.bidder(world, "Kim").say(sale, SaleWord.clerk())));
-        for (String line : List.of("Lot 1: paddle 23 bids €90", "Lot 2: Ada (paddle 17) bids €60", "The sale has a new clerk")) {
+        for (String line :
+                List.of("Lot 1: paddle 23 bids €90", "Lot 2: Ada (paddle 17) bids €60", "The sale has a new clerk")) {
             studio.awaitText("#" + Ids.Sale.CLERK_SAID, line);
         }
         studio.open(ScreenId.CHECKOUT);

@@ -192,9 +192,9 @@ final class Tour {
         }
         studio.press(Ids.Sale.part("lots"));
         take("sale");
-studio.press(Ids.Sale.BACK);
-take("sale-board");
-studio.press(Ids.Sale.OPEN);
+        studio.press(Ids.Sale.BACK);
+        take("sale-board");
+        studio.press(Ids.Sale.OPEN);
         studio.press(Ids.Sale.part("clerk"));
         take("clerk");
         studio.press(Ids.Sale.part("results"));

@@ -66,7 +66,8 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
 
     /** A sale knows only the names of its bidders, and gives anybody else's ID in place of a name. */
     private static boolean isNamed(Outcome outcome) {
-        return outcome.by().isEmpty() || !outcome.name().equals(Uid.parseHex(outcome.by()).shortForm());
+        return outcome.by().isEmpty()
+                || !outcome.name().equals(Uid.parseHex(outcome.by()).shortForm());
     }
 
     /** Describes an accepted outcome to the clerk who sent the command, which says more than the outcome does. */

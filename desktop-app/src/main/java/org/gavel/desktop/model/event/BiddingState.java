@@ -5,6 +5,8 @@ import java.util.List;
 
 /** How far a sale or a whole event has come. An event is in the first of these states that any of its sales is in. */
 public enum BiddingState {
+    /** This computer is out of touch, and the others may be taking bids. */
+    UNKNOWN("Unknown", "warning"),
     OPEN("Open", "good"),
     PAUSED("Paused", "warning"),
     NOT_STARTED("Not started", "stale"),

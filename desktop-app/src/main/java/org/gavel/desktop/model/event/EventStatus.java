@@ -60,7 +60,16 @@ public record EventStatus(
                 .toList();
     }
 
-    /** Returns true if nobody can bid. */
+    /** Returns the state of any sale that was running at the last contact. */
+    public BiddingState bidding() {
+        return switch (protection().kind()) {
+            case CUT_OFF, SILENT -> BiddingState.UNKNOWN;
+            case STOPPED -> profile.computers().size() > 1 ? BiddingState.UNKNOWN : BiddingState.PAUSED;
+            default -> isPaused() ? BiddingState.PAUSED : BiddingState.OPEN;
+        };
+    }
+
+    /** Returns true if nobody can bid on this computer. */
     public boolean isPaused() {
         return protection().isBiddingPaused();
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.feed.Market;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
@@ -21,22 +22,26 @@ public record SaleSummary(String id, String title, BiddingState state, Optional<
      * Lists the sales that the cluster names, oldest first.
      *
      * @param details the known states of sales, by ID
-     * @param paused whether nobody can bid in the whole event
+     * @param event what {@link EventStatus#bidding} returns
      */
-    public static List<SaleSummary> of(Market market, Map<String, SaleInfo> details, boolean paused) {
+    public static List<SaleSummary> of(Market market, Map<String, SaleInfo> details, BiddingState event) {
         List<AuctionInfo> auctions =
                 market.status() == null ? List.of() : market.status().auctions();
         return auctions.stream()
                 .filter(auction -> auction.isSale() && auction.status() != AuctionStatus.LAPSED)
                 .sorted(Comparator.comparingLong(AuctionInfo::group))
-                .map(auction -> of(auction, details.get(auction.auctionId()), paused || auction.standsStill()))
+                .map(auction -> of(auction, details.get(auction.auctionId()), event))
                 .toList();
     }
 
-    private static SaleSummary of(AuctionInfo auction, SaleInfo sale, boolean paused) {
+    private static SaleSummary of(AuctionInfo auction, SaleInfo sale, BiddingState event) {
+        boolean paused = event == BiddingState.PAUSED || auction.standsStill();
         BiddingState state;
         if (auction.status().isOver()) {
             state = BiddingState.ENDED;
+        } else if (event == BiddingState.UNKNOWN
+                && (sale == null || sale.phase() == SalePhase.RUNNING || sale.phase() == SalePhase.PAUSED)) {
+            state = event;
         } else if (sale == null) {
             state = paused ? BiddingState.PAUSED : BiddingState.NOT_STARTED;
         } else {

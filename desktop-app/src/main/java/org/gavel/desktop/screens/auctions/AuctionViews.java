@@ -34,7 +34,11 @@ final class AuctionViews {
         ItemView item = new ItemView(
                 row.auctionId(),
                 new ItemView.About(
-                        row.sale() ? ItemView.SALE_LABEL : row.auctionId(), row.title(), entry.description(), photo, true),
+                        row.sale() ? ItemView.SALE_LABEL : row.auctionId(),
+                        row.title(),
+                        entry.description(),
+                        photo,
+                        true),
                 new ItemView.Price(caption, row.price(), row.bids(), buyNow, ""),
                 clock(row),
                 badge(row),

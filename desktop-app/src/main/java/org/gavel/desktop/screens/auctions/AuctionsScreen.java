@@ -14,6 +14,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -389,7 +390,7 @@ public final class AuctionsScreen implements Screen {
         public List<SaleSummary> sales() {
             Map<String, SaleInfo> details = new HashMap<>();
             model.sales().forEach((id, sale) -> details.put(id, sale.infoAt(desk.view().get().nowMs())));
-            return SaleSummary.of(desk.view().get().market(), details, desk.event().filter(EventStatus::isPaused).isPresent()).stream()
+            return SaleSummary.of(desk.view().get().market(), details, desk.event().map(EventStatus::bidding).orElse(BiddingState.OPEN)).stream()
                     .filter(sale -> !model.isCancelled(sale.id())).toList();
         }
 

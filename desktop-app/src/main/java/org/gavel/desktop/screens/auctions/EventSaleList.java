@@ -67,11 +67,17 @@ final class EventSaleList extends VBox {
         List<SaleSummary> sales = controls.sales();
         List<Amount> amounts = new ArrayList<>();
         List<EventSaleRow> shown = new ArrayList<>();
+        int mostPhotos = sales.stream()
+                .mapToInt(sale -> photos.firstOf(sale).size())
+                .max()
+                .orElse(0);
         for (SaleSummary sale : sales) {
-            Optional<Amount> amount = sale.details().map(info -> EventTotals.ofSale(source.ledger(), info)).filter(sum -> sum.cents() > 0);
+            Optional<Amount> amount = sale.details()
+                    .map(info -> EventTotals.ofSale(source.ledger(), info))
+                    .filter(sum -> sum.cents() > 0);
             amount.ifPresent(amounts::add);
             EventSaleRow row = rows.computeIfAbsent(sale.id(), id -> new EventSaleRow(id, controls, desk.readOnly()));
-            row.show(sale, amount, photos.firstOf(sale));
+            row.show(sale, amount, photos.firstOf(sale), mostPhotos);
             shown.add(row);
         }
         if (!list.getChildren().equals(shown)) {

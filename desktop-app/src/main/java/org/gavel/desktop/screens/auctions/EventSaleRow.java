@@ -61,14 +61,20 @@ final class EventSaleRow extends HBox {
         widthProperty().addListener((property, was, now) -> Visibility.show(getWidth() >= PHOTOS_FROM_PX, thumbnails));
     }
 
-    void show(SaleSummary sale, Optional<Amount> sum, List<Photo> photos) {
+    void show(SaleSummary sale, Optional<Amount> sum, List<Photo> photos, int mostPhotos) {
         SaleStep wanted = SaleStep.of(sale);
         step = readOnly && wanted.isDue() ? SaleStep.OPEN : wanted;
-        thumbnails.show(photos);
+        thumbnails.show(photos, mostPhotos);
         title.setText(ReadingOrder.leftToRight(sale.title()));
-        progress.setText(sale.details().map(info -> LotText.capitalised(info.way()) + " · " + progress(info)).orElse("Waiting for the computers that have its lots"));
+        progress.setText(sale.details()
+                .map(info -> LotText.capitalised(info.way()) + " · " + progress(info))
+                .orElse("Waiting for the computers that have its lots"));
         state.setText(wanted == SaleStep.END ? "No lots are left" : state(sale));
-        BiddingStyles.set(state, "label", "chip", wanted == SaleStep.END ? "warning" : sale.state().tone());
+        BiddingStyles.set(
+                state,
+                "label",
+                "chip",
+                wanted == SaleStep.END ? "warning" : sale.state().tone());
         amount.setText(LedgerModel.list(sum.stream().toList()));
         meaning.setText(sale.lots().stream().anyMatch(lot -> lot.isOpen() && lot.bids() > 0) ? "bid so far" : "sold");
         meaning.setVisible(sum.isPresent());
@@ -79,7 +85,11 @@ final class EventSaleRow extends HBox {
     }
 
     private static String state(SaleSummary sale) {
-        return sale.details().filter(any -> sale.state() == BiddingState.OPEN).flatMap(info -> ClosingSentences.of(info, ZonedDateTime.now())).map(LotText::capitalised).orElse(sale.state().words());
+        return sale.details()
+                .filter(any -> sale.state() == BiddingState.OPEN)
+                .flatMap(info -> ClosingSentences.of(info, ZonedDateTime.now()))
+                .map(LotText::capitalised)
+                .orElse(sale.state().words());
     }
 
     private static String progress(SaleInfo sale) {
@@ -95,7 +105,9 @@ final class EventSaleRow extends HBox {
             return lots.stream().mapToLong(lot -> lot.fixedPrice().sold()).sum() + " sold at a fixed price";
         }
         if (sale.saleWay() == SaleWay.SILENT && sale.phase() != SalePhase.FINISHED) {
-            long wanted = lots.stream().filter(lot -> lot.bids() > 0 || lot.soldCents() > 0).count();
+            long wanted = lots.stream()
+                    .filter(lot -> lot.bids() > 0 || lot.soldCents() > 0)
+                    .count();
             return wanted + " of " + all + (wanted == 1 ? " has a bid" : " have a bid");
         }
         return lots.stream().filter(lot -> lot.isSold() || lot.soldCents() > 0).count() + " of " + all + " sold";

@@ -16,8 +16,8 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 
 /**
- * Decides which sale is shown in place of the board. Outside an event, if a sale is the only running auction, it opens automatically,
- * because it is what users came for.
+ * Decides which sale is shown in place of the board. Outside an event, if a sale is the only running auction, it opens
+ * automatically, because it is what users came for.
  */
 final class OpenSale {
     private final Desk desk;
@@ -154,8 +154,8 @@ final class OpenSale {
         start.tick(auctions.sales().values());
         lookUps.tick(desk.view().get().nowMs());
         if (desk.event().isEmpty()) {
-openTheOnlyOne();
-}
+            openTheOnlyOne();
+        }
     }
 
     private void openTheOnlyOne() {

@@ -167,14 +167,14 @@ public final class BidForm extends VBox {
 
     /** Ignores Enter, including the one from a Ctrl+Enter that was held too long. */
     private void ignoreEnter(KeyEvent event) {
-if (event.getCode() == KeyCode.ENTER) {
-event.consume();
-if (event.getEventType() == KeyEvent.KEY_PRESSED && !event.isShortcutDown()) {
-model.remind("Enter alone does not bid. Press Space, or click the button.");
-refresh();
-}
-}
-}
+        if (event.getCode() == KeyCode.ENTER) {
+            event.consume();
+            if (event.getEventType() == KeyEvent.KEY_PRESSED && !event.isShortcutDown()) {
+                model.remind("Enter alone does not bid. Press Space, or click the button.");
+                refresh();
+            }
+        }
+    }
 
     private void step(int increments) {
         model.step(increments);
@@ -187,11 +187,11 @@ refresh();
             event.consume();
             if (event.isShortcutDown()) {
                 onBid.run();
-} else {
-model.remind(KeyNames.in("Enter alone does not bid. Press Ctrl+Enter, or click the button."));
-refresh();
-}
-} else if (event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN) {
+            } else {
+                model.remind(KeyNames.in("Enter alone does not bid. Press Ctrl+Enter, or click the button."));
+                refresh();
+            }
+        } else if (event.getCode() == KeyCode.UP || event.getCode() == KeyCode.DOWN) {
             event.consume();
             step(event.getCode() == KeyCode.UP ? 1 : -1);
         }
@@ -281,7 +281,7 @@ refresh();
         showQuestion(confirmation != null);
         showOptions();
         control.pseudoClassStateChanged(BiddingStyles.LONG, BiddingStyles.isLong(model.text()));
-bid.setText(model.buttonText());
+        bid.setText(model.buttonText());
         bid.setAccessibleText(model.buttonText() + " on " + model.title());
         bid.setDisable(!model.canSubmit());
         message.setText(model.message());

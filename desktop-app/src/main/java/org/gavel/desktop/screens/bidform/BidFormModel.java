@@ -43,7 +43,7 @@ public final class BidFormModel {
     private String text = "";
     private Phase phase = Phase.EDITING;
     private String statusText = "";
-private String reminder = "";
+    private String reminder = "";
     private BidConfirmation confirmation;
     /** What the typed amount means: a bid or a maximum. */
     private BidKind kind = BidKind.BID;
@@ -73,17 +73,17 @@ private String reminder = "";
         phase = next;
         statusText = status;
         confirmation = null;
-reminder = "";
-}
+        reminder = "";
+    }
 
-/** Says how to send the offer, until it is changed or sent. Any reason why it cannot be sent comes first. */
-void remind(String sentence) {
-reminder = sentence;
-}
+    /** Says how to send the offer, until it is changed or sent. Any reason why it cannot be sent comes first. */
+    void remind(String sentence) {
+        reminder = sentence;
+    }
 
-boolean isReminding() {
-return !reminder.isEmpty() && phase != Phase.UNANSWERED && (canSubmit() || phase == Phase.ASKING);
-}
+    boolean isReminding() {
+        return !reminder.isEmpty() && phase != Phase.UNANSWERED && (canSubmit() || phase == Phase.ASKING);
+    }
 
     /** Updates the auction's current state. */
     public void market(BidStanding now, long atMs) {
@@ -447,10 +447,10 @@ return !reminder.isEmpty() && phase != Phase.UNANSWERED && (canSubmit() || phase
 
     /** Returns the form's message: an error, the bid's status or the minimum bid. */
     public String message() {
-return isReminding() ? reminder : status();
-}
+        return isReminding() ? reminder : status();
+    }
 
-private String status() {
+    private String status() {
         String waiting = standing.waiting();
         if (phase == Phase.SENDING) {
             return waiting.isEmpty() ? "Sending…" : "Sending… " + waiting;
@@ -494,7 +494,9 @@ private String status() {
 
     /** Returns whether the message reports an accepted bid that is winning. */
     public boolean isGood() {
-        return phase == Phase.ACCEPTED && !isReminding() && (standing.leads() || isCounting())
+        return phase == Phase.ACCEPTED
+                && !isReminding()
+                && (standing.leads() || isCounting())
                 && !standing.belowReserve()
                 && isOpen()
                 && standing.waiting().isEmpty();

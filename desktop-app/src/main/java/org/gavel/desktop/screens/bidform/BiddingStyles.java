@@ -7,15 +7,15 @@ import javafx.scene.Node;
 /** Applies the styles of the bidding views. */
 public final class BiddingStyles {
     /** Marks a part whose amount needs smaller figures. */
-static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
+    static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
-private static final int SHORT_AMOUNT_CHARS = 10;
+    private static final int SHORT_AMOUNT_CHARS = 10;
 
-private BiddingStyles() {}
+    private BiddingStyles() {}
 
-static boolean isLong(String amount) {
-return amount.length() > SHORT_AMOUNT_CHARS;
-}
+    static boolean isLong(String amount) {
+        return amount.length() > SHORT_AMOUNT_CHARS;
+    }
 
     /** Returns the style sheet of this package's views. */
     public static String stylesheet() {

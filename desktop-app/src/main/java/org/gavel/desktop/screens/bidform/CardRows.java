@@ -13,15 +13,18 @@ final class CardRows extends Pane {
     }
 
     private int columns(double width) {
-        double cardWidth = getChildren().stream().mapToDouble(card -> Math.max(card.minWidth(-1), card.prefWidth(-1))).max().orElse(width);
-return Math.max(1, (int) ((width + GAP) / (cardWidth + GAP)));
-}
+        double cardWidth = getChildren().stream()
+                .mapToDouble(card -> Math.max(card.minWidth(-1), card.prefWidth(-1)))
+                .max()
+                .orElse(width);
+        return Math.max(1, (int) ((width + GAP) / (cardWidth + GAP)));
+    }
 
-private double cardWidth(double width) {
-return Math.floor((width + GAP) / columns(width) - GAP);
-}
+    private double cardWidth(double width) {
+        return Math.floor((width + GAP) / columns(width) - GAP);
+    }
 
-private double rowHeight(double cardWidth) {
+    private double rowHeight(double cardWidth) {
         return getChildren().stream()
                 .mapToDouble(card -> card.prefHeight(cardWidth))
                 .max()
@@ -46,7 +49,7 @@ private double rowHeight(double cardWidth) {
     @Override
     protected double computePrefHeight(double width) {
         double available = width < 0 ? getWidth() : width;
-int columns = columns(available);
+        int columns = columns(available);
         int rows = (getChildren().size() + columns - 1) / columns;
         return Math.max(0, rows * (rowHeight(cardWidth(available)) + GAP) - GAP);
     }

@@ -47,7 +47,7 @@ final class ItemCard extends VBox {
 
     ItemCard() {
         Fxml.loadInto(this, "item-card.fxml");
-Labels.allowShortening(title, description);
+        Labels.allowShortening(title, description);
     }
 
     ItemView item() {
@@ -66,7 +66,7 @@ Labels.allowShortening(title, description);
         label.setText(name.length() <= LABEL_CHARS_MAX ? name : "…" + name.substring(name.length() - LABEL_CHARS_MAX));
         description.setText(item.about().description().replace('\n', ' '));
         description.setWrapText(ItemView.SALE_LABEL.equals(name));
-badge.setText(item.badge().label());
+        badge.setText(item.badge().label());
         badge.setVisible(item.badge() != Badge.NONE);
         badgeIcon.setIconCode(item.badge().icon());
         BiddingStyles.set(badge, "label", "chip", item.badge().tone(), item.badge() == Badge.WON ? "solid" : "tinted");

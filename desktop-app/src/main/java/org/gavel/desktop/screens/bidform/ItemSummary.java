@@ -54,7 +54,6 @@ public final class ItemSummary extends VBox {
     @FXML
     private FontIcon statusIcon;
 
-    
     private ItemView shown;
     private Transition moment;
 
@@ -100,11 +99,11 @@ public final class ItemSummary extends VBox {
         Visibility.show(priced, figures);
         title.setText(ReadingOrder.leftToRight(item.about().title()));
         description.setText(item.about().description());
-        
+
         priceCaption.setText(item.price().caption());
         price.setText(item.price().amount());
         pseudoClassStateChanged(BiddingStyles.LONG, BiddingStyles.isLong(price.getText()));
-timeCaption.setText(item.clock().caption());
+        timeCaption.setText(item.clock().caption());
         time.setText(item.clock().figure());
         BiddingStyles.set(
                 time,
@@ -112,7 +111,7 @@ timeCaption.setText(item.clock().caption());
                 item.clock().leftMs() < 0 ? "item-state" : "item-countdown",
                 item.clock().needsAttention() ? "soon" : "later");
         status.setText(ReadingOrder.leftToRight(item.status()));
-        
+
         statusIcon.setIconCode(item.badge().icon());
         BiddingStyles.set(
                 status,

@@ -13,8 +13,8 @@ import org.gavel.node.text.Durations;
  * @param status a short text on who is winning or how the item ended
  */
 public record ItemView(String key, About about, Price price, Clock clock, Badge badge, String status, Listing listing) {
-/** The label of a whole sale, whose description holds its figures. */
-public static final String SALE_LABEL = "Sale";
+    /** The label of a whole sale, whose description holds its figures. */
+    public static final String SALE_LABEL = "Sale";
 
     /** An item with less time left than this is ending soon. */
     public static final long SOON_MS = 120_000;

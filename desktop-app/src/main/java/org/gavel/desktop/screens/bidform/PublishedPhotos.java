@@ -58,11 +58,16 @@ public final class PublishedPhotos {
     }
 
     /** Returns the photos for a sale's {@link Thumbnails}. */
-public List<Photo> firstOf(SaleSummary sale) {
-return sale.lots().stream().map(LotInfo::lot).filter(desk.phones().get().directory().pictures(sale.id())::containsKey).limit(Thumbnails.COUNT).map(lot -> of(sale.id(), lot)).toList();
-}
+    public List<Photo> firstOf(SaleSummary sale) {
+        return sale.lots().stream()
+                .map(LotInfo::lot)
+                .filter(desk.phones().get().directory().pictures(sale.id())::containsKey)
+                .limit(Thumbnails.COUNT)
+                .map(lot -> of(sale.id(), lot))
+                .toList();
+    }
 
-/** Returns the photo of an item, which counts as a sale with one lot. */
+    /** Returns the photo of an item, which counts as a sale with one lot. */
     public Photo ofItem(String itemId) {
         return of(itemId, "1");
     }

@@ -17,7 +17,10 @@ public final class StackingRow extends HBox {
 
     @Override
     protected double computeMinWidth(double height) {
-        return getChildren().stream().mapToDouble(part -> part.minWidth(-1)).max().orElse(0);
+        return getChildren().stream()
+                .mapToDouble(part -> part.minWidth(-1))
+                .max()
+                .orElse(0);
     }
 
     @Override
@@ -27,7 +30,11 @@ public final class StackingRow extends HBox {
 
     @Override
     protected double computePrefHeight(double width) {
-        return fits(width) ? super.computePrefHeight(-1) : getChildren().stream().mapToDouble(part -> snapSizeY(part.prefHeight(width))).sum();
+        return fits(width)
+                ? super.computePrefHeight(-1)
+                : getChildren().stream()
+                        .mapToDouble(part -> snapSizeY(part.prefHeight(width)))
+                        .sum();
     }
 
     @Override

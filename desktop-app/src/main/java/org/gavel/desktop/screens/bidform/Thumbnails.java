@@ -25,14 +25,19 @@ public final class Thumbnails extends HBox {
         getStyleClass().add("thumbnails");
     }
 
-    /** Shows the photos, or one empty frame if there is none. The row keeps its width, so that titles line up. */
-    public void show(List<Photo> photos) {
-        if (photos.equals(shown)) {
+    /**
+     * Shows the photos, or one empty frame if there is none.
+     *
+     * @param most how many photos any sale of the list has at most, so that all titles line up
+     */
+    public void show(List<Photo> photos, int most) {
+        int places = Math.max(1, most);
+        if (photos.equals(shown) && places == getChildren().size()) {
             return;
         }
         shown = photos;
         getChildren().clear();
-        for (int i = 0; i < COUNT; i++) {
+        for (int i = 0; i < places; i++) {
             Node frame = thumbnail(i < photos.size() ? photos.get(i) : Photo.NONE);
             frame.setVisible(i == 0 || i < photos.size());
             getChildren().add(frame);

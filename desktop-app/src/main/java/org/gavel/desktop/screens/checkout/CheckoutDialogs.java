@@ -203,8 +203,7 @@ final class CheckoutDialogs {
         table.setPlaceholder(Labels.of("Payments, corrections and names will be listed here.", "subtle"));
         PlainTables.column(table, "No.", 45, entry -> Integer.toString(entry.number()));
         PlainTables.column(table, "When", 110, entry -> TIME.format(Instant.ofEpochMilli(entry.atMs())));
-        PlainTables.column(
-                table, "Who", 90, LedgerEntry::author);
+        PlainTables.column(table, "Who", 90, LedgerEntry::author);
         PlainTables.column(table, "What", 440, entry -> describe(ledger, entry));
         PlainTables.column(table, "Why", 140, LedgerEntry::reason);
         List<LedgerEntry> entries = new ArrayList<>(ledger.entries());

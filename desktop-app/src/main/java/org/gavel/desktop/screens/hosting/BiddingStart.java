@@ -23,7 +23,7 @@ import org.gavel.protocol.text.PlainText;
 /** Starts the bidding in one of an event's sales. */
 public record BiddingStart(Desk desk, SaleInfo sale) {
     private static final DateTimeFormatter END_TIME = DateTimeFormatter.ofPattern("HH:mm");
-private static final double WIDTH_EM = 32;
+    private static final double WIDTH_EM = 32;
 
     /** Says what the start will do. */
     public String effect() {
@@ -44,19 +44,18 @@ private static final double WIDTH_EM = 32;
                         + END_TIME.format(LocalTime.now().plus(sale.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
     }
 
-
     /** Starts the sale once the user has confirmed it. */
-public void ask(SaleControls sales) {
-String heading = "Start “" + PlainText.line(sale.title()) + "”?";
-Overlay overlay = new Overlay("start-sale", heading, Labels.wrapping(effect()), WIDTH_EM);
-overlay.addButton("Cancel", () -> {});
-Button start = overlay.addButton("Start bidding", () -> run(sales));
-start.setId(Ids.yes(overlay.getId()));
-overlay.setDefault(start);
-desk.overlays().show(overlay);
-}
+    public void ask(SaleControls sales) {
+        String heading = "Start “" + PlainText.line(sale.title()) + "”?";
+        Overlay overlay = new Overlay("start-sale", heading, Labels.wrapping(effect()), WIDTH_EM);
+        overlay.addButton("Cancel", () -> {});
+        Button start = overlay.addButton("Start bidding", () -> run(sales));
+        start.setId(Ids.yes(overlay.getId()));
+        overlay.setDefault(start);
+        desk.overlays().show(overlay);
+    }
 
-/** Makes the user a clerk and starts the sale. A live sale then shows the clerk's tab. */
+    /** Makes the user a clerk and starts the sale. A live sale then shows the clerk's tab. */
     public void run(SaleControls sales) {
         desk.feeds().withClerkName(() -> start(sales));
     }
@@ -81,5 +80,4 @@ desk.overlays().show(overlay);
                                 desk.ui()),
                 "The start was not confirmed");
     }
-
 }

@@ -54,12 +54,20 @@ public record EventTotals(String raised, String goal, double progress, String le
     }
 
     /** Returns a sale's corrected prices and its leading bids together, without premiums. */
-public static Amount ofSale(Ledger ledger, SaleInfo sale) {
-long soldCents = ledger.rows().stream().filter(row -> row.isSold() && row.saleId().equals(sale.saleId())).mapToLong(ResultRow::priceCents).sum();
-return new Amount(soldCents + leading(ledger, List.of(sale)).stream().mapToLong(Amount::cents).sum(), sale.currency());
-}
+    public static Amount ofSale(Ledger ledger, SaleInfo sale) {
+        long soldCents = ledger.rows().stream()
+                .filter(row -> row.isSold() && row.saleId().equals(sale.saleId()))
+                .mapToLong(ResultRow::priceCents)
+                .sum();
+        return new Amount(
+                soldCents
+                        + leading(ledger, List.of(sale)).stream()
+                                .mapToLong(Amount::cents)
+                                .sum(),
+                sale.currency());
+    }
 
-/** The ledger says which lots are pending, so a lot counts once although the ledger is read later than its sale. */
+    /** The ledger says which lots are pending, so a lot counts once although the ledger is read later than its sale. */
     private static List<Amount> leading(Ledger ledger, Collection<SaleInfo> sales) {
         Set<String> pending = ledger.rows().stream()
                 .filter(row -> row.status() == ResultRow.Status.PENDING && !ledger.hasFixedPrice(row))

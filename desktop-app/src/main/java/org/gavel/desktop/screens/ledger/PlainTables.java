@@ -11,12 +11,15 @@ import org.gavel.desktop.ui.ReadingOrder;
 /** Builds and fills tables whose cells are plain text. */
 public final class PlainTables {
     private static final String NUMBER = "number";
-private static final double DIGIT_PX = 8;
-private static final double PADDING_PX = 20;
+    private static final double DIGIT_PX = 8;
+    private static final double PADDING_PX = 20;
+    private static final double ROW_GAP_PX = 6;
 
-private PlainTables() {}
+    private PlainTables() {}
 
-    /** Adds a column whose texts wrap. The columns share the table's width in the proportion of their {@code widthPx}. */
+    /**
+     * Adds a column whose texts wrap. The columns share the table's width in the proportion of their {@code widthPx}.
+     */
     public static <T> TableColumn<T, String> column(
             TableView<T> table, String name, double widthPx, Function<T, String> text) {
         TableColumn<T, String> column = new TableColumn<>(name);
@@ -27,20 +30,20 @@ private PlainTables() {}
         column.setPrefWidth(widthPx);
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
         column.setCellFactory(PlainTables::wrappingCell);
-table.getColumns().add(column);
+        table.getColumns().add(column);
         return column;
     }
 
     private static <T> TableCell<T, String> wrappingCell(TableColumn<T, String> column) {
-            TableCell<T, String> cell = new TableCell<>() {
-                @Override
-                protected double computePrefHeight(double width) {
-                    return super.computePrefHeight(column.getWidth());
-                }
-            };
-            cell.setWrapText(true);
-            cell.textProperty().bind(cell.itemProperty());
-            return cell;
+        TableCell<T, String> cell = new TableCell<>() {
+            @Override
+            protected double computePrefHeight(double width) {
+                return super.computePrefHeight(column.getWidth()) + ROW_GAP_PX;
+            }
+        };
+        cell.setWrapText(true);
+        cell.textProperty().bind(cell.itemProperty());
+        return cell;
     }
 
     /** Adds a column that is aligned to the right and never becomes narrower, because a cut amount is misread. */
@@ -57,26 +60,29 @@ table.getColumns().add(column);
     }
 
     private static <T> void widenNumbers(TableView<T> table) {
-for (TableColumn<T, ?> column : table.getColumns()) {
-if (column.getStyleClass().contains(NUMBER)) {
-int chars = table.getItems().stream().mapToInt(row -> column.getCellData(row).toString().length()).max().orElse(0);
-double widthPx = chars * DIGIT_PX + PADDING_PX;
-if (widthPx > column.getMinWidth()) {
-column.setMinWidth(widthPx);
-fitColumns(table);
-}
-}
-}
-}
+        for (TableColumn<T, ?> column : table.getColumns()) {
+            if (column.getStyleClass().contains(NUMBER)) {
+                int chars = table.getItems().stream()
+                        .mapToInt(row -> column.getCellData(row).toString().length())
+                        .max()
+                        .orElse(0);
+                double widthPx = chars * DIGIT_PX + PADDING_PX;
+                if (widthPx > column.getMinWidth()) {
+                    column.setMinWidth(widthPx);
+                    fitColumns(table);
+                }
+            }
+        }
+    }
 
-/** Replaces the rows if they differ, and keeps the selection on the row with the same key. */
+    /** Replaces the rows if they differ, and keeps the selection on the row with the same key. */
     public static <T> void fill(TableView<T> table, List<T> rows, Function<T, ?> key) {
         if (table.getItems().equals(rows)) {
             return;
         }
         T selected = table.getSelectionModel().getSelectedItem();
         table.getItems().setAll(rows);
-widenNumbers(table);
+        widenNumbers(table);
         table.getSelectionModel().clearSelection();
         if (selected != null) {
             rows.stream()

@@ -38,17 +38,19 @@ final class EveningSteps {
     }
 
     static Optional<SaleSummary> saleToEnd(List<SaleSummary> sales) {
-return sales.stream().filter(sale -> SaleStep.of(sale) == SaleStep.END).findFirst();
-}
+        return sales.stream().filter(sale -> SaleStep.of(sale) == SaleStep.END).findFirst();
+    }
 
-private ReadyStep selling() {
-Optional<SaleSummary> toEnd = saleToEnd(sales);
-if (toEnd.isPresent()) {
-return new ReadyStep(Kind.SELLING, false, "No lots are left in " + toEnd.get().title(), SaleStep.END.label());
-}
+    private ReadyStep selling() {
+        Optional<SaleSummary> toEnd = saleToEnd(sales);
+        if (toEnd.isPresent()) {
+            return new ReadyStep(
+                    Kind.SELLING, false, "No lots are left in " + toEnd.get().title(), SaleStep.END.label());
+        }
         long ready = sales.stream().filter(SaleSummary::isReady).count();
         String state =
                 switch (BiddingState.of(sales)) {
+                    case UNKNOWN -> "This computer cannot tell whether bidding is open";
                     case OPEN -> "Bidding is open";
                     case PAUSED -> "Bidding is paused";
                     case NOT_STARTED -> "No sale is open";

@@ -33,7 +33,6 @@ import org.gavel.node.client.event.EventHealth;
 final class OverviewActions {
     static final String START = "start-bidding";
 
-    
     private static final double WIDTH_EM = 36;
     private static final double GAP_PX = 12;
 
@@ -57,7 +56,10 @@ final class OverviewActions {
             case RESULTS -> new LedgerFiles(desk).results();
             case RETURN -> returnComputer();
             case ERASE -> eraseOrDelete(step.done());
-            default -> EveningSteps.saleToEnd(sales.sales()).ifPresentOrElse(sale -> sales.take(SaleStep.END, sale.id()), this::startBidding);
+            case SELLING ->
+                EveningSteps.saleToEnd(sales.sales())
+                        .ifPresentOrElse(sale -> sales.take(SaleStep.END, sale.id()), this::startBidding);
+            default -> startBidding();
         }
     }
 
@@ -163,7 +165,7 @@ final class OverviewActions {
         for (SaleSummary sale :
                 sales.sales().stream().filter(SaleSummary::isReady).toList()) {
             BiddingStart start = new BiddingStart(desk, sale.details().orElseThrow());
-choices.add("Start “" + sale.title() + "”", start.effect(), () -> start.run(sales))
+            choices.add("Start “" + sale.title() + "”", start.effect(), () -> start.run(sales))
                     .getStyleClass()
                     .add("accent");
         }

@@ -105,7 +105,7 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
     }
 
     /** Returns the numbers of the sale's lots that have a photo. */
-    static List<String> pictured(SaleSummary sale, WebDirectory directory) {
+    private static List<String> pictured(SaleSummary sale, WebDirectory directory) {
         return sale.lots().stream()
                 .map(LotInfo::lot)
                 .filter(directory.pictures(sale.id())::containsKey)
@@ -130,6 +130,7 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
         if (ready.isEmpty()) {
             String state =
                     switch (BiddingState.of(sales)) {
+                        case UNKNOWN -> "This computer cannot tell whether bidding is open";
                         case OPEN -> "Bidding is open";
                         case PAUSED -> "Bidding is paused";
                         case NOT_STARTED, ENDED -> "Bidding has ended";

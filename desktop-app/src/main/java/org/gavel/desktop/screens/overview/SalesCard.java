@@ -30,9 +30,9 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The card "Sales", with a row for each sale. */
 final class SalesCard extends VBox {
-    
+
     private static final double THUMBNAIL_PX = 48;
-    
+
     private static final double GAP_PX = 6;
 
     private final SaleControls controls;
@@ -75,7 +75,7 @@ final class SalesCard extends VBox {
     }
 
     /** @param known false until the event has listed its sales */
-    void show(List<SaleSummary> sales,  boolean known) {
+    void show(List<SaleSummary> sales, boolean known) {
         rows.setVisible(known);
         List<Line> lines = sales.stream().map(this::line).toList();
         if (lines.equals(shown)) {
@@ -103,7 +103,7 @@ final class SalesCard extends VBox {
                             case TIMED -> "Timed: one lot at a time";
                         })
                 .orElse("Waiting for the computers that have its lots");
-        
+
         return new Line(
                 sale.id(),
                 sale.title(),
@@ -137,8 +137,10 @@ final class SalesCard extends VBox {
 
     private Node row(Line line) {
         Thumbnails thumbnails = new Thumbnails(THUMBNAIL_PX);
-thumbnails.show(line.photos());
-VBox words = new VBox(
+        thumbnails.show(
+                line.photos(),
+                shown.stream().mapToInt(any -> any.photos().size()).max().orElse(0));
+        VBox words = new VBox(
                 Labels.shortenable(ReadingOrder.leftToRight(line.title()), "strong"),
                 Labels.wrapping(line.detail(), "small", "subtle"));
         words.getStyleClass().add("words");
@@ -158,5 +160,4 @@ VBox words = new VBox(
         row.getStyleClass().addAll("sale-row", "divided");
         return row;
     }
-
 }

@@ -243,19 +243,20 @@ final class ClerkDialogs {
                 .map(ClerkQuestion::text)
                 .orElse("No more bids will be accepted. The results are kept.");
         Dialogs.confirm(
-                desk,
-                new Question(Ids.Sale.END_QUESTION, "End the sale?", text, "End sale", CANCEL),
-                this::sendEnd);
-}
+                desk, new Question(Ids.Sale.END_QUESTION, "End the sale?", text, "End sale", CANCEL), this::sendEnd);
+    }
 
-/** Staff reach this from the list of sales too, where they need not be clerks yet. */
-private void sendEnd() {
-if (sale.get().isClerk()) {
-send(SaleWord.end());
-} else {
-desk.feeds().withClerkName(() -> desk.notifyFailure(ClerkCommands.send(desk.house(), sale.get().info(), SaleWord.end()), "The end was not confirmed"));
-}
-}
+    /** Staff reach this from the list of sales too, where they need not be clerks yet. */
+    private void sendEnd() {
+        if (sale.get().isClerk()) {
+            send(SaleWord.end());
+        } else {
+            desk.feeds()
+                    .withClerkName(() -> desk.notifyFailure(
+                            ClerkCommands.send(desk.house(), sale.get().info(), SaleWord.end()),
+                            "The end was not confirmed"));
+        }
+    }
 
     private void send(SaleWord command) {
         SaleModel target = sale.get();

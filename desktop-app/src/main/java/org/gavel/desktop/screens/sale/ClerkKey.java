@@ -59,11 +59,12 @@ public enum ClerkKey {
         LotRow front = sale.currentLot();
         return switch (this) {
             case GOING -> front != null && front.lot().isOpen() && front.lot().calls() > 0 ? "Going twice" : title;
-            case NEXT -> switch (SaleStep.of(sale.info())) {
-case START -> "Start";
-case OPEN -> title;
-default -> SaleStep.of(sale.info()).label();
-};
+            case NEXT ->
+                switch (SaleStep.of(sale.info())) {
+                    case START -> "Start";
+                    case OPEN -> title;
+                    default -> SaleStep.of(sale.info()).label();
+                };
             case BREAK -> sale.info().phase() == SalePhase.PAUSED ? "Resume" : title;
             case UNDO ->
                 front != null && front.lot().phase().isOver()

@@ -58,7 +58,7 @@ final class ClerkPane extends HBox implements SaleTab {
     private static final double COMMANDS_WIDTH_EM = 60;
 
     private final Desk desk;
-private final Consumer<SaleStep> onStep;
+    private final Consumer<SaleStep> onStep;
     private final ClerkController controller;
     private final ClerkQuestionBox question;
     private final Label lot = Labels.wrapping("", "clerk-lot");
@@ -81,12 +81,12 @@ private final Consumer<SaleStep> onStep;
     private SaleModel sale;
 
     /**
- * @param onProjector opens or closes the projector view
- * @param onStep takes the next step when there is no lot to open
- */
-ClerkPane(Desk desk, Runnable onProjector, Consumer<SaleStep> onStep) {
-super();
-this.onStep = onStep;
+     * @param onProjector opens or closes the projector view
+     * @param onStep takes the next step when there is no lot to open
+     */
+    ClerkPane(Desk desk, Runnable onProjector, Consumer<SaleStep> onStep) {
+        super();
+        this.onStep = onStep;
         this.desk = desk;
         controller = new ClerkController(
                 this::say, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
@@ -113,7 +113,7 @@ this.onStep = onStep;
         work.getChildren().addAll(lot, figures, entry, answer, question, keyButtons(onProjector), help);
         VBox side = new VBox(toCome, eventLog);
         side.getStyleClass().addAll("card", "clerk-side");
-        
+
         eventLog.setId(Ids.Sale.CLERK_SAID);
         eventLog.setCellFactory(list -> new EventCell());
         eventLog.setFocusTraversable(false);
@@ -173,15 +173,18 @@ this.onStep = onStep;
     }
 
     private boolean press(ClerkKey key) {
-SaleStep step = SaleStep.of(sale.info());
-if (key != ClerkKey.NEXT || step == SaleStep.START || step == SaleStep.OPEN || controller.question().isPresent()) {
-return controller.press(key);
-}
-onStep.accept(step);
-return true;
-}
+        SaleStep step = SaleStep.of(sale.info());
+        if (key != ClerkKey.NEXT
+                || step == SaleStep.START
+                || step == SaleStep.OPEN
+                || controller.question().isPresent()) {
+            return controller.press(key);
+        }
+        onStep.accept(step);
+        return true;
+    }
 
-private void showCommands() {
+    private void showCommands() {
         Label commands = Labels.wrapping(ClerkSyntax.help().formatted(), "mono", "small");
         Overlay overlay = new Overlay("clerk-commands", "Commands that can follow /", commands, COMMANDS_WIDTH_EM);
         overlay.setDefault(overlay.addButton("Close", () -> {}));
@@ -197,7 +200,7 @@ private void showCommands() {
             button.setFocusTraversable(false);
             button.setOnAction(event -> {
                 line.requestFocus();
-press(key);
+                press(key);
             });
             keys.put(key, button);
             keyRow.getChildren().add(button);
@@ -214,7 +217,7 @@ press(key);
     /** Builds the view for a user who is not a clerk, so that opening the tab changes nothing. */
     private void nonClerk() {
         becomeClerk.getStyleClass().add("accent");
-becomeClerk.setId(Ids.Sale.CLERK_TAKE);
+        becomeClerk.setId(Ids.Sale.CLERK_TAKE);
         becomeClerk.setOnAction(event -> desk.feeds().withClerkName(() -> controller.submit(SaleWord.clerk())));
         nonClerk.getStyleClass().addAll("card", "clerk-work");
         HBox.setHgrow(nonClerk, Priority.ALWAYS);
@@ -350,7 +353,8 @@ becomeClerk.setId(Ids.Sale.CLERK_TAKE);
 
     private String headline() {
         return switch (sale.info().phase()) {
-            case PREPARED -> SaleStep.of(sale.info()) == SaleStep.START ? "Press N to start the sale" : "The sale has no lots yet";
+            case PREPARED ->
+                SaleStep.of(sale.info()) == SaleStep.START ? "Press N to start the sale" : "The sale has no lots yet";
             case FINISHED -> "The sale has ended: " + sale.soldSummary();
             case RUNNING, PAUSED -> sale.info().title();
         };
@@ -398,9 +402,9 @@ becomeClerk.setId(Ids.Sale.CLERK_TAKE);
     @Override
     public boolean onKey(KeyEvent event) {
         if (event.getCode() == KeyCode.N && sale.isOver()) {
-return press(ClerkKey.NEXT);
-}
-if (event.getCode().isLetterKey() || event.getCode().isDigitKey()) {
+            return press(ClerkKey.NEXT);
+        }
+        if (event.getCode().isLetterKey() || event.getCode().isDigitKey()) {
             focus();
             return true;
         }
@@ -410,10 +414,10 @@ if (event.getCode().isLetterKey() || event.getCode().isDigitKey()) {
     /** A cell that is as wide as the list and wraps long text. */
     private static final class EventCell extends ListCell<String> {
         EventCell() {
-super();
-setPrefWidth(0);
-setWrapText(true);
-}
+            super();
+            setPrefWidth(0);
+            setWrapText(true);
+        }
 
         @Override
         protected void updateItem(String text, boolean empty) {

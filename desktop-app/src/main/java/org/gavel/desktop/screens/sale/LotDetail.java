@@ -29,7 +29,7 @@ public final class LotDetail extends VBox {
     private final BidSender bids;
     private final ItemSummary summary;
     private final PriceChart chart = new PriceChart();
-    
+
     private final BidForm form;
 
     @FXML
@@ -103,7 +103,6 @@ public final class LotDetail extends VBox {
         Visibility.show(!ofLots && heightEm() >= CHART_FROM_EM && steps.size() > 1, chart);
         chart.show(steps, sale.log().estimatedTimeMs(), standing.money());
         caption.setText(ofLots ? "" : LotViews.participants(sale, item));
-        
     }
 
     void showLot(SaleModel sale, LotRow row, ItemView item) {

@@ -35,9 +35,9 @@ public final class LotText {
             return bids(event.outcome(), sale);
         }
         if (event.action() == SaleAction.CLERK && sale.isUser(event.outcome().by())) {
-return "You are a clerk now";
-}
-return NOT_LOGGED.contains(event.action())
+            return "You are a clerk now";
+        }
+        return NOT_LOGGED.contains(event.action())
                 ? ""
                 : capitalised(sentences(sale).describe(event.outcome()));
     }
@@ -55,27 +55,38 @@ return NOT_LOGGED.contains(event.action())
                         + PlainText.line(sentence).substring(1);
     }
 
-    /** Formats the bids of an event, newest first and one to a line, for example "Lot 12: Anna (paddle 17) bids 45.00". */
+    /**
+     * Formats the bids of an event, newest first and one to a line, for example "Lot 12: Anna (paddle 17) bids 45.00".
+     */
     private static String bids(Outcome outcome, SaleModel sale) {
         Deque<String> lines = new ArrayDeque<>();
         for (PlacedBid bid : outcome.placedBids()) {
             String verb = outcome.purchased() > 0 ? " buys " + outcome.purchased() + " at " : " bids ";
-String text = bidder(bid, sale) + verb + sale.money().format(bid.amountCents());
-lines.addFirst("Lot " + outcome.lot() + ": " + BidOrigin.of(bid, outcome).addTo(text));
+            String text = bidder(bid, sale) + verb + sale.money().format(bid.amountCents());
+            lines.addFirst(
+                    "Lot " + outcome.lot() + ": " + BidOrigin.of(bid, outcome).addTo(text));
         }
         return String.join("\n", lines);
     }
 
     private static String bidder(PlacedBid bid, SaleModel sale) {
-return sale.info().bidders().stream().filter(one -> one.uid().equals(bid.bidder())).findFirst().map(BidderInfo::paddle)
-.map(paddle -> sale.nameOf(paddle).isEmpty() ? "paddle " + paddle : sale.nameOf(paddle) + " (paddle " + paddle + ")").orElse(PlainText.line(bid.shownName()));
-}
+        return sale.info().bidders().stream()
+                .filter(one -> one.uid().equals(bid.bidder()))
+                .findFirst()
+                .map(BidderInfo::paddle)
+                .map(paddle -> sale.nameOf(paddle).isEmpty()
+                        ? "paddle " + paddle
+                        : sale.nameOf(paddle) + " (paddle " + paddle + ")")
+                .orElse(PlainText.line(bid.shownName()));
+    }
 
-static String bidderLabel(String bidderId, String name, SaleModel sale) {
+    static String bidderLabel(String bidderId, String name, SaleModel sale) {
         return sale.info().bidders().stream()
                 .filter(one -> one.uid().equals(bidderId))
                 .findFirst()
-                .map(one -> sale.nameOf(one.paddle()).isEmpty() ? "Paddle " + one.paddle() : one.paddle() + " " + sale.nameOf(one.paddle()))
+                .map(one -> sale.nameOf(one.paddle()).isEmpty()
+                        ? "Paddle " + one.paddle()
+                        : one.paddle() + " " + sale.nameOf(one.paddle()))
                 .orElse(PlainText.line(name));
     }
 }

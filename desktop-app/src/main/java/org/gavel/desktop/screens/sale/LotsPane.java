@@ -114,7 +114,7 @@ final class LotsPane extends HBox implements SaleTab {
         chosenWasShown = row != null;
         Visibility.show(mayEdit(), add, edit);
         BiddingStyles.set(add, "button", sale.rows().isEmpty() ? "accent" : "plain");
-edit.setDisable(row == null || row.lot().isSold());
+        edit.setDisable(row == null || row.lot().isSold());
         browser.show(items(), chosen);
         card.setVisible(row != null);
         if (row != null) {
@@ -183,10 +183,10 @@ edit.setDisable(row == null || row.lot().isSold());
     }
 
     void addLot() {
-add.fire();
-}
+        add.fire();
+    }
 
-void focusSearch() {
+    void focusSearch() {
         search.requestFocus();
         search.selectAll();
     }

@@ -17,6 +17,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.screens.bidform.BiddingStyles;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.ledger.PlainTables;
@@ -58,6 +59,7 @@ final class ResultsPane extends VBox implements SaleTab {
     private final Map<Button, Predicate<ResultRow>> corrections = new LinkedHashMap<>();
 
     private final Button paper = button("Enter paper bids…", "results-paper-bids", this::enterPaperBids);
+    private Button checkout;
     private SaleModel sale;
     private long shownSeq = -1;
 
@@ -90,8 +92,8 @@ final class ResultsPane extends VBox implements SaleTab {
                 .addAll(
                         button("Save spreadsheet…", Ids.Sale.SAVE, files::results),
                         button("Save bills…", Ids.Sale.BILLS, () -> files.allBills(source.ledger())));
-        HBox row =
-                new HBox(by, sum, saving, button("Checkout", "results-checkout", () -> desk.open(ScreenId.CHECKOUT)));
+        checkout = button("Checkout", "results-checkout", () -> desk.open(ScreenId.CHECKOUT));
+        HBox row = new HBox(by, sum, saving, checkout);
         row.setAlignment(Pos.CENTER_LEFT);
         row.getStyleClass().add("row");
         return row;
@@ -190,6 +192,7 @@ final class ResultsPane extends VBox implements SaleTab {
             sale.corrections(ledger.unmerged());
         }
         PlainTables.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
+        BiddingStyles.set(checkout, "button", known && sale.isOver() ? "accent" : "plain");
         sum.setText(known ? ResultsView.summary(ledger, sale.info()) : "");
         placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");
         saving.setDisable(!known);

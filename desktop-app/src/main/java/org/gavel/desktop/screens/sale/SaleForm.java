@@ -250,7 +250,7 @@ public final class SaleForm extends VBox {
         preview.show(list == null ? "" : draft.summary(), notes);
         choose.getStyleClass().remove("accent");
         if (model.file() == null && list == null && !draft.firstError().isEmpty()) {
-choose.getStyleClass().add("accent");
+            choose.getStyleClass().add("accent");
         }
         String complaint = draft.firstError();
         boolean inFlight = !progress.isEmpty();

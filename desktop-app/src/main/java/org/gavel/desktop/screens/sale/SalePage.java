@@ -161,23 +161,24 @@ public final class SalePage extends VBox {
     }
 
     /** Shows the tab or the dialog for a step. Only a sale that is to end need not be on show. */
-public void take(SaleStep step, SaleModel of) {
-if (step == SaleStep.END) {
-new ClerkDialogs(desk, () -> of).end();
-return;
-}
-open(switch (step) {
-case RESULTS -> Tab.RESULTS;
-case ADD_LOT -> Tab.LOTS;
-default -> of.isClerk() && of.info().saleWay() == SaleWay.LIVE ? Tab.CLERK : Tab.LOTS;
-});
-focus();
-if (step == SaleStep.ADD_LOT) {
-lots.addLot();
-}
-}
+    public void take(SaleStep step, SaleModel of) {
+        if (step == SaleStep.END) {
+            new ClerkDialogs(desk, () -> of).end();
+            return;
+        }
+        open(
+                switch (step) {
+                    case RESULTS -> Tab.RESULTS;
+                    case ADD_LOT -> Tab.LOTS;
+                    default -> of.isClerk() && of.info().saleWay() == SaleWay.LIVE ? Tab.CLERK : Tab.LOTS;
+                });
+        focus();
+        if (step == SaleStep.ADD_LOT) {
+            lots.addLot();
+        }
+    }
 
-/** Opens the tab with the lots. */
+    /** Opens the tab with the lots. */
     public void openLotsTab() {
         open(Tab.LOTS);
     }

@@ -139,12 +139,12 @@ class BidFormTest extends AuctionsWindow {
         openOnLamp();
         type("60");
         robot.type(KeyCode.ENTER).type(KeyCode.ENTER);
-Label message = window.find(Ids.Auctions.TICKET_MESSAGE, Label.class);
-assertThat(TestWindow.call(message::getText)).contains("does not bid", "+Enter");
+        Label message = window.find(Ids.Auctions.TICKET_MESSAGE, Label.class);
+        assertThat(TestWindow.call(message::getText)).contains("does not bid", "+Enter");
         TestWindow.run(() -> window.find(Ids.Auctions.BID, Button.class).requestFocus());
         robot.type(KeyCode.ENTER);
-assertThat(TestWindow.call(message::getText)).contains("does not bid", "Space");
-assertThat(house.bids).isEmpty();
+        assertThat(TestWindow.call(message::getText)).contains("does not bid", "Space");
+        assertThat(house.bids).isEmpty();
         robot.clickOn("#" + Ids.Auctions.AMOUNT)
                 .press(KeyCode.CONTROL, KeyCode.ENTER)
                 .release(KeyCode.ENTER, KeyCode.CONTROL);

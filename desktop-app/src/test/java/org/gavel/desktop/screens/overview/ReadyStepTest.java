@@ -22,7 +22,7 @@ class ReadyStepTest {
     private final FakeEvent event = new FakeEvent();
 
     private List<SaleSummary> sales(boolean paused) {
-        return SaleSummary.of(event.market(), event.sales(), paused);
+        return SaleSummary.of(event.market(), event.sales(), paused ? BiddingState.PAUSED : BiddingState.OPEN);
     }
 
     private List<ReadyStep> steps(List<SaleSummary> sales) {
@@ -82,7 +82,9 @@ class ReadyStepTest {
         Map<String, SaleInfo> readable = event.sales();
         event.put("live-2", "Live sale", SampleSale.waiting("live", 2, SampleSale.ME));
         assertThat(steps(sales(false)).get(0).detail()).isEqualTo("5 lots, no photos yet");
-        assertThat(steps(SaleSummary.of(event.market(), readable, true)).get(0).detail())
+        assertThat(steps(SaleSummary.of(event.market(), readable, BiddingState.PAUSED))
+                        .get(0)
+                        .detail())
                 .isEqualTo("2 sales");
     }
 }
