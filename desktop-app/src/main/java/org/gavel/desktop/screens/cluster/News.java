@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.InjectedFaults;
@@ -17,7 +18,10 @@ import org.gavel.node.text.Durations;
  * @param lines the sentences, the most important one first
  */
 record News(Urgency urgency, List<String> lines) {
-    /** Decides which other cards the news displaces. */
+    /** A longer banner is broken into its sentences, so that the slot can leave some to the details. */
+private static final int LINE_CHARS_MAX = 140;
+
+/** Decides which other cards the news displaces. */
     enum Urgency {
         /** The guide and an election's result come first. */
         CALM,
@@ -73,7 +77,7 @@ record News(Urgency urgency, List<String> lines) {
     private static List<String> sentences(List<Banner> banners, Banner.Kind kind) {
         return banners.stream()
                 .filter(banner -> banner.kind() == kind)
-                .map(Banner::sentence)
+                .map(Banner::sentence).flatMap(text -> Stream.of(text.split("(?<=\\.) ", text.length() > LINE_CHARS_MAX ? 0 : 1)))
                 .toList();
     }
 

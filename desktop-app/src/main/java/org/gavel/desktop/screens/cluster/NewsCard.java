@@ -142,7 +142,7 @@ final class NewsCard extends HBox {
         VBox content = new VBox(8);
         Stream.concat(
                         lines.stream(),
-                        banners.stream().flatMap(banner -> Stream.of(banner.sentence(), banner.details())))
+                        banners.stream().map(Banner::details))
                 .filter(line -> !line.isEmpty())
                 .distinct()
                 .forEach(line -> content.getChildren().add(Labels.wrapping(ReadingOrder.leftToRight(line))));

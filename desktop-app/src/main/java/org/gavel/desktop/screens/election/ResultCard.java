@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.election;
 
-import java.util.stream.Collectors;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -52,15 +51,7 @@ final class ResultCard {
         return root;
     }
 
-    String summary() {
-        if (shown == null) {
-            return "";
-        }
-        String numbers = shown.figures().stream()
-                .map(figure -> figure.value() + " " + figure.label())
-                .collect(Collectors.joining(", "));
-        return numbers.isEmpty() ? shown.headline() : shown.headline().replaceFirst("\\.$", "") + " (" + numbers + ").";
-    }
+
 
     void show(ResultModel result) {
         if (!result.equals(shown)) {

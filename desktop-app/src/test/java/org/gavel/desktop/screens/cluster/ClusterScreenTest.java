@@ -351,8 +351,9 @@ class ClusterScreenTest {
         open(feed, TestWindow.preferences().withDark(true), false, RING);
         feed.pass(3_100);
         TestWindow.await("two sides", () -> window.window().view().get().sides().size() == 2);
-        assertThat(TestWindow.call(() -> window.find(Ids.Cluster.RING, Node.class).lookupAll(".side").size())).as("one arc for each side").isEqualTo(2);
-        assertThat(TestWindow.call(() -> window.window().scene().getRoot().lookupAll(".banner").size())).isEqualTo(1);
+        assertThat(TestWindow.call(() -> window.find(Ids.Cluster.RING, Node.class).lookupAll(".side-area").size())).as("one area for each side").isEqualTo(2);
+        assertThat(TestWindow.call(() -> window.window().scene().getRoot().lookupAll(".banner").size())).isZero();
+        assertThat(TestWindow.call(() -> robot.lookup(".news-headline").queryLabeled().getText())).contains("cut off from");
         picture("cluster-two-sides");
     }
 
