@@ -19,9 +19,9 @@ import org.gavel.node.text.Durations;
  */
 record News(Urgency urgency, List<String> lines) {
     /** A longer banner is broken into its sentences, so that the slot can leave some to the details. */
-private static final int LINE_CHARS_MAX = 140;
+    private static final int LINE_CHARS_MAX = 140;
 
-/** Decides which other cards the news displaces. */
+    /** Decides which other cards the news displaces. */
     enum Urgency {
         /** The guide and an election's result come first. */
         CALM,
@@ -77,7 +77,8 @@ private static final int LINE_CHARS_MAX = 140;
     private static List<String> sentences(List<Banner> banners, Banner.Kind kind) {
         return banners.stream()
                 .filter(banner -> banner.kind() == kind)
-                .map(Banner::sentence).flatMap(text -> Stream.of(text.split("(?<=\\.) ", text.length() > LINE_CHARS_MAX ? 0 : 1)))
+                .map(Banner::sentence)
+                .flatMap(text -> Stream.of(text.split("(?<=\\.) ", text.length() > LINE_CHARS_MAX ? 0 : 1)))
                 .toList();
     }
 

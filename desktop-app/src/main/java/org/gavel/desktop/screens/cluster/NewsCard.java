@@ -140,9 +140,7 @@ final class NewsCard extends HBox {
 
     private void showDetails() {
         VBox content = new VBox(8);
-        Stream.concat(
-                        lines.stream(),
-                        banners.stream().map(Banner::details))
+        Stream.concat(lines.stream(), banners.stream().map(Banner::details))
                 .filter(line -> !line.isEmpty())
                 .distinct()
                 .forEach(line -> content.getChildren().add(Labels.wrapping(ReadingOrder.leftToRight(line))));

@@ -187,7 +187,10 @@ public final class ElectionPanel {
 
     /** Returns the result on show in one line, or an empty string. */
     public String summary() {
-        return player.outcome().map(ElectionPlayer.Outcome::script).map(script -> ResultModel.sentence(script, player.latest(), item(script))).orElse("");
+        return player.outcome()
+                .map(ElectionPlayer.Outcome::script)
+                .map(script -> ResultModel.sentence(script, player.latest(), item(script)))
+                .orElse("");
     }
 
     /** Closes the result of an election that ended before this time. */

@@ -51,8 +51,6 @@ final class ResultCard {
         return root;
     }
 
-
-
     void show(ResultModel result) {
         if (!result.equals(shown)) {
             shown = result;

@@ -64,21 +64,30 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
     }
 
     /** Words a result in one sentence, to follow the news of the fault that caused it. */
-static String sentence(ElectionScript script, ClusterView view, String item) {
-String leader = view.nameOf(script.leader());
-String office = script.office() + (item.isEmpty() ? "" : " of " + item);
-if (script.isReElection() || script.former().isNobody()) { return leader + " was elected " + office + "."; }
-Optional<Election> summary = view.elections().of(script);
-String time = summary.flatMap(ResultModel::duration).map(duration -> " in " + duration).orElse("");
-return leader + " took over from " + view.nameOf(script.former()) + " as " + office + time + summary.map(election -> losses(election.account())).orElse("") + ".";
-}
+    static String sentence(ElectionScript script, ClusterView view, String item) {
+        String leader = view.nameOf(script.leader());
+        String office = script.office() + (item.isEmpty() ? "" : " of " + item);
+        if (script.isReElection() || script.former().isNobody()) {
+            return leader + " was elected " + office + ".";
+        }
+        Optional<Election> summary = view.elections().of(script);
+        String time = summary.flatMap(ResultModel::duration)
+                .map(duration -> " in " + duration)
+                .orElse("");
+        return leader + " took over from " + view.nameOf(script.former()) + " as " + office + time
+                + summary.map(election -> losses(election.account())).orElse("") + ".";
+    }
 
-private static String losses(ElectionAccount account) {
-if (account.isOfRing()) { return ""; } else if (account.lost() > 0 || account.forgotten()) { return ", but bids may have been lost"; }
-return account.lost() == 0 ? ", and no bid was lost" : "";
-}
+    private static String losses(ElectionAccount account) {
+        if (account.isOfRing()) {
+            return "";
+        } else if (account.lost() > 0 || account.forgotten()) {
+            return ", but bids may have been lost";
+        }
+        return account.lost() == 0 ? ", and no bid was lost" : "";
+    }
 
-private static String why(ElectionScript script, String leader) {
+    private static String why(ElectionScript script, String leader) {
         int count = script.candidates().size();
         if (count <= 1) {
             return count == 0 ? "" : leader + " was the only candidate for " + script.office() + ".";

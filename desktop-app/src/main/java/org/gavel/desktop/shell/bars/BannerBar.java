@@ -105,7 +105,7 @@ final class BannerBar extends VBox {
             icon.setIconCode(
                     switch (banner.kind()) {
                         case NOTICE -> Feather.INFO;
-                        case WARNING, NO_QUORUM -> Feather.ALERT_TRIANGLE;
+                        case WARNING, NO_QUORUM, SPLIT -> Feather.ALERT_TRIANGLE;
                         case POWER_OFF -> Feather.POWER;
                     });
             boolean restorable = banner.kind() == Banner.Kind.POWER_OFF && power.isAvailable();

@@ -79,7 +79,8 @@ class PowerCutWindowTest {
         assertThat(auction().paused()).isTrue();
         assertThat(auction().ends()).isEqualTo(stopped.ends());
         assertThat(figures()).containsSequence("2", "bids before the cut");
-        assertThat(robot.lookup("All " + NODES + " nodes stopped at once.").tryQuery()).isPresent();
+        assertThat(robot.lookup("All " + NODES + " nodes stopped at once.").tryQuery())
+                .isPresent();
 
         feed.paused(true);
         press(PowerSwitch.RESTORE_ID);
