@@ -39,6 +39,8 @@ public final class ClusterScreen implements Screen {
     private static final double WINDOW_HEIGHT_MIN_EM = 48;
     /** The app learns of a fault within this time. */
     private static final long FAULT_NOTICED_MS = 3_000;
+    /** An election's result covers a warning for this long at most. */
+    private static final long WARNING_WAITS_MS = 60_000;
 
     private final BidPanel bids;
     private Desk desk;
@@ -186,9 +188,11 @@ public final class ClusterScreen implements Screen {
         boolean fault = urgency == News.Urgency.FAULT;
         int aliveBefore = alive;
         alive = desk.view().get().alive();
-        if (urgency.compareTo(before) > 0 || alive < aliveBefore) {
+        if (fault && before != urgency || alive < aliveBefore) {
             // An earlier result would read as the consequence of this fault.
             election.dismissResultBefore(desk.view().get().nowMs() - FAULT_NOTICED_MS);
+        } else if (urgency == News.Urgency.WARNING) {
+            election.dismissResultBefore(desk.view().get().nowMs() - WARNING_WAITS_MS);
         }
         guideInFront &= guide.isWanted()
                 && urgency.compareTo(before) <= 0

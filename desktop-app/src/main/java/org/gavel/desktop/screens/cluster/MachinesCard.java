@@ -47,6 +47,8 @@ final class MachinesCard extends VBox {
         scroll.setFitToWidth(true);
         scroll.setHbarPolicy(ScrollPane.ScrollBarPolicy.NEVER);
         scroll.setMinHeight(0);
+        // A scroll pane does not ask for the height of rows that wrap.
+        scroll.prefViewportHeightProperty().bind(rows.heightProperty());
         getChildren().addAll(head, scroll);
     }
 
@@ -102,7 +104,7 @@ final class MachinesCard extends VBox {
     }
 
     private static Node draw(Row row) {
-        Label tag = Labels.untruncated(row.tag(), "machine-name");
+        Label tag = Labels.untruncated(row.tag());
         tag.setTooltip(new Tooltip(row.address()));
         FlowPane nodes = new FlowPane();
         nodes.getStyleClass().add("machine-nodes");

@@ -46,7 +46,7 @@ record News(Urgency urgency, List<String> lines) {
         injected.lines().forEach(fault -> lines.add(sentence(fault, split)));
         if (lines.isEmpty() && !view.isStale() && !view.isCutOff()) {
             MachineView.several(view).stream()
-                    .filter(machine -> !machine.isResponding())
+                    .filter(machine -> machine.nodes().size() > 1 && !machine.isResponding())
                     .forEach(machine -> lines.add("Machine " + machine.tag() + " is not responding."));
         }
         if (!split) {

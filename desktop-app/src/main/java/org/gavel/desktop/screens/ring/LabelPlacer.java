@@ -38,17 +38,17 @@ final class LabelPlacer {
                 .sorted(Comparator.comparing(seat -> !labels.get(seat).isImportant()))
                 .toList();
         // Every name gets some room first, so that no note can take it.
-        turns.forEach(seat -> tryForm(seat, Form.NAME, Collections.min(NAME_WIDTHS_EM), true));
+        turns.forEach(seat -> tryForm(seat, Form.NAME, Collections.min(NAME_WIDTHS_EM)));
         turns.forEach(seat -> labels.get(seat).setVisible(placeFullest(seat)));
         return boxes;
     }
 
     private boolean placeFullest(int seat) {
-        boolean important = labels.get(seat).isImportant();
-        for (Form form : EnumSet.range(important || layout.isCircle() ? Form.WIDE : Form.NAME, Form.NAME)) {
-            boolean inside = form == Form.NAME || important && (form == Form.STATE || !layout.isCircle());
+        Form inOval = labels.get(seat).isImportant() ? Form.STATE : Form.NAME;
+        for (Form form : EnumSet.range(layout.isCircle() ? Form.WIDE : inOval, Form.NAME)) {
             for (int nameEm : NAME_WIDTHS_EM) {
-                if (tryForm(seat, form, nameEm, inside)) {
+                // A note is not worth a name that can no longer be recognised.
+                if ((form == Form.NAME || nameEm > Collections.min(NAME_WIDTHS_EM)) && tryForm(seat, form, nameEm)) {
                     return true;
                 }
             }
@@ -56,11 +56,12 @@ final class LabelPlacer {
         return false;
     }
 
-    private boolean tryForm(int seat, Form form, int nameEm, boolean inside) {
+    private boolean tryForm(int seat, Form form, int nameEm) {
         NodeLabel label = labels.get(seat);
         label.shape(form, nameEm * layout.em());
         List<Bounds> places = places(seat, layout.angle(seat));
-        if (inside) {
+        // Lines cross the inside of the ring, so only a name that has no other room goes there.
+        if (form == Form.NAME) {
             places.addAll(places(seat, layout.angle(seat) + Math.PI));
         }
         for (Bounds box : places) {

@@ -116,7 +116,7 @@ final class NodeLabel extends VBox {
         Visibility.show(form != Form.NAME && content.missed() > 0, hearts);
         Visibility.show(form != Form.NAME && !content.cells().isEmpty(), cells);
         if (restart != null) {
-            Visibility.show(form != Form.NAME && content.restartable(), restart);
+            Visibility.show(form.compareTo(Form.STATE) < 0 && content.restartable(), restart);
         }
         autosize();
     }

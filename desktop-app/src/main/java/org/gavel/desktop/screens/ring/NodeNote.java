@@ -35,14 +35,18 @@ record NodeNote(String state, String detail) {
         if (lacksQuorum(node, kind)) {
             return new NodeNote(state, "no quorum");
         }
-        String told = view.elections().scene().note(node.uid());
+        String told = auction.isEmpty() ? view.elections().scene().note(node.uid()) : "";
         String fault = told.isEmpty() && !node.status().faultsAfter(0).isEmpty()
                 ? InjectedFaults.of(view).note(node.uid())
                 : told;
         if (!fault.isEmpty()) {
             return new NodeNote(state, fault);
         }
-        return new NodeNote(state, machine.isEmpty() && auction.isEmpty() ? detail(node, kind, view) : machine);
+        return new NodeNote(
+                state,
+                machine.isEmpty() && auction.isEmpty()
+                        ? detail(node, kind, view)
+                        : (machine.startsWith(".") ? "machine " : "") + machine);
     }
 
     /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */
@@ -57,6 +61,9 @@ record NodeNote(String state, String detail) {
     }
 
     private static String state(NodeView node, Kind kind, ClusterView view) {
+        if (kind == Kind.UNKNOWN && node.isOutOfReach() && !view.isStale()) {
+            return "Out of reach";
+        }
         if (kind == Kind.SUSPECTED && node.health() == NodeHealth.LATE) {
             return "Not responding";
         }

@@ -47,10 +47,11 @@ final class RingLayout {
         count = Math.max(1, seats);
         this.area = area;
         this.em = em;
-        int lines = isCircle() ? 2 : 1;
-        double above = (lines + (logs ? 1 : 0)) * LINE_EM * em + MARGIN;
+
+        double above = (logs && isCircle() ? 3 : 2) * LINE_EM * em + MARGIN;
         // The labels of up to four nodes fit above and below them.
-        double halfWidth = area.getWidth() / 2 - (count == 2 || count == 4 ? 2 : count == 3 ? 3 : SIDE_LABEL_EM) * em;
+        double beside = count <= 4 ? em : Math.min(SIDE_LABEL_EM * em, area.getWidth() / 6);
+        double halfWidth = area.getWidth() / 2 - beside;
         double half = Math.max(RADIUS_MIN, Math.min(area.getHeight() / 2 - above, halfWidth));
         stretch = isCircle() ? 0 : Math.max(0, halfWidth - half);
         // The nodes take their room from the ring, whose length in turn decides their size.

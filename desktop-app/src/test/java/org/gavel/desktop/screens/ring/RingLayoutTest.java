@@ -3,7 +3,10 @@ package org.gavel.desktop.screens.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,5 +78,18 @@ class RingLayoutTest {
                     .isBetween(2 * ring.haloRadius(), ring.spacing() + 0.01);
             assertThat(ring.seatY(seat) - ring.haloRadius()).isGreaterThan(48);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void shouldGiveEachSideOfAPartitionItsOwnAreaWithRoomForTheIds(int cutOff) {
+        List<Uid> nodes = IntStream.rangeClosed(1, 12).mapToObj(Uid::new).toList();
+        Bounds pane = new BoundingBox(0, 0, 900, 490);
+        List<Seating.Circle> sides =
+                new Seating(List.of(nodes.subList(cutOff, 12), nodes.subList(0, cutOff)), pane, 14, false).circles();
+        assertThat(sides.get(0).frame().intersects(sides.get(1).frame())).isFalse();
+        assertThat(sides)
+                .allMatch(side -> pane.contains(side.frame()))
+                .allMatch(side -> side.layout().nodeRadius() > NodeShape.ID_FROM);
     }
 }
