@@ -124,7 +124,13 @@ public final class InjectedFaults {
         for (List<Hit> isolated : together(Kind.ISOLATE)) {
             add(lines, isolated, (isUnplugged(isolated) ? "Unplugged: " : "Isolated: ") + who(nodes(isolated)));
         }
-        together(Kind.PAUSE).forEach(paused -> add(lines, paused, "Paused: " + who(nodes(paused))));
+        together(Kind.PAUSE)
+                .forEach(paused -> add(
+                        lines,
+                        paused,
+                        paused.size() == 1
+                                ? "Node " + who(nodes(paused)) + " is paused"
+                                : "Paused: " + who(nodes(paused))));
         together(Kind.KEEP_DOWN).forEach(down -> add(lines, down, "Kept down: " + who(nodes(down))));
         where(kind -> kind == Kind.LOSE || kind == Kind.DELAY).stream()
                 .collect(Collectors.groupingBy(hit -> hit.fault().lasting(0), LinkedHashMap::new, Collectors.toList()))

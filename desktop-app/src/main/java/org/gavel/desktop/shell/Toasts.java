@@ -47,7 +47,7 @@ final class Toasts extends VBox {
 
     /** Moves to the corner in which a click that misses a message cannot place a bid or take a payment. */
     void keepClearOf(ScreenId screen) {
-        isOverSidePanel = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW;
+        isOverSidePanel = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW || screen == ScreenId.CLUSTER;
         StackPane.setAlignment(this, isOverSidePanel ? Pos.BOTTOM_RIGHT : Pos.BOTTOM_LEFT);
         getChildren().forEach(toast -> fit((HBox) toast));
     }

@@ -134,7 +134,7 @@ final class ActivityModel {
                 && view.node(account.former())
                         .filter(node -> node.health().isLiving())
                         .isPresent();
-        return puzzling ? "; " + view.nameOf(account.former()) + " still counted as down" : "";
+        return puzzling ? "; " + view.nameOf(account.former()) + " counted as down then" : "";
     }
 
     static ActivityEntry leader(Election election, ClusterView view, Map<Long, String> titles) {

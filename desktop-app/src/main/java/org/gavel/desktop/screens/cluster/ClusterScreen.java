@@ -184,15 +184,15 @@ public final class ClusterScreen implements Screen {
 
     private Node slotCard() {
         News.Urgency before = urgency;
-        urgency = news.show(election.summary(), guide.isPossible());
+        urgency = news.show(election.summary(ringCard.chosen()), guide.isPossible());
         boolean fault = urgency == News.Urgency.FAULT;
         int aliveBefore = alive;
         alive = desk.view().get().alive();
         if (fault && before != urgency || alive < aliveBefore) {
             // An earlier result would read as the consequence of this fault.
-            election.dismissResultBefore(desk.view().get().nowMs() - FAULT_NOTICED_MS);
+            election.dismissResultAfter(FAULT_NOTICED_MS);
         } else if (urgency == News.Urgency.WARNING) {
-            election.dismissResultBefore(desk.view().get().nowMs() - WARNING_WAITS_MS);
+            election.dismissResultAfter(WARNING_WAITS_MS);
         }
         guideInFront &= guide.isWanted()
                 && urgency.compareTo(before) <= 0
@@ -201,7 +201,8 @@ public final class ClusterScreen implements Screen {
         if (guideInFront) {
             return guide.node();
         }
-        if (power.isWanted()) {
+        if (power.isWanted()
+                && (!fault || presented.power().isCut() || presented.power().isStarting())) {
             return power.card();
         }
         if (election.wantsSlot() && (election.isPresenting() || !fault)) {

@@ -9,6 +9,7 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.desktop.ui.Visibility;
 
 /** Chooses the group in focus: an auction, or the manager's. Auctions that have no room for a tab are in a menu. */
 final class FocusTabs extends HBox {
@@ -40,6 +41,9 @@ final class FocusTabs extends HBox {
         }
         wanted.add(Math.min(wanted.size(), AUCTION_TABS_MAX), MANAGER);
         if (!wanted.equals(choices)) {
+            if (getScene() != null && Visibility.isWithin(getScene().getFocusOwner(), this)) {
+                requestFocus(); // The focus would otherwise pass to a node, and select it.
+            }
             choices = wanted;
             rebuild();
         }

@@ -63,8 +63,12 @@ final class MachinesCard extends VBox {
                 .toList();
         List<MachineView> machines = MachineView.several(view);
         Visibility.show(!machines.isEmpty(), this);
-        List<Row> now =
-                machines.stream().map(machine -> row(machine, focus, cutOff)).toList();
+        List<Row> now = machines.stream()
+                .map(machine -> row(
+                        machine,
+                        focus,
+                        state(machine, cutOff, split.map(MachinesCard::plight).orElse(""))))
+                .toList();
 
         rows.getChildren().remove(Math.min(now.size(), shown.size()), shown.size());
         for (int i = 0; i < now.size(); i++) {
@@ -77,25 +81,35 @@ final class MachinesCard extends VBox {
         shown = now;
     }
 
-    private static Row row(MachineView machine, Focus focus, List<Uid> cutOff) {
+    private static Row row(MachineView machine, Focus focus, String state) {
         return new Row(
                 machine.tag(),
                 machine.address(),
-                state(machine, cutOff),
+                state,
                 machine.nodes().stream()
                         .map(node -> new Guest(node.name(), Kind.of(node, focus.view()), focus.isElsewhere(node)))
                         .toList());
     }
 
-    private static String state(MachineView machine, List<Uid> cutOff) {
+    /** Says what is wrong with the nodes that have no majority. */
+    private static String plight(Split split) {
+        if (split.sides().stream().noneMatch(Split.Side::majority)) {
+            return "No majority";
+        }
+        return split.unheard()
+                .map(side -> side.majority() ? "Cannot receive" : "Cannot send")
+                .orElse("Cut off");
+    }
+
+    private static String state(MachineView machine, List<Uid> cutOff, String plight) {
         if (!machine.isResponding()) {
             return "Not responding";
         }
         long apart = machine.nodes().stream()
-                .filter(node -> cutOff.contains(node.uid()))
+                .filter(node -> node.health().isLiving() && cutOff.contains(node.uid()))
                 .count();
         if (apart > 0) {
-            return apart == machine.nodes().size() ? "Cut off" : apart + " cut off";
+            return apart == machine.nodes().size() ? plight : plight + ": " + apart;
         }
         long silent = machine.nodes().stream()
                 .filter(node -> node.health() != NodeHealth.ALIVE)

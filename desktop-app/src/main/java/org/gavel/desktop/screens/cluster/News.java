@@ -44,9 +44,11 @@ record News(Urgency urgency, List<String> lines) {
         boolean split = !lines.isEmpty();
         lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
         injected.lines().forEach(fault -> lines.add(sentence(fault, split)));
-        if (lines.isEmpty() && !view.isStale() && !view.isCutOff()) {
+        if (!split && !view.power().isCut() && !view.isStale() && !view.isCutOff()) {
             MachineView.several(view).stream()
                     .filter(machine -> machine.nodes().size() > 1 && !machine.isResponding())
+                    .filter(machine -> machine.nodes().stream()
+                            .anyMatch(node -> injected.note(node.uid()).isEmpty()))
                     .forEach(machine -> lines.add("Machine " + machine.tag() + " is not responding."));
         }
         if (!split) {
@@ -59,11 +61,12 @@ record News(Urgency urgency, List<String> lines) {
             lines.add(result);
         }
         lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
+        lines.addAll(sentences(banners, Banner.Kind.NOTICE));
         Urgency urgency = fault ? Urgency.FAULT : lines.isEmpty() ? Urgency.CALM : Urgency.WARNING;
         if (lines.isEmpty()) {
             lines.add(health(view));
         }
-        lines.addAll(sentences(banners, Banner.Kind.NOTICE));
+
         return new News(urgency, lines);
     }
 
@@ -83,7 +86,7 @@ record News(Urgency urgency, List<String> lines) {
     }
 
     private static String health(ClusterView view) {
-        if (view.isCutOff()) {
+        if (view.isStale() || view.isCutOff()) {
             return "Most nodes are out of this computer's reach.";
         }
         List<NodeView> absent = view.nodes().stream()

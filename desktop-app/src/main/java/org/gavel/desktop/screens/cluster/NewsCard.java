@@ -102,8 +102,8 @@ final class NewsCard extends HBox {
         lines = calm && banners.isEmpty() ? List.of(news.lines().get(0), hint) : news.lines();
         pseudoClassStateChanged(CALM, calm);
         offer(!write() || banners.stream().anyMatch(banner -> !banner.details().isEmpty()), more);
-        offer(calm && !view.elections().all().isEmpty(), replay);
-        offer(calm && canKill, guide);
+        offer(news.urgency() != News.Urgency.FAULT && !view.elections().all().isEmpty(), replay);
+        offer(news.urgency() != News.Urgency.FAULT && canKill, guide);
         offer(
                 actions.anything() && InjectedFaults.of(view).lines().stream().anyMatch(InjectedFaults.Line::canHeal),
                 heal);

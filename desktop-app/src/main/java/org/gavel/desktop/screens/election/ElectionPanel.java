@@ -2,6 +2,8 @@ package org.gavel.desktop.screens.election;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
@@ -21,6 +23,8 @@ public final class ElectionPanel {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
     /** Below this width, in font sizes, buttons lose their labels. */
     private static final double COMPACT_BELOW_EM = 64;
+    /** Elections that end within this time of each other are told together. */
+    private static final long SAME_FAULT_MS = 8_000;
 
     private final Desk desk;
     private final boolean inLesson;
@@ -185,19 +189,32 @@ public final class ElectionPanel {
         player.skipAll();
     }
 
-    /** Returns the result on show in one line, or an empty string. */
-    public String summary() {
-        return player.outcome()
-                .map(ElectionPlayer.Outcome::script)
+    /** Returns the result in one line, after that of this auction if the same fault hit both. It may be empty. */
+    public String summary(String auctionId) {
+        return player.outcome().map(ElectionPlayer.Outcome::script).stream()
+                .flatMap(last -> Stream.concat(alongside(last, auctionId).stream(), Stream.of(last)))
                 .map(script -> ResultModel.sentence(script, player.latest(), item(script)))
-                .orElse("");
+                .collect(Collectors.joining(" "));
     }
 
-    /** Closes the result of an election that ended before this time. */
-    public void dismissResultBefore(long atMs) {
-        if (player.outcome()
-                .filter(outcome -> outcome.script().endedMs() < atMs)
-                .isPresent()) {
+    private Optional<ElectionScript> alongside(ElectionScript last, String auctionId) {
+        return player.latest().elections().scripts().stream()
+                .filter(script -> script.isFinished()
+                        && script.group() != last.group()
+                        && script.auctionId().equals(auctionId)
+                        && script.cause().isFailure()
+                        && Math.abs(script.endedMs() - last.endedMs()) < SAME_FAULT_MS)
+                .reduce((first, second) -> second);
+    }
+
+    /** Closes a result that has been on show for this long, unless it reports a loss. */
+    public void dismissResultAfter(long shownMs) {
+        boolean loss = player.outcome()
+                .flatMap(outcome -> player.latest().elections().of(outcome.script()))
+                .filter(election ->
+                        election.account().lost() > 0 || election.account().forgotten())
+                .isPresent();
+        if (!loss && player.outcomeAgeMs() > shownMs) {
             dismissResult();
         }
     }

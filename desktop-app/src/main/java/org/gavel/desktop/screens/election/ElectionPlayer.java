@@ -401,6 +401,11 @@ final class ElectionPlayer {
         }
     }
 
+    /** Returns for how long the result has been due. */
+    long outcomeAgeMs() {
+        return lastMs - concludedMs;
+    }
+
     void dismissOutcome() {
         outcome = null;
     }

@@ -134,7 +134,8 @@ public final class NodeFigure extends Group {
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
         String name = compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
-        boolean important = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected;
+        boolean important =
+                kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected || !cells.isEmpty();
         boolean reworded = label.show(new NodeLabel.Content(
                 named || important ? name : node.shortUid(),
                 detected ? NodeNote.missed(missed) : note,

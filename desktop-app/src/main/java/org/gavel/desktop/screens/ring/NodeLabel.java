@@ -110,7 +110,7 @@ final class NodeLabel extends VBox {
                 switch (form) {
                     case WIDE -> content.note().joined(" · ");
                     case TWO_LINES -> content.note().joined("\n");
-                    case STATE, NAME -> content.note().state();
+                    case STATE, NAME -> content.note().brief();
                 });
         Visibility.show(form != Form.NAME, note);
         Visibility.show(form != Form.NAME && content.missed() > 0, hearts);

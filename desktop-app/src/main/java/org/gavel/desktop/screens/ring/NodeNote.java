@@ -19,6 +19,8 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param detail what follows where there is room, such as "stores the bids"; may be empty
  */
 record NodeNote(String state, String detail) {
+    private static final String NO_QUORUM = "no quorum";
+
     static NodeNote missed(int count) {
         return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
     }
@@ -33,7 +35,7 @@ record NodeNote(String state, String detail) {
         String state =
                 auction.isEmpty() ? state(node, kind, view) : kind == Kind.AUCTIONEER ? "Runs " + auction : auction;
         if (lacksQuorum(node, kind)) {
-            return new NodeNote(state, "no quorum");
+            return new NodeNote(state, NO_QUORUM);
         }
         String told = auction.isEmpty() ? view.elections().scene().note(node.uid()) : "";
         String fault = told.isEmpty() && !node.status().faultsAfter(0).isEmpty()
@@ -133,5 +135,10 @@ record NodeNote(String state, String detail) {
     /** Returns the note with this text between its two parts. */
     String joined(String separator) {
         return detail.isEmpty() ? state : state + separator + detail;
+    }
+
+    /** Returns the part that matters most. */
+    String brief() {
+        return NO_QUORUM.equals(detail) ? "No quorum" : state;
     }
 }

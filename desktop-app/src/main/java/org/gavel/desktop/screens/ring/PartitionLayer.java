@@ -60,7 +60,7 @@ final class PartitionLayer extends Group {
                     unheard == side ? "M 0 0 H 64 M 56 -6 L 64 0 L 56 6" : "M 64 0 H 0 M 8 -6 L 0 0 L 8 6",
                     "one-way-arrow"));
             getChildren().add(arrow);
-            arrow.dress("This way only", "one-way");
+            arrow.dress("Messages pass\nthis way only", "one-way");
             arrow.centreAt(x, right.getMaxY() - arrow.getHeight() / 2);
         }
     }

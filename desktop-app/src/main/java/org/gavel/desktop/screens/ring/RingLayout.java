@@ -16,7 +16,9 @@ final class RingLayout {
     /** The radius of the room that a node needs, in node radii. */
     private static final double HALO = 1.2;
     /** The largest node radius, as a share of the area's height. */
-    private static final double NODE_SHARE = 0.075;
+    private static final double NODE_SHARE = 0.064;
+
+    private static final double AUDIENCE_NODE_SHARE = 0.075;
     /** A node's radius is at most this share of the distance between two seats. */
     private static final double SEAT_SHARE = 0.3;
     /** The room, in font sizes, from which the text grows with the ring. */
@@ -48,7 +50,7 @@ final class RingLayout {
         this.area = area;
         this.em = em;
 
-        double above = (logs && isCircle() ? 3 : 2) * LINE_EM * em + MARGIN;
+        double above = (logs ? 3 : 2) * LINE_EM * em + MARGIN;
         // The labels of up to four nodes fit above and below them.
         double beside = count <= 4 ? em : Math.min(SIDE_LABEL_EM * em, area.getWidth() / 6);
         double halfWidth = area.getWidth() / 2 - beside;
@@ -58,7 +60,8 @@ final class RingLayout {
         double fitting = SEAT_SHARE
                 * (4 * stretch + 2 * Math.PI * half)
                 / (Math.max(count, 6) + 2 * Math.PI * HALO * SEAT_SHARE);
-        nodeRadius = Math.max(1, Math.min(fitting, NODE_SHARE * area.getHeight()));
+        nodeRadius = Math.max(
+                1, Math.min(fitting, (em > AUDIENCE_FONT_FROM ? AUDIENCE_NODE_SHARE : NODE_SHARE) * area.getHeight()));
         radius = half - HALO * nodeRadius;
     }
 

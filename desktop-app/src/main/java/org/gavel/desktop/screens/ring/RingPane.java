@@ -373,7 +373,7 @@ public final class RingPane extends Pane {
     }
 
     private List<LogCell.State> cells(NodeView node, Set<Mark> marks) {
-        if (!logs || !seating.layout().isCircle()) {
+        if (!logs) {
             return List.of();
         }
         List<LogCell.State> cells = node.cells().stream().map(LogCell::state).toList();

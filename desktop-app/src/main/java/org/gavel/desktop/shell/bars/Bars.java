@@ -1,6 +1,5 @@
 package org.gavel.desktop.shell.bars;
 
-import java.util.List;
 import java.util.Optional;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
@@ -95,8 +94,12 @@ public final class Bars extends VBox {
                     .toList());
         } else {
             top.show(front, view);
-            // The Cluster screen has a slot for news above its ring.
-            banners.show(front == ScreenId.CLUSTER && !view.nodes().isEmpty() ? List.of() : view.banners());
+            // The Cluster screen has a slot for news. In full screen, only the banner can restore the power.
+            boolean hasSlot = front == ScreenId.CLUSTER && !view.nodes().isEmpty();
+            banners.show(view.banners().stream()
+                    .filter(banner ->
+                            !hasSlot || banner.kind() == Banner.Kind.POWER_OFF && !Visibility.isVisible(controls))
+                    .toList());
         }
         simulation.show(desk.feed());
         replay.show(desk.feed());
