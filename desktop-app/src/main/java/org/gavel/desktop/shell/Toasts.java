@@ -31,9 +31,13 @@ final class Toasts extends VBox {
     private static final Duration SHOWN = Duration.seconds(6);
     /** Whoever is offered to do something needs the time to get there. */
     private static final Duration SHOWN_WITH_ACTION = Duration.seconds(12);
+    /** In a smaller window, messages beside the ring would reach the bid button. */
+    private static final double ROOMY_WIDTH_PX = 1_200;
+    private static final double ROOMY_HEIGHT_PX = 680;
 
     /** Over a side panel, a message is narrow enough to leave the amount of a bill visible. */
     private boolean isOverSidePanel;
+    private ScreenId front;
 
     Toasts() {
         super();
@@ -47,9 +51,15 @@ final class Toasts extends VBox {
 
     /** Moves to the corner in which a click that misses a message cannot place a bid or take a payment. */
     void keepClearOf(ScreenId screen) {
-        isOverSidePanel = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW || screen == ScreenId.CLUSTER;
+        front = screen;
+        isOverSidePanel = screen == ScreenId.CHECKOUT || screen == ScreenId.OVERVIEW || isBesideRing();
         StackPane.setAlignment(this, isOverSidePanel ? Pos.BOTTOM_RIGHT : Pos.BOTTOM_LEFT);
         getChildren().forEach(toast -> fit((HBox) toast));
+    }
+
+    private boolean isBesideRing() {
+        return front == ScreenId.CLUSTER && getScene() != null
+            && getScene().getWidth() >= ROOMY_WIDTH_PX && getScene().getHeight() >= ROOMY_HEIGHT_PX;
     }
 
     /** Gives a message the width for its corner. A narrow message has its action below the text, and a wide one beside it. */
@@ -90,8 +100,13 @@ final class Toasts extends VBox {
         toast.setAlignment(Pos.CENTER_LEFT);
         toast.setAccessibleRole(AccessibleRole.TEXT);
         toast.setAccessibleText(notice.title() + ". " + notice.sentence());
-        fit(toast);
         getChildren().add(toast);
+        keepClearOf(front);
+        applyCss();
+        // The bid panel is in the upper half.
+        while (isBesideRing() && getChildren().size() > 1 && prefHeight(prefWidth(-1)) > getScene().getHeight() / 2) {
+            getChildren().remove(0);
+        }
         goAfter(notice.action() == null ? SHOWN : SHOWN_WITH_ACTION, toast);
     }
 

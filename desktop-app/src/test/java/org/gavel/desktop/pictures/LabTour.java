@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.StartRequest;
@@ -132,5 +134,10 @@ final class LabTour {
 
     private void take(String state) {
         camera.accept(state, studio.app().scene());
+        // The ring leaves out a label that has no room, which a check of the visible texts cannot notice.
+        if (!TestWindow.call(() ->
+                studio.app().scene().getRoot().lookupAll(".node-label").stream().allMatch(Node::isVisible))) {
+            throw new AssertionError("a node has no label in the state " + state);
+        }
     }
 }

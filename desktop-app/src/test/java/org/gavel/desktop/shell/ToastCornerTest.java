@@ -7,6 +7,7 @@ import javafx.scene.Node;
 import javafx.scene.Parent;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ScreenId;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,22 @@ class ToastCornerTest {
 
                 double listPx = 22 * window.window().letters().get();
                 assertThat(toastOn(window, ScreenId.CHECKOUT).getMinX()).isGreaterThan(WIDTH_PX - listPx);
+            });
+        }
+    }
+
+    @Test
+    void shouldCoverNeitherTheRingNorTheBidPanel() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), WIDTH_PX, 768)) {
+            Node ring = window.find(Ids.Cluster.RING, Node.class);
+            TestWindow.run(() -> {
+                for (int i = 0; i < Toasts.SHOWN_MAX; i++) {
+                    window.window().notify(Notice.of("Outbid", "Somebody has bid more. ".repeat(4)));
+                }
+                Bounds highest = toastOn(window, ScreenId.CLUSTER);
+                assertThat(highest.getMinX())
+                        .isGreaterThan(ring.localToScene(ring.getLayoutBounds()).getMaxX());
+                assertThat(highest.getMinY()).isGreaterThanOrEqualTo(768 / 2.0);
             });
         }
     }

@@ -14,6 +14,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.ScreenId;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,6 +59,7 @@ class ToastsTest {
     void shouldKeepTheNewestWithTheirButtonsWhenManyComeAtOnce() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
             TestWindow.run(() -> {
+                window.window().open(ScreenId.AUCTIONS);
                 VBox toasts = (VBox) shown(window, Toasts.SHOWN_MAX + 3).lookup("#" + Ids.TOASTS);
                 List<String> titles = toasts.lookupAll(".toast-title").stream().map(title -> ((Label) title).getText()).toList();
                 assertThat(titles).containsExactly("Outbid on lamp 3", "Outbid on lamp 4", "Outbid on lamp 5", "Outbid on lamp 6");

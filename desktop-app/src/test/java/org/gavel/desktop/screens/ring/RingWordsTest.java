@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
@@ -41,10 +42,18 @@ class RingWordsTest {
         view();
         feed.lose(Statuses.member(2, NODES), "its port is gone");
         feed.pass(5_000);
-        feed.say(Statuses.member(0, NODES));
+        IntStream.range(0, NODES).filter(i -> i != 2 && i != 3).forEach(i -> feed.say(Statuses.member(i, NODES)));
         assertThat(note(2)).isEqualTo("Crashed · down for 5 s");
         assertThat(note(3)).isEqualTo("Not responding · last seen 5 s ago");
         assertThat(note(0)).isEqualTo("Manager · assigns idle nodes");
+    }
+
+    @Test
+    void shouldBlameNoNodeWhileMostAreSilent() {
+        view();
+        feed.pass(5_000);
+        feed.say(Statuses.member(0, NODES));
+        assertThat(note(3)).isEqualTo("Out of reach · last seen 5 s ago");
     }
 
     @Test
