@@ -22,8 +22,8 @@ final class EventTour {
     private EventTour() {}
 
     /** @param camera receives the name of each state, and the window that shows it */
-    static void run(int width, int height, BiConsumer<String, MainWindow> camera) {
-        FakeEvent event = prepared();
+    static void run(int width, int height, Sample sample, BiConsumer<String, MainWindow> camera) {
+        FakeEvent event = prepared(sample);
         try (TestWindow window = TestWindow.open(
                 FakeFeed.ringOf(0), FakeEvent.SETTINGS, event, TestWindow.preferences(), false, width, height)) {
             MainWindow app = window.window();
@@ -48,27 +48,28 @@ final class EventTour {
                 && label.getText().equals(text);
     }
 
-    private static FakeEvent prepared() {
+    private static FakeEvent prepared(Sample sample) {
         FakeEvent event = new FakeEvent();
         event.announce();
         event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true), "lan"));
-        event.remembered.add(FakeEvent.known("winter-fair-x3pd", "Winter fair", false, "lan"));
+        event.remembered.add(FakeEvent.known("winter-fair-x3pd", sample.title("Winter fair"), false, "lan"));
         event.change(new EventChange.RenameComputer(new Uid(3), "Stage"));
         event.change(new EventChange.SetField(EventField.WIFI, "Hall Guests"));
         event.change(new EventChange.SetField(EventField.PHONE_URL, FakeEvent.URL));
         event.put(
                 "silent-1",
-                "Silent sale",
+                sample.title("Silent sale"),
                 SampleSale.waiting("silent", 24, SampleSale.ME).state("prepared"));
         event.put(
                 "live-2",
-                "Live sale",
+                sample.title("Live sale"),
                 SampleSale.waiting("live", 6, SampleSale.ME).state("prepared"));
         for (int paddle = 1; paddle <= GUESTS; paddle++) {
             event.books.append(event.books.ledger().changes().name(paddle, "Guest " + paddle), "");
         }
         Ledger ledger = event.books.ledger();
-        event.books.append(ledger.changes().charge(ledger.guest("1"), "Donation", 250_00, "€"), "");
+        event.books.append(
+                ledger.changes().charge(ledger.guest("1"), "Donation", sample.cents(250), sample.currency()), "");
         return event;
     }
 }

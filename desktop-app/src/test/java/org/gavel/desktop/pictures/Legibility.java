@@ -31,6 +31,9 @@ final class Legibility {
     /** The share of the font size that a line leaves empty above its letters, and below them. */
     private static final double LEADING = 0.2;
 
+    /** A shortened text keeps at least five characters before its three dots. */
+    private static final int SHORTENED_CHARS_MIN = 8;
+
     private static final Pattern AMOUNT = Pattern.compile("\\d[.,]\\d\\d|€\\d");
 
     private final Scene scene;
@@ -54,16 +57,14 @@ final class Legibility {
             earlier.forEach(other -> check.checkOverlap(other, text));
             earlier.add(text);
         }
-        return check.findings;
+        return check.texts.isEmpty() ? List.of("no text is visible") : check.findings;
     }
 
     private void visit(Node node, Bounds outerClip) {
         if (!node.isVisible() || node.getOpacity() == 0) {
             return;
         }
-        Bounds clip = node.getClip() == null
-                ? outerClip
-                : intersection(outerClip, node.localToScene(node.getClip().getBoundsInParent()));
+        Bounds clip = clipped(outerClip, node);
         if (node instanceof Parent parent) {
             parent.getChildrenUnmodifiable().forEach(child -> visit(child, clip));
         } else if (node instanceof Text text) {
@@ -82,8 +83,8 @@ final class Legibility {
                 new BoundingBox(box.getMinX(), box.getMinY() + inset, box.getWidth(), box.getHeight() - 2 * inset));
         Bounds seen = intersection(letters, clip);
         checkInsideRing(text, letters, quote(text));
-        boolean narrow = seen.getWidth() < letters.getWidth() - TOLERANCE_PX && !scrolls(text, Orientation.HORIZONTAL);
-        boolean low = seen.getHeight() < letters.getHeight() - TOLERANCE_PX && !scrolls(text, Orientation.VERTICAL);
+        boolean narrow = isClipped(text, letters, Orientation.HORIZONTAL);
+        boolean low = isClipped(text, letters, Orientation.VERTICAL);
         if ((narrow || low) && !isEditedTitle(text)) {
             findings.add("clipped: " + quote(text) + " in " + place(text));
         }
@@ -96,8 +97,31 @@ final class Legibility {
         return isUsers(text.getText()) && ancestors(text).anyMatch(TextInputControl.class::isInstance);
     }
 
-    private static boolean scrolls(Node node, Orientation direction) {
-        return ancestors(node)
+    /** Applies the clips from the inside out, up to the first one whose content can be scrolled into view. */
+    private boolean isClipped(Text text, Bounds letters, Orientation direction) {
+        List<Parent> fixed =
+                ancestors(text).takeWhile(parent -> !scrolls(parent, direction)).toList();
+        Bounds seen = fixed.contains(scene.getRoot())
+                ? intersection(letters, new BoundingBox(0, 0, scene.getWidth(), scene.getHeight()))
+                : letters;
+        for (Parent parent : fixed) {
+            seen = clipped(seen, parent);
+        }
+        return (direction == Orientation.HORIZONTAL
+                        ? letters.getWidth() - seen.getWidth()
+                        : letters.getHeight() - seen.getHeight())
+                > TOLERANCE_PX;
+    }
+
+    private static Bounds clipped(Bounds bounds, Node by) {
+        return by.getClip() == null
+                ? bounds
+                : intersection(bounds, by.localToScene(by.getClip().getBoundsInParent()));
+    }
+
+    private static boolean scrolls(Node viewport, Orientation direction) {
+        return ancestors(viewport)
+                .limit(1)
                 .flatMap(parent -> parent.getChildrenUnmodifiable().stream())
                 .anyMatch(child ->
                         child instanceof ScrollBar bar && bar.isVisible() && bar.getOrientation() == direction);
@@ -121,6 +145,7 @@ final class Legibility {
             String full = plain(label.getText());
             boolean mayBeShortened =
                     (endsWithUsers(full) || label.getProperties().containsKey(Labels.USER_TEXT))
+                            && plain(text.getText()).length() >= SHORTENED_CHARS_MIN
                             && !AMOUNT.matcher(full).find();
             if (!plain(text.getText()).equals(full) && !(mayBeShortened && isReadableNearby(label, full))) {
                 findings.add("cut: \"" + full + "\" to " + quote(text) + " in " + place(text));

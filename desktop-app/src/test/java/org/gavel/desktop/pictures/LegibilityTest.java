@@ -37,7 +37,7 @@ class LegibilityTest {
     }
 
     private static List<Node> narrow(Label label) {
-        label.setMaxWidth(50);
+        label.setMaxWidth(65);
         return List.of(label);
     }
 
@@ -57,6 +57,7 @@ class LegibilityTest {
                 .anyMatch(line -> line.startsWith("overlap"));
         assertThat(findings(() -> List.of(new Text(180, 50, "Auctioneer"))))
                 .anyMatch(line -> line.startsWith("clipped"));
-        assertThat(findings(() -> List.of(new Circle(100, 10, 30)))).anyMatch(line -> line.startsWith("outside"));
+        assertThat(findings(() -> List.of(Labels.of("One"), new Circle(100, 10, 30))))
+                .anyMatch(line -> line.startsWith("outside"));
     }
 }

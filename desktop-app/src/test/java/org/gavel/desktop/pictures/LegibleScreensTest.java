@@ -47,13 +47,14 @@ class LegibleScreensTest {
     @Test
     void shouldFitTheTour() {
         try (Studio studio = new Studio(WIDTH, HEIGHT)) {
+            reduceMotion(studio);
             new Tour(studio, Sample.LONG, camera("tour", studio)).run();
         }
     }
 
     @Test
     void shouldFitAnEvent() {
-        EventTour.run(WIDTH, HEIGHT, (state, app) -> check("event-" + state, app.scene(), () -> {}));
+        EventTour.run(WIDTH, HEIGHT, Sample.LONG, (state, app) -> check("event-" + state, app.scene(), () -> {}));
         try (Studio studio = new Studio(WIDTH, HEIGHT, EveningTour.NODES::startIn)) {
             reduceMotion(studio);
             new EveningTour(studio, Sample.LONG, camera("event", studio)).run();

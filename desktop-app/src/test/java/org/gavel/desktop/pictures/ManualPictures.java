@@ -142,7 +142,7 @@ class ManualPictures {
     }
 
     private static void eventTour(int width, int height, Function<String, Path> files) {
-        EventTour.run(width, height, (state, app) -> {
+        EventTour.run(width, height, Sample.USUAL, (state, app) -> {
             for (boolean dark : List.of(false, true)) {
                 Path file = files.apply(state + (dark ? "-dark" : "-light"));
                 if (file != null) {

@@ -146,7 +146,8 @@ final class Studio implements AutoCloseable {
     void passUntil(String what, Callable<Boolean> condition) {
         for (long passedMs = 0; !TestWindow.call(condition); passedMs += SLICE_MS) {
             if (passedMs > ANSWER_MS_MAX * 2) {
-                throw new AssertionError("not within " + passedMs + " ms of simulated time: " + what);
+                throw new AssertionError("not within " + passedMs + " ms of simulated time: " + what
+                        + "; the window shows " + TestWindow.call(() -> texts(".gavel")));
             }
             pass(SLICE_MS);
         }

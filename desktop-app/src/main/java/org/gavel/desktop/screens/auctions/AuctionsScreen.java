@@ -244,8 +244,9 @@ public final class AuctionsScreen implements Screen {
         if (saleList.getParent() != null) {
             ledger.poll(view.nowMs());
             saleList.show(ledger);
+        } else {
+            board.show(model, selected, starting.isOpen());
         }
-        board.show(model, selected, starting.isOpen());
         if (view.isStale() != root.getStyleClass().contains(STALE)) {
             root.getStyleClass().setAll(view.isStale() ? List.of("auctions", "bidding", STALE) : List.of("auctions", "bidding"));
         }
@@ -348,7 +349,7 @@ public final class AuctionsScreen implements Screen {
             starting(true);
             return true;
         }
-        if (event.getCode() == KeyCode.B && !desk.readOnly()) {
+        if (event.getCode() == KeyCode.B && !desk.readOnly() && saleList.getParent() == null) {
             if (starting.isOpen()) {
                 starting(false);
             }
@@ -421,6 +422,7 @@ public final class AuctionsScreen implements Screen {
         public void take(SaleStep step, String saleId) {
             SaleModel sale = model.sales().get(saleId);
             if (sale == null) {
+                showSale(saleId);
                 return;
             }
             if (step == SaleStep.START) {

@@ -72,9 +72,7 @@ final class EventSaleList extends VBox {
                 .max()
                 .orElse(0);
         for (SaleSummary sale : sales) {
-            Optional<Amount> amount = sale.details()
-                    .map(info -> EventTotals.ofSale(source.ledger(), info))
-                    .filter(sum -> sum.cents() > 0);
+            Optional<Amount> amount = EventTotals.ofSale(source.ledger(), sale);
             amount.ifPresent(amounts::add);
             EventSaleRow row = rows.computeIfAbsent(sale.id(), id -> new EventSaleRow(id, controls, desk.readOnly()));
             row.show(sale, amount, photos.firstOf(sale), mostPhotos);
@@ -85,7 +83,7 @@ final class EventSaleList extends VBox {
             rows.values().retainAll(shown);
         }
         boolean ended = BiddingState.of(sales) == BiddingState.ENDED;
-        if (!source.isLoaded() || sales.stream().anyMatch(sale -> sale.details().isEmpty())) {
+        if (!source.isLoaded()) {
             total.setText("Waiting for the total…");
         } else if (amounts.isEmpty()) {
             total.setText(ended ? "Nothing was sold" : "Nothing sold yet");

@@ -76,7 +76,7 @@ final class EventSaleRow extends HBox {
                 "chip",
                 wanted == SaleStep.END ? "warning" : sale.state().tone());
         amount.setText(LedgerModel.list(sum.stream().toList()));
-        meaning.setText(sale.lots().stream().anyMatch(lot -> lot.isOpen() && lot.bids() > 0) ? "bid so far" : "sold");
+        meaning.setText(wanted == SaleStep.RESULTS || wanted == SaleStep.END ? "sold" : "so far");
         meaning.setVisible(sum.isPresent());
         next.setText(step.label());
         next.setAccessibleText(step.label() + ": " + sale.title());

@@ -76,13 +76,16 @@ public final class BidFormModel {
         reminder = "";
     }
 
-    /** Says how to send the offer, until it is changed or sent. Any reason why it cannot be sent comes first. */
+    /** Says how to send the offer, until it is changed or sent. It never hides an error or an outcome. */
     void remind(String sentence) {
         reminder = sentence;
     }
 
     boolean isReminding() {
-        return !reminder.isEmpty() && phase != Phase.UNANSWERED && (canSubmit() || phase == Phase.ASKING);
+        return !reminder.isEmpty()
+                && phase != Phase.UNANSWERED
+                && !(phase == Phase.ACCEPTED && (standing.leads() || isCounting()))
+                && (canSubmit() || phase == Phase.ASKING);
     }
 
     /** Updates the auction's current state. */
@@ -447,7 +450,10 @@ public final class BidFormModel {
 
     /** Returns the form's message: an error, the bid's status or the minimum bid. */
     public String message() {
-        return isReminding() ? reminder : status();
+        if (!isReminding()) {
+            return status();
+        }
+        return statusText.isEmpty() ? reminder : status() + "\n" + reminder;
     }
 
     private String status() {
@@ -495,7 +501,6 @@ public final class BidFormModel {
     /** Returns whether the message reports an accepted bid that is winning. */
     public boolean isGood() {
         return phase == Phase.ACCEPTED
-                && !isReminding()
                 && (standing.leads() || isCounting())
                 && !standing.belowReserve()
                 && isOpen()

@@ -17,6 +17,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.PlainText;
 
@@ -62,12 +63,14 @@ public record BiddingStart(Desk desk, SaleInfo sale) {
 
     private void start(SaleControls sales) {
         AuctionHouse house = desk.house();
-        CompletableFuture<?> asClerk =
+        CompletableFuture<BidResult> asClerk =
                 sale.clerks().contains(desk.settings().bidder().toString())
                         ? CompletableFuture.completedFuture(null)
                         : house.say(sale.saleId(), SaleWord.clerk());
         desk.notifyFailure(
-                asClerk.thenCompose(any -> house.say(sale.saleId(), SaleWord.begin()))
+                asClerk.thenCompose(clerk -> clerk == null || clerk.accepted()
+                                ? house.say(sale.saleId(), SaleWord.begin())
+                                : asClerk)
                         .thenAcceptAsync(
                                 result -> {
                                     if (!result.accepted()) {

@@ -2,9 +2,11 @@ package org.gavel.desktop.screens.ledger;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.GrandTotal;
@@ -54,17 +56,14 @@ public record EventTotals(String raised, String goal, double progress, String le
     }
 
     /** Returns a sale's corrected prices and its leading bids together, without premiums. */
-    public static Amount ofSale(Ledger ledger, SaleInfo sale) {
-        long soldCents = ledger.rows().stream()
-                .filter(row -> row.isSold() && row.saleId().equals(sale.saleId()))
-                .mapToLong(ResultRow::priceCents)
-                .sum();
-        return new Amount(
-                soldCents
-                        + leading(ledger, List.of(sale)).stream()
-                                .mapToLong(Amount::cents)
-                                .sum(),
-                sale.currency());
+    public static Optional<Amount> ofSale(Ledger ledger, SaleSummary sale) {
+        Stream<Amount> sold = ledger.rows().stream()
+                .filter(row -> row.isSold() && row.saleId().equals(sale.id()))
+                .map(row -> new Amount(row.priceCents(), row.currency()));
+        return Amount.totals(Stream.concat(
+                        sold, leading(ledger, sale.details().stream().toList()).stream()))
+                .stream()
+                .findFirst();
     }
 
     /** The ledger says which lots are pending, so a lot counts once although the ledger is read later than its sale. */

@@ -37,7 +37,11 @@ final class EveningSteps {
                 steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names(eventName, off));
     }
 
+    /** Finds a sale that has no lots left, unless another one waits for its start. */
     static Optional<SaleSummary> saleToEnd(List<SaleSummary> sales) {
+        if (sales.stream().anyMatch(SaleSummary::isReady)) {
+            return Optional.empty();
+        }
         return sales.stream().filter(sale -> SaleStep.of(sale) == SaleStep.END).findFirst();
     }
 

@@ -401,7 +401,7 @@ final class ClerkPane extends HBox implements SaleTab {
      */
     @Override
     public boolean onKey(KeyEvent event) {
-        if (event.getCode() == KeyCode.N && sale.isOver()) {
+        if (event.getCode() == KeyCode.N && !event.isShortcutDown() && sale.isOver()) {
             return press(ClerkKey.NEXT);
         }
         if (event.getCode().isLetterKey() || event.getCode().isDigitKey()) {

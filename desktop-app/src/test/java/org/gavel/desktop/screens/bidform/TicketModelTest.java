@@ -61,6 +61,16 @@ class TicketModelTest {
     }
 
     @Test
+    void shouldNotLetAStrayEnterHideThatABidWasAccepted() {
+        ticket.type("125");
+        ticket.submit();
+        ticket.answered(accepted(41, 12_500));
+        market(12_500, true);
+        ticket.remind("Enter alone does not bid.");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
+    }
+
+    @Test
     void shouldSayOnTheButtonWhatItDoes() {
         ticket.type("");
         assertThat(ticket.buttonText()).isEqualTo("Bid");
