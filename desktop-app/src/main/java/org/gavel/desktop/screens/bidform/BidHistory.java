@@ -81,6 +81,8 @@ public final class BidHistory extends VBox {
             origin.setText(bid.origin().label());
             Visibility.show(!origin.getText().isEmpty(), origin);
             when.setText("at " + Durations.clock(bid.timeMs()));
+            // Beside a long amount and a remark, the name needs the room.
+            Visibility.show(!BiddingStyles.isLong(bid.amount()) || !note.isVisible() && !origin.isVisible(), when);
             amount.setText(bid.amount());
             BiddingStyles.set(amount, "label", "amount", bid.highest() ? "strong" : accepted ? "other" : "subtle");
             details.setText(bid.bidder() + " bid " + bid.origin().addTo(bid.amount()) + ", number " + bid.seq()

@@ -229,7 +229,7 @@ public final class StartScreen {
         StackPane icon = new StackPane(
                 row.isEvent() ? Glyphs.shape(Glyphs.GAVEL_OUTLINE, "start-gavel") : new FontIcon(Feather.SHARE_2));
         icon.getStyleClass().add("start-icon");
-        Label name = Labels.of(ReadingOrder.leftToRight(row.title()), "title", "cluster-name");
+        Label name = Labels.shortenable(ReadingOrder.leftToRight(row.title()), "title", "cluster-name");
         VBox words = new VBox(name, Labels.wrapping(row.description(), "small", "subtle"));
         words.getStyleClass().add("start-words");
         HBox.setHgrow(words, Priority.ALWAYS);
