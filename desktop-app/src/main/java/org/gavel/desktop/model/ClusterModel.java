@@ -175,7 +175,8 @@ public final class ClusterModel {
         return isOverdue(report.status(), now - report.heardMs());
     }
 
-    static boolean isOverdue(NodeStatus status, long ageMs) {
+    /** Returns whether a status of this age should have been followed by the next. */
+    public static boolean isOverdue(NodeStatus status, long ageMs) {
         return ageMs > heartbeatMs(status) + GRACE_MS;
     }
 

@@ -12,7 +12,7 @@ final class OwnReach {
     static final String WHY = "this computer does not hear it, and may be cut off itself";
 
     /** The app finds all running nodes again within this time of its return. */
-    private static final long RETURN_MS = 4 * ClusterModel.HEARTBEAT_MS;
+    static final long RETURN_MS = 4 * ClusterModel.HEARTBEAT_MS;
 
     private final Set<String> unheard = new HashSet<>();
     private long cutOffMs;

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.PhoneStatus;
@@ -38,7 +39,10 @@ record InspectorSummary(NodeView node, ClusterView view) {
             case DEAD -> stopped();
             case SUSPECTED -> new Status(Tone.WARNING, "Suspected", "seen " + seen);
             case LATE -> new Status(Tone.WARNING, "Late", "seen " + seen);
-            case ALIVE -> new Status(Tone.GOOD, "Responding", seen);
+            case ALIVE ->
+                ClusterModel.isOverdue(node.status(), node.seenMsAgo())
+                        ? new Status(Tone.WARNING, "Late", "seen " + seen)
+                        : new Status(Tone.GOOD, "Responding", seen);
         };
     }
 

@@ -211,6 +211,12 @@ public final class StartScreen {
             shown = rows;
             keys.clear();
             keys.put(KeyCode.H, host);
+            host.getStyleClass().remove("accent");
+            if (rows.stream()
+                    .noneMatch(row -> row instanceof StartRow.Found one
+                            && one.cluster().listing().secured())) {
+                host.getStyleClass().add("accent");
+            }
             fill(network, rows.stream().filter(row -> !row.isOnThisComputer()).toList());
             fill(computer, rows.stream().filter(StartRow::isOnThisComputer).toList());
         }
