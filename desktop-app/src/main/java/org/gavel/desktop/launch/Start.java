@@ -73,7 +73,7 @@ public final class Start {
         AccountFolders.settingsWarning(environment, platform).ifPresent(warnings);
         Identities identities = new Identities(IdentityFile.ofPerson(environment, platform, home), warnings);
         Optional<EventAccess> events = options.snapshot != null ? Optional.empty()
-            : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, platform, home)));
+            : Optional.of(new LocalEvents(new Events(SecondProcess.original(), environment, platform, home, progress -> {})));
         history = options.history == null ? AppHistory.NONE : AppHistory.appendTo(options.history);
         source = new LiveFeedSource(JvmLauncher.current(), identities, options.port, events, history);
         event = events.filter(any -> options.event != null).map(access -> find(access, options.event));

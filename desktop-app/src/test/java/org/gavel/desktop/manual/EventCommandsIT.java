@@ -160,6 +160,7 @@ class EventCommandsIT {
         run(3, 0, "gavel-node bid lamp-1 600 --as Noa --event Fair");
         assertThat(run(1, 0, "gavel-node list --event Fair")).contains("900.00").doesNotContain("Noa");
         assertThat(run(3, 0, "gavel-node event backup Fair " + file)).contains("1 photo");
+        assertThat(root.resolve("fair-earlier-1.gavel")).exists();
     }
 
     @Tag("release")

@@ -149,6 +149,8 @@ class WholeEventIT {
         home.awaitText(GONE);
         home.quit();
         stage.click("#" + Ids.yes("open-backup"));
+        stage.awaitText("The backup was saved on");
+        stage.click("#" + Ids.no("backup-report"));
         stage.awaitText(ALONE);
         stage.awaitText("9 lots");
     }

@@ -69,6 +69,9 @@ class BackupWindowTest {
         type("open-backup-words", FakeEvent.WORDS);
         press(Ids.yes(BackupDialogs.OPEN));
         await("#event-title", FakeEvent.TITLE);
+        await("#backup-report .label", "March 2026 at");
+        await("#backup-report .label", "'Silent auction' is in a break.");
+        press(Ids.no(BackupDialogs.REPORT));
 
         TestWindow.run(() -> window.find("event-menu", MenuButton.class).getItems().stream()
                 .filter(item -> "event-backup-item".equals(item.getId()))

@@ -23,6 +23,7 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.LocalNetwork;
+import org.gavel.desktop.screens.hosting.BackupDialogs;
 import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.overview.OverviewScreen;
@@ -415,8 +416,12 @@ class EventWindowTest {
                 0, new KnownEvent(known.saved(), known.passphrase(), "lan", true, List.of(), List.of(), true));
 
         awaitText("#delete-event", LocalChecks.OLD_COPIES);
+        press("delete-event-backup");
+        press(Ids.yes(BackupDialogs.SAVE));
+        awaitText("#backup-report", "This is the old copy.");
+        press(Ids.no(BackupDialogs.REPORT));
         press(Ids.no(EndingDialogs.DELETE));
-        assertThat(event.calls).isEmpty();
+        assertThat(event.calls).containsExactly("save the old copy of " + FakeEvent.NAME);
     }
 
     @Test

@@ -30,8 +30,10 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
+import org.gavel.node.server.RestorableEvent;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionInfo;
@@ -299,12 +301,23 @@ public final class FakeEvent implements EventAccess, FeedSource {
     @Override
     public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
         started("back up " + name + " in " + file.getFileName());
-        return new SavedBackup(file, 2, 0);
+        return new SavedBackup(file, 2, 0, List.of());
     }
 
     @Override
-    public KnownEvent restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
-        return started("restore " + file.getFileName() + " with " + passphrase + " on " + network.bind());
+    public SavedBackup saveOldCopy(String name, Path file) throws InterruptedException {
+        started("save the old copy of " + name);
+        return new SavedBackup(file, 2, 0, List.of("This is the old copy."));
+    }
+
+    @Override
+    public Restored restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
+        return new Restored(
+                started("restore " + file.getFileName() + " with " + passphrase + " on " + network.bind()),
+                new RestoredBackup(
+                        NAME,
+                        Instant.parse("2026-03-14T12:00:00Z"),
+                        List.of(new RestorableEvent.OpenSale("silent-1", "Silent auction", true, true))));
     }
 
     @Override

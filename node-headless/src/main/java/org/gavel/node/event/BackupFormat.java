@@ -15,9 +15,9 @@ import org.gavel.protocol.web.WebLimits;
  * trailer: "GAVELEND"
  * </pre>
  *
- * <p>The first record is a JSON object with {@code name}, {@code title}, {@code ringBytes} and {@code auctions}, each
- * with {@code group}, {@code index}, {@code timeMs} and {@code bytes}. The snapshots of the ring and of those auctions
- * follow, then each picture behind its ID, and last an empty record.
+ * <p>The first record is a JSON object with {@code name}, {@code title}, {@code savedAtMs} (optional),
+ * {@code ringBytes} and {@code auctions}, each with {@code group}, {@code index}, {@code timeMs} and {@code bytes}. The
+ * snapshots of the ring and of those auctions follow, then each picture behind its ID, and last an empty record.
  */
 final class BackupFormat {
     static final int NUMBER = 1;

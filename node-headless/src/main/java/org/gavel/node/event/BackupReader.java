@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -41,6 +42,7 @@ final class BackupReader implements AutoCloseable {
     private final byte[] check = new byte[BackupCipher.CHECK_BYTES];
     private SeekableByteChannel file;
     private BackupCipher cipher;
+    private Instant savedAt;
 
     private BackupReader(Path path) {
         this.path = path;
@@ -106,6 +108,11 @@ final class BackupReader implements AutoCloseable {
         return explained(this::readContents);
     }
 
+    /** Returns when the event that was read was saved. An older backup does not say, so its file's time is taken. */
+    Instant savedAt() {
+        return savedAt;
+    }
+
     /** Returns true if the file is a backup that this passphrase opens. */
     static boolean opensWith(Path path, Phrase passphrase) {
         try (BackupReader reader = open(path)) {
@@ -126,6 +133,8 @@ final class BackupReader implements AutoCloseable {
         if (!SavedEvents.isName(name)) {
             throw new MalformedException("it does not name an event");
         }
+        savedAt = Instant.ofEpochMilli(
+                contents.numberOr("savedAtMs", Files.getLastModifiedTime(path).toMillis()));
         byte[] ring = readState(contents.number("ringBytes"));
         List<EventSnapshot.Auction> auctions = new ArrayList<>();
         for (JsonFields one : contents.objects("auctions", RingState.SHARED_AUCTIONS_MAX)) {

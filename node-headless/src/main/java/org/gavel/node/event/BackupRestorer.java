@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.seal.Phrase;
@@ -24,28 +25,36 @@ public final class BackupRestorer {
         BackupReader.open(file).close();
     }
 
-    /** Restores an event, and returns once it runs in the background. If it cannot start, it can be resumed later. */
-    public static EventFolder restore(Events events, Path file, Phrase passphrase, EventNetwork network)
+    /**
+     * Restores an event, and returns once it runs in the background. If it cannot start, it can be resumed later.
+     *
+     * @param paused whether the open sales wait in a break
+     */
+    public static RestoredBackup restore(
+            Events events, Path file, Phrase passphrase, EventNetwork network, boolean paused)
             throws InterruptedException {
         EventFolder folder;
+        RestoredBackup restored;
         try (BackupReader backup = BackupReader.open(file)) {
             BackupReader.Contents contents = backup.readEvent(passphrase);
             requireNoneRunning(events.saved(), events.search(network), contents);
             LocalChecks.requireRoomAndPort(events.saved().folder(contents.name()), network);
+            if (paused) {
+                contents.event().pauseSales();
+            }
             folder = store(events.saved(), backup::readPicture, contents, passphrase, network);
+            restored = new RestoredBackup(
+                    folder.name(), backup.savedAt(), contents.event().openSales());
         }
         events.resume(folder, network, false);
-        return folder;
+        return restored;
     }
 
     /** Guests would bid in two events at once, whether the other is the original or another restored one. */
     static void requireNoneRunning(SavedEvents saved, List<ClusterListing> answering, BackupReader.Contents contents) {
         String original = RestoredName.original(contents.name());
         String title = "'" + contents.title() + "'";
-        boolean runsHere = saved.all(message -> {}).stream()
-                .map(SavedEvent::name)
-                .anyMatch(name -> RestoredName.original(name).equals(original)
-                        && saved.folder(name).isRunning());
+        boolean runsHere = versions(saved, contents).anyMatch(EventFolder::isRunning);
         if (runsHere) {
             throw new EventException(
                     EventException.Kind.REFUSED,
@@ -60,6 +69,14 @@ public final class BackupRestorer {
         }
     }
 
+    /** Returns the original and the events restored from it, as far as this computer has them. */
+    private static Stream<EventFolder> versions(SavedEvents saved, BackupReader.Contents contents) {
+        return saved.all(message -> {}).stream()
+                .map(SavedEvent::name)
+                .filter(name -> RestoredName.original(name).equals(RestoredName.original(contents.name())))
+                .map(saved::folder);
+    }
+
     /** Makes the backup an event of this computer that is not running yet. */
     static EventFolder store(
             SavedEvents saved,
@@ -68,6 +85,7 @@ public final class BackupRestorer {
             Phrase passphrase,
             EventNetwork network)
             throws InterruptedException {
+        versions(saved, contents).map(LocalCopy::lastPaddle).forEach(contents.event()::skipPaddlesTo);
         String name = saved.restoredName(contents.name());
         EventFolder folder = saved.folder(name);
         EventProfile profile = contents.event().directory().event();

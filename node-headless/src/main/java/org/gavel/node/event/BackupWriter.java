@@ -35,6 +35,8 @@ final class BackupWriter {
                 name,
                 "title",
                 title,
+                "savedAtMs",
+                System.currentTimeMillis(),
                 "ringBytes",
                 snapshot.ring().length,
                 "auctions",

@@ -27,7 +27,6 @@ public final class EventService {
     /** No display turns off after less than a minute. */
     private static final long SALE_CHECK_MS = 20_000;
 
-    private static final long ADMISSION_MS = 45_000;
     /** Another program holds the lock for a moment whenever it looks for this service. */
     private static final int LOCK_ATTEMPTS = 10;
 
@@ -125,9 +124,7 @@ public final class EventService {
         for (long ms = 0; isWanted(); ms += TICK_MS) {
             if (phase != ServiceState.Phase.RUNNING && nodes.haveStarted()) {
                 listeningMs += TICK_MS;
-                phase = event.role() == ComputerRole.MEMBER
-                        ? ServiceState.Phase.RUNNING
-                        : listeningMs < ADMISSION_MS ? ServiceState.Phase.JOINING : ServiceState.Phase.NOT_ADMITTED;
+                phase = ServiceState.Phase.listening(event.role(), listeningMs, nodes.problem());
             } else if (phase != ServiceState.Phase.RUNNING) {
                 phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }

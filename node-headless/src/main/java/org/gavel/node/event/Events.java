@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.GavelClient;
@@ -41,10 +42,16 @@ public final class Events {
      * Works with the events of one user.
      *
      * @param launcher starts the program that runs in the background, whose jar must outlast this process
+     * @param progress receives a sentence now and then while a start is slow
      */
-    public Events(JvmLauncher launcher, Map<String, String> environment, Computer.Platform platform, String home) {
+    public Events(
+            JvmLauncher launcher,
+            Map<String, String> environment,
+            Computer.Platform platform,
+            String home,
+            Consumer<String> progress) {
         saved = SavedEvents.ofUser(environment, platform, home);
-        service = new ServiceControl(launcher, environment);
+        service = new ServiceControl(launcher, environment, progress);
     }
 
     public SavedEvents saved() {

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.runtime.NodeProblem;
-import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.web.Computer;
 
@@ -95,8 +94,8 @@ public final class LocalChecks {
             problems.addAll(folder.notices());
         }
         if (problems.contains(OLD_COPIES) || problems.contains(REJOINED)) {
-            problems.add("To see the old copy's bids and payments, run 'gavel-node log print' on the files in "
-                    + SystemText.name(folder.nodeData().resolve(NodeDataDirectory.LOGS)) + ".");
+            problems.add("To keep the old copy's bids and payments, run 'gavel-node event backup " + folder.name()
+                    + " FILE --old-copy'.");
         }
         if (state.filter(ServiceState::photosStuck).isPresent()) {
             problems.add(PHOTOS_STUCK);

@@ -1,14 +1,16 @@
 package org.gavel.node.event;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.gavel.node.text.SystemText;
 
 /**
  * Describes a backup that has been saved.
  *
  * @param missingPictures how many photos it lacks, because no computer that answered had them
+ * @param warnings sentences on what else it may lack, and on an earlier file that was kept
  */
-public record SavedBackup(Path file, int pictures, int missingPictures) {
+public record SavedBackup(Path file, int pictures, int missingPictures, List<String> warnings) {
     /** Says where the backup is, and what it lacks. */
     public String sentence() {
         String saved = "The event" + (pictures == 0 ? " is" : " and " + photos(pictures) + " are") + " saved in "

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
@@ -15,15 +17,19 @@ import org.gavel.node.text.SystemText;
 final class ServiceControl {
     private static final long POLL_MS = 100;
     /** An older event starts five virtual machines, perhaps on an old laptop beside a virus scanner. */
-    private static final long START_MS_MAX = 180_000;
+    private static final long START_MS_MAX = 600_000;
+
+    private static final long PROGRESS_MS = 15_000;
 
     private static final long STOP_MS_MAX = 30_000;
     private static final long LOG_BYTES_MAX = 1_000_000;
 
     private final JvmLauncher launcher;
     private final Map<String, String> environment;
+    private final Consumer<String> progress;
 
-    ServiceControl(JvmLauncher launcher, Map<String, String> environment) {
+    ServiceControl(JvmLauncher launcher, Map<String, String> environment, Consumer<String> progress) {
+        this.progress = progress;
         this.launcher = launcher;
         this.environment = environment;
     }
@@ -46,6 +52,10 @@ final class ServiceControl {
             }
             if ((process == null || !process.isAlive()) && !folder.isRunning()) {
                 throw failure("Gavel stopped while it was starting the event.", folder);
+            }
+            if (ms > 0 && ms % PROGRESS_MS == 0) {
+                progress.accept("The event is still starting after " + TimeUnit.MILLISECONDS.toSeconds(ms)
+                        + " s. A large event or a busy computer can take a few minutes.");
             }
             Thread.sleep(POLL_MS);
         }

@@ -1,6 +1,7 @@
 package org.gavel.node.event;
 
 import com.google.gson.JsonObject;
+import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -29,7 +30,18 @@ public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem 
         /** The same, for so long that something must be in the way. */
         NOT_ADMITTED,
         /** Nodes are listening, and the event has listed this computer. */
-        RUNNING
+        RUNNING;
+
+        private static final long ADMISSION_MS = 45_000;
+
+        /** Returns the phase once the nodes are listening. An event's first computer waits for no other. */
+        static Phase listening(ComputerRole role, long forMs, NodeProblem problem) {
+            if (role == ComputerRole.MEMBER) {
+                return RUNNING;
+            }
+            boolean isOnlySlow = role == ComputerRole.CREATING && problem != NodeProblem.CANNOT_SEND;
+            return isOnlySlow || forMs < ADMISSION_MS ? JOINING : NOT_ADMITTED;
+        }
     }
 
     JsonObject toJson() {

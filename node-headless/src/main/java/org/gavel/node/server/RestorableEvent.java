@@ -1,9 +1,15 @@
 package org.gavel.node.server;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
@@ -12,10 +18,18 @@ import org.gavel.node.server.state.Assignment;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RestoredRing;
+import org.gavel.node.server.state.RingHistory;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.AuctionPhase;
+import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.CommandId;
+import org.gavel.protocol.auction.SaleSnapshot;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -30,9 +44,13 @@ import org.gavel.protocol.wire.MalformedException;
  * restore needs no protocol of its own.
  */
 public final class RestorableEvent {
+    /** A sale that has begun and is not over, or a single auction, which cannot have a break. */
+    public record OpenSale(String id, String title, boolean isSale, boolean paused) {}
+
     private final EventSnapshot snapshot;
     private final RingState saved = new RingState();
     private final Map<String, EventSnapshot.Auction> auctions = new HashMap<>();
+    private final Map<String, AuctionSnapshot> states = new LinkedHashMap<>();
 
     /** Checks that every state can be read, and that each unfinished auction has one. */
     public RestorableEvent(EventSnapshot snapshot) throws MalformedException {
@@ -43,13 +61,97 @@ public final class RestorableEvent {
                     .filter(one -> one.group() == entry.assignment().group())
                     .findFirst()
                     .orElseThrow(() -> new MalformedException("the state of " + entry.auctionId() + " is missing"));
-            new AuctionMachine().restore(auction.state());
+            AuctionMachine machine = new AuctionMachine();
+            machine.restore(auction.state());
+            states.put(entry.auctionId(), machine.state().snapshot());
             auctions.put(entry.auctionId(), auction);
         }
     }
 
     public EventSnapshot snapshot() {
         return snapshot;
+    }
+
+    public List<OpenSale> openSales() {
+        List<OpenSale> open = new ArrayList<>();
+        states.forEach((id, state) -> {
+            SaleSnapshot sale = state.sale();
+            if (state.phase() == AuctionPhase.RUNNING && state.terms() != null && (sale == null || sale.begun())) {
+                open.add(new OpenSale(
+                        id, state.terms().item().title(), sale != null, sale != null && sale.pausedAtMs() >= 0));
+            }
+        });
+        return open;
+    }
+
+    /** Makes {@link #write} put the open sales into a break, as if their organisers had called one at the backup. */
+    public void pauseSales() {
+        for (OpenSale sale : openSales()) {
+            EventSnapshot.Auction auction = auctions.get(sale.id());
+            AuctionState state = new AuctionState();
+            state.restore(states.get(sale.id()));
+            state.apply(
+                    auction.timeMs(),
+                    new CommandId(state.terms().seller(), 0, 0),
+                    SaleWord.pause().toBytes());
+            AuctionSnapshot paused = state.snapshot();
+            states.put(sale.id(), paused);
+            auctions.put(
+                    sale.id(),
+                    new EventSnapshot.Auction(auction.group(), auction.index(), auction.timeMs(), paused.toBytes()));
+        }
+    }
+
+    /** Makes {@link #write} count the paddles up to this one as given out. */
+    public void skipPaddlesTo(int paddle) {
+        saved.paddles().skipTo(paddle);
+    }
+
+    /** Returns true if this is a later state of the same event, which has lost nothing since. In doubt it is false. */
+    public boolean continues(RestorableEvent earlier) throws MalformedException {
+        if (!RingHistory.continues(saved, earlier.saved)) {
+            return false;
+        }
+        for (DirectoryEntry entry : earlier.saved.auctions()) {
+            String id = entry.auctionId();
+            boolean isBehind = auctions.containsKey(id)
+                    && earlier.auctions.containsKey(id)
+                    && auctions.get(id).index() < earlier.auctions.get(id).index();
+            Optional<AuctionSnapshot> before = earlier.stateOf(id);
+            if (isBehind
+                    || before.isPresent()
+                            && stateOf(id)
+                                    .filter(now -> hasBidsOf(now, before.get()))
+                                    .isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private Optional<AuctionSnapshot> stateOf(String id) throws MalformedException {
+        String record = saved.auction(id).map(DirectoryEntry::record).orElse("");
+        return record.isEmpty()
+                ? Optional.ofNullable(states.get(id))
+                : Optional.of(AuctionSnapshot.fromBytes(record.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** A sale that was recovered from an outdated replica may have a longer log by now, and still lack bids. */
+    private static boolean hasBidsOf(AuctionSnapshot later, AuctionSnapshot earlier) {
+        Map<Uid, Long> bids = new HashMap<>();
+        later.participants().forEach(bidder -> bids.put(bidder.uid(), bidder.bids()));
+        Map<String, Long> prices = highBids(later);
+        return earlier.participants().stream().allMatch(bidder -> bids.getOrDefault(bidder.uid(), 0L) >= bidder.bids())
+                && highBids(earlier).entrySet().stream()
+                        .allMatch(lot -> prices.getOrDefault(lot.getKey(), 0L) >= lot.getValue());
+    }
+
+    private static Map<String, Long> highBids(AuctionSnapshot state) {
+        return Stream.ofNullable(state.sale())
+                .flatMap(sale -> sale.lots().stream())
+                .filter(lot -> lot.standing().bids() > 0)
+                .collect(Collectors.toMap(
+                        lot -> lot.lot().number(), lot -> lot.standing().priceCents(), Math::max));
     }
 
     /** Returns the title in the ledger, or an empty string. */

@@ -124,6 +124,10 @@ public final class StoredEvent {
                         .count();
     }
 
+    public int lastPaddle() {
+        return ring.paddles().lastAllotted();
+    }
+
     public int ledgerEntries() {
         return ring.ledger().size();
     }

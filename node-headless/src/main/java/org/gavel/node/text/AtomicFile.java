@@ -9,7 +9,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.UUID;
 import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.disk.Fsync;
 
@@ -39,16 +38,27 @@ public final class AtomicFile {
 
     /** Writes a file that people share. It keeps its permissions, or gets those of any new file. */
     public static void writeDocument(Path named, byte[] content) throws IOException {
-        writeDocument(named, out -> out.write(content));
+        Path file = target(named);
+        writeDocument(file, UnfinishedFiles.beside(file), out -> out.write(content));
     }
 
-    /** Does the same for content that is produced while it is written. Any failure leaves the old file. */
+    /**
+     * Does the same for content that takes long to produce. Any failure leaves the old file. The unfinished one is
+     * removed when the program is interrupted, or after a crash by the next such write in its folder.
+     */
     public static void writeDocument(Path named, Content content) throws IOException {
         Path file = target(named);
+        Path temporary = UnfinishedFiles.beside(file);
+        UnfinishedFiles.removeAbandoned(temporary.getParent());
+        temporary.toFile().deleteOnExit();
+        writeDocument(file, temporary, content);
+    }
+
+    private static void writeDocument(Path file, Path temporary, Content content) throws IOException {
         if (Files.exists(file) && !Files.isWritable(file)) {
             throw new AccessDeniedException(file.toString());
         }
-        Path temporary = Files.createFile(file.resolveSibling(".gavel-" + UUID.randomUUID() + ".new"));
+        Files.createFile(temporary);
         try {
             if (Files.exists(file)) {
                 Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
@@ -66,6 +76,7 @@ public final class AtomicFile {
     private static void replace(Path file, Path temporary, Content content, Fsync disk) throws IOException {
         try {
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+                UnfinishedFiles.claim(channel);
                 content.writeTo(Channels.newOutputStream(channel));
                 disk.force(temporary, channel, true);
             }

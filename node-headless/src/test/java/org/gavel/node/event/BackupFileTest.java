@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -14,16 +16,27 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
+import org.gavel.node.server.RestorableEvent;
 import org.gavel.node.text.AtomicFile;
+import org.gavel.protocol.client.EventSnapshot;
+import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.ClusterListing;
+import org.gavel.protocol.wire.JsonFields;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -231,6 +244,105 @@ class BackupFileTest {
         assertThatThrownBy(() -> Events.requireNoRival(original, List.of(restored)))
                 .hasMessageContaining("a backup was opened");
         Events.requireNoRival(original, List.of(restored, new ClusterListing(ORIGINAL, 4, 1, true, true, "Fair")));
+    }
+
+    @Test
+    void shouldRemoveWhatAKilledBackupLeftButNotWhatAnotherIsWriting() throws IOException {
+        Files.writeString(stick.resolve(".gavel-" + new UUID(1, 2) + ".new"), BackupFormat.MAGIC);
+        Path foreign = Files.writeString(stick.resolve(".gavel-notes.new"), "notes");
+        Path first = stick.resolve("first.gavel");
+        Path second = stick.resolve("second.gavel");
+
+        AtomicFile.writeDocument(first, out -> AtomicFile.writeDocument(second, inner -> inner.write(1)));
+
+        assertThat(files(stick)).containsExactlyInAnyOrder(foreign, first, second);
+    }
+
+    private static RestorableEvent read(Path file) {
+        try (BackupReader backup = BackupReader.open(file)) {
+            return backup.readEvent(WORDS).event();
+        }
+    }
+
+    /** Returns the fixture's state without its photo, and with one more change. */
+    private static EventSnapshot changed(Consumer<JsonObject> change) throws URISyntaxException {
+        EventSnapshot saved = read(fixture()).snapshot();
+        JsonObject ring = JsonParser.parseString(new String(saved.ring(), StandardCharsets.UTF_8))
+                .getAsJsonObject();
+        ring.getAsJsonObject("web").remove("pictures");
+        change.accept(ring);
+        return new EventSnapshot(JsonFields.bytes(ring), saved.auctions());
+    }
+
+    @Test
+    void shouldKeepABackupWithAPaymentThatTheEventLacksAndReplaceAnOlderOne() throws Exception {
+        Path file = copy(Files.readAllBytes(fixture()));
+        Path kept = stick.resolve("fair-earlier-1.gavel");
+        EventFolder folder = saveOriginal();
+
+        SavedBackup poorer = new BackupSaver(folder, changed(ring -> ring.remove("ledger"))).write(file, List.of());
+        SavedBackup richer = new BackupSaver(folder, changed(ring -> {})).write(file, List.of());
+
+        assertThat(poorer.warnings()).singleElement().asString().contains("fair-earlier-1.gavel");
+        assertThat(richer.warnings()).isEmpty();
+        assertThat(files(stick)).containsExactlyInAnyOrder(file, kept);
+        assertThat(kept).hasSameBinaryContentAs(fixture());
+    }
+
+    @Test
+    void shouldSaveThisComputersCopyWithItsPhotoItsTimeAndTheWarning() throws Exception {
+        Path file = stick.resolve("morning.gavel");
+        List<String> gaps = List.of("The cluster is read-only.");
+
+        assertThat(BackupSaver.saveOwnCopy(store(fixture(), WORDS), file, gaps))
+                .isEqualTo(new SavedBackup(file, 1, 0, gaps));
+
+        Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH));
+        try (BackupReader backup = BackupReader.open(file)) {
+            assertThat(backup.readEvent(WORDS).event().openSales()).hasSize(1);
+            assertThat(backup.savedAt()).isAfter(Instant.EPOCH);
+        }
+    }
+
+    @Test
+    void shouldSaveTheLogsThatARemovedComputerHasSetAside() throws Exception {
+        EventFolder removed = store(fixture(), WORDS);
+        removed.write(removed.read().withRole(ComputerRole.DESK));
+        for (Path log : FileStore.files(removed.nodeData().resolve(NodeDataDirectory.LOGS))) {
+            if (FileStore.groupOf(log) != FileStore.FACTS) {
+                Files.move(log, log.resolveSibling(log.getFileName() + ".replaced-1-1"));
+            }
+        }
+        List<Path> before = files(home);
+        Path file = stick.resolve("old.gavel");
+
+        assertThat(BackupSaver.saveOldCopy(removed, file).warnings()).hasSize(1);
+
+        assertThat(read(file).openSales()).isEqualTo(read(fixture()).openSales());
+        assertThat(files(home)).hasSameElementsAs(before);
+        assertThatThrownBy(() -> BackupSaver.saveOldCopy(saveOriginal(), file))
+                .hasMessageContaining("no readable copy");
+    }
+
+    @Test
+    void shouldSkipThePaddlesOfAnotherVersionOnThisComputer() throws Exception {
+        EventSnapshot busy = changed(ring -> IntStream.rangeClosed(1, 2_000)
+                .forEach(guest -> ring.getAsJsonArray("paddles").add(new Uid(guest).toString())));
+        EventFolder other = BackupRestorer.store(
+                events(),
+                Optional::empty,
+                new BackupReader.Contents(ORIGINAL, "Fair", new RestorableEvent(busy)),
+                WORDS,
+                NETWORK);
+
+        byte[] ring =
+                LocalCopy.current(store(fixture(), WORDS)).salvage().snapshot().ring();
+
+        JsonFields gap = JsonFields.parse(ring, "the ring")
+                .object("skippedPaddles", "the gaps")
+                .objects("gaps", 1)
+                .get(0);
+        assertThat(LocalCopy.lastPaddle(other)).isBetween(2_500, (int) gap.number("last"));
     }
 
     @Test

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
@@ -303,6 +306,181 @@ class EventBackupTest {
                         }
                     });
         }
+    }
+
+    @Test
+    void shouldNotRepeatAPaddleThatWasGivenOutAfterTheBackup() throws MalformedException {
+        event = new SimulatedEvent(1);
+        Laptop home = event.add();
+        CompletableFuture<EventSnapshot> backup = event.await(backUp(home));
+        int lost = checkIn(home, 1);
+
+        assertThat(checkIn(restore(backup, 1), 2)).isGreaterThan(lost);
+    }
+
+    @Test
+    void shouldNotRepeatAPaddleThatOnlyComputersKnewWhichWereGivenUp() {
+        event = new SimulatedEvent(1);
+        Laptop stale = event.add();
+        List<Laptop> others = List.of(event.add(), event.add());
+        stale.await(PROTECTED);
+        Computer gone = others.get(0).computer();
+        stale.switchOff();
+        event.world.run(15_000);
+        int lost = checkIn(others.get(0), 1);
+        others.forEach(Laptop::switchOff);
+        stale.switchOn();
+        event.world.run(15_000);
+
+        stale.run(stale.plan(gone));
+
+        int next = checkIn(stale, 2);
+        assertThat(next).isGreaterThan(lost);
+        stale.switchOff();
+        stale.switchOn();
+        event.world.run(15_000);
+        assertThat(checkIn(stale, 3)).isEqualTo(next + 1);
+    }
+
+    @Test
+    void shouldHoldASaleThatWasAboutToCloseUntilItIsResumed() throws MalformedException {
+        event = new SimulatedEvent(1);
+        Laptop home = event.add();
+        AuctionHouse clerk = home.client("Robin");
+        String sale = begin(clerk, "silent");
+        String prepared = prepare(clerk, "evening", LOTS);
+        accept(clerk, sale, SaleWord.moveEnd("", 120_000 - HOUR_MS));
+        RestorableEvent backup = saved(home);
+
+        backup.pauseSales();
+        AuctionHouse desk = restore(backup, 1, ComputerRole.CREATING).client("Kim");
+        event.world.run(180_000);
+
+        assertThat(backup.openSales()).containsExactly(new RestorableEvent.OpenSale(sale, "silent", true, true));
+        assertThat(desk.sale(sale).join().phase()).isEqualTo(SalePhase.PAUSED);
+        assertThat(desk.sale(prepared).join().phase()).isEqualTo(SalePhase.PREPARED);
+        accept(desk, sale, SaleWord.clerk());
+        accept(desk, sale, SaleWord.resume());
+        SaleInfo resumed = desk.sale(sale).join();
+        assertThat(resumed.leftMs(resumed.lot(CLOCK))).isBetween(110_000L, 120_000L);
+    }
+
+    private RestorableEvent saved(Laptop laptop) throws MalformedException {
+        return new RestorableEvent(event.await(backUp(laptop)).join());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepPaddlesBillsAndBackupsRightThroughAnyRestores(int seed) throws MalformedException {
+        event = new SimulatedEvent(seed);
+        Random random = new Random(seed);
+        MixedEvening evening = new MixedEvening();
+        evening.arrive();
+        evening.save();
+        for (int step = 1; step <= 60; step++) {
+            switch (random.nextInt(10)) {
+                case 0, 1 -> evening.arrive();
+                case 2, 3, 4 -> evening.bid(random);
+                case 5, 6 -> evening.buyAndPay(random);
+                case 7, 8 -> evening.save();
+                default -> evening.goBack(random, 100L * seed + step);
+            }
+            evening.assertBooks();
+        }
+        accept(evening.clerk, evening.sale, SaleWord.closeLots(""));
+        event.world.run(60_000);
+        evening.save();
+    }
+
+    /** An event on one computer, and what it should hold. */
+    private final class MixedEvening {
+        /** A check-in, a bid or a payment. The serial number tells equal ones in different versions apart. */
+        private record Fact(int serial, int paddle, long bidCents, long paidCents) {}
+
+        private record Backup(RestorableEvent event, Laptop source, List<Fact> facts) {}
+
+        private final List<Backup> backups = new ArrayList<>();
+        private final NavigableSet<Integer> givenOut = new TreeSet<>();
+        private List<Fact> facts = new ArrayList<>();
+        private Laptop laptop = event.add();
+        private AuctionHouse clerk = laptop.client("Robin");
+        private final String sale = begin(clerk, "silent");
+        private int serial;
+        private boolean restored;
+
+        int arrive() {
+            int paddle = checkIn(laptop, ++serial);
+            assertThat(givenOut.add(paddle)).as("paddle %d is new", paddle).isTrue();
+            facts.add(new Fact(serial, paddle, 0, 0));
+            return paddle;
+        }
+
+        void bid(Random random) {
+            int chosen = facts.get(random.nextInt(facts.size())).paddle();
+            int paddle = chosen == highBid().paddle() ? arrive() : chosen;
+            long cents = highBid().bidCents() + 10_00;
+            accept(clerk, sale, SaleWord.bid(CLOCK, cents, paddle));
+            facts.add(new Fact(++serial, paddle, cents, 0));
+        }
+
+        private Fact highBid() {
+            return facts.stream()
+                    .filter(fact -> fact.bidCents() > 0)
+                    .reduce(new Fact(0, 0, 0, 0), (earlier, later) -> later);
+        }
+
+        void buyAndPay(Random random) {
+            int paddle = facts.get(random.nextInt(facts.size())).paddle();
+            accept(clerk, sale, SaleWord.buyNow(TICKETS, TICKET_CENTS, paddle));
+            clerk.checkout(String.valueOf(paddle), PaymentMethod.CASH).join();
+            facts.add(new Fact(++serial, paddle, 0, TICKET_CENTS));
+        }
+
+        void save() throws MalformedException {
+            RestorableEvent now = saved(laptop);
+            for (Backup earlier : backups) {
+                if (!facts.containsAll(earlier.facts()) || earlier.source().equals(laptop)) {
+                    assertThat(now.continues(earlier.event())).isEqualTo(facts.containsAll(earlier.facts()));
+                }
+                if (!earlier.facts().containsAll(facts)) {
+                    assertThat(earlier.event().continues(now)).isFalse();
+                }
+            }
+            backups.add(new Backup(now, laptop, List.copyOf(facts)));
+        }
+
+        /** The first restore is on a spare computer, and later ones find the versions that it has. */
+        void goBack(Random random, long seed) throws MalformedException {
+            Backup backup = backups.get(random.nextInt(backups.size()));
+            RestorableEvent opened = new RestorableEvent(backup.event().snapshot());
+            opened.skipPaddlesTo(restored ? givenOut.last() : 0);
+            opened.pauseSales();
+            laptop = restore(opened, seed, ComputerRole.CREATING);
+            restored = true;
+            clerk = laptop.client("Clerk " + seed);
+            accept(clerk, sale, SaleWord.clerk());
+            accept(clerk, sale, SaleWord.resume());
+            facts = new ArrayList<>(backup.facts());
+        }
+
+        void assertBooks() {
+            assertThat(clerk.sale(sale).join().lot(CLOCK).paddle())
+                    .isEqualTo(highBid().paddle());
+            List<Bill> bills = clerk.ledger().join().bills();
+            assertThat(bills).allMatch(bill -> bill.paidCents() == bill.totalCents());
+            assertThat(bills.stream().map(Bill::paidCents))
+                    .containsExactlyInAnyOrderElementsOf(facts.stream()
+                            .filter(fact -> fact.paidCents() > 0)
+                            .collect(Collectors.toMap(Fact::paddle, Fact::paidCents, Long::sum))
+                            .values());
+        }
+    }
+
+    private static int checkIn(Laptop laptop, int guest) {
+        return laptop.house
+                .checkIn("Guest " + guest, "a".repeat(18) + (1_000 + guest))
+                .join()
+                .paddle();
     }
 
     @Test

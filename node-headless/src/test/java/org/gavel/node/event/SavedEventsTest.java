@@ -243,7 +243,7 @@ class SavedEventsTest {
 
         assertThat(LocalChecks.problems(folder))
                 .contains(LocalChecks.REJOINED)
-                .anyMatch(line -> line.contains("log print"));
+                .anyMatch(line -> line.contains("--old-copy"));
         folder.clearNotices();
         assertThat(LocalChecks.problems(folder)).noneMatch(line -> line.contains("old copy"));
     }

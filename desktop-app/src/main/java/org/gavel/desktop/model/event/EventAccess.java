@@ -9,6 +9,7 @@ import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
@@ -61,8 +62,14 @@ public interface EventAccess {
 
     SavedBackup saveBackup(String name, Path file) throws InterruptedException;
 
-    /** Continues an event from a backup, as a new event of this computer. */
-    KnownEvent restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException;
+    /** Saves what this computer had when it was removed from the event. */
+    SavedBackup saveOldCopy(String name, Path file) throws InterruptedException;
+
+    /** A new event, and the backup that it continues. */
+    record Restored(KnownEvent event, RestoredBackup backup) {}
+
+    /** Continues an event from a backup, as a new event of this computer whose open sales are in a break. */
+    Restored restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException;
 
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {

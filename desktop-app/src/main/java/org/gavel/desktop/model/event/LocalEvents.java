@@ -16,6 +16,7 @@ import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.LocalChecks;
+import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.node.event.ServiceState;
@@ -110,8 +111,14 @@ public final class LocalEvents implements EventAccess {
     }
 
     @Override
-    public KnownEvent restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
-        return read(BackupRestorer.restore(events, file, passphrase, network));
+    public SavedBackup saveOldCopy(String name, Path file) {
+        return BackupSaver.saveOldCopy(events.saved().find(name), file);
+    }
+
+    @Override
+    public Restored restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
+        RestoredBackup backup = BackupRestorer.restore(events, file, passphrase, network, true);
+        return new Restored(find(backup.name()), backup);
     }
 
     /** Returns the event if its service runs and keeps asking for admission, and otherwise throws the failure. */

@@ -9,7 +9,9 @@ import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -21,21 +23,27 @@ import javafx.stage.FileChooser;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.TaskDialog;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.text.PlainText;
 
 /** Saves an event as a backup, and continues one from a backup. The file's name can be chosen or typed. */
 public final class BackupDialogs {
     public static final String SAVE = "save-backup";
     public static final String OPEN = "open-backup";
+    public static final String REPORT = "backup-report";
 
+    private static final double REPORT_WIDTH_EM = 35;
     private static final String EXTENSION = ".gavel";
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("-uuuu-MM-dd-HHmm", Locale.ROOT);
 
@@ -48,7 +56,19 @@ public final class BackupDialogs {
     }
 
     public void save(KnownEvent event) {
-        String name = RestoredName.original(event.name()) + STAMP.format(LocalDateTime.now()) + EXTENSION;
+        save(event, false);
+    }
+
+    /** Saves what this computer had when it was removed from the event. */
+    void saveOldCopy(KnownEvent event) {
+        save(event, true);
+    }
+
+    private void save(KnownEvent event, boolean oldCopy) {
+        String name = RestoredName.original(event.name())
+                + (oldCopy ? "-old-copy" : "")
+                + STAMP.format(LocalDateTime.now())
+                + EXTENSION;
         VBox form = new VBox(
                 GAP_PX,
                 Labels.wrapping("A backup has the sales, bids, guests, bills and photos. Bidding continues while it"
@@ -66,9 +86,11 @@ public final class BackupDialogs {
                         "Saving the backup…",
                         () -> {
                             Path chosen = path(file);
-                            return () -> access.saveBackup(event.name(), chosen);
+                            return () -> oldCopy
+                                    ? access.saveOldCopy(event.name(), chosen)
+                                    : access.saveBackup(event.name(), chosen);
                         },
-                        backup -> desk.notify(notice(backup)),
+                        this::showSaved,
                         BackupDialogs::notice));
     }
 
@@ -87,7 +109,39 @@ public final class BackupDialogs {
                 words);
     }
 
+    private void showSaved(SavedBackup backup) {
+        if (backup.warnings().isEmpty()) {
+            desk.notify(notice(backup));
+        } else {
+            report("Backup saved", backup.sentence(), backup.warnings().stream());
+        }
+    }
+
+    private void showRestored(EventAccess.Restored restored) {
+        desk.openEvent(restored.event());
+        report(
+                "The backup is open",
+                restored.backup().sentence(),
+                restored.backup().openSales().stream()
+                        .map(sale -> RestoredBackup.sentence(sale)
+                                + (sale.paused()
+                                        ? " Once the guests are connected, open the sale and click Resume."
+                                        : "")));
+    }
+
+    /** Unlike a notice, this stays until it has been read. */
+    private void report(String heading, String summary, Stream<String> important) {
+        VBox text = new VBox(GAP_PX, Labels.wrapping(summary));
+        important.forEach(sentence -> text.getChildren().add(Labels.wrapping(PlainText.line(sentence), "strong")));
+        Overlay overlay = new Overlay(REPORT, heading, text, REPORT_WIDTH_EM);
+        overlay.addButton("Close", () -> {}).setId(Ids.no(REPORT));
+        desk.overlays().show(overlay);
+    }
+
     private static Notice notice(SavedBackup backup) {
+        if (!backup.warnings().isEmpty()) {
+            return Notice.warning("Backup saved", backup.sentence() + " " + String.join(" ", backup.warnings()));
+        }
         return backup.missingPictures() == 0
                 ? Notice.of("Backup saved", backup.sentence())
                 : Notice.warning("Backup saved without some photos", backup.sentence());
@@ -96,19 +150,28 @@ public final class BackupDialogs {
     public void open(EventNetwork network) {
         VBox form = new VBox(
                 GAP_PX,
-                Labels.wrapping("The event continues on this computer as it was when the backup was saved. Its other"
-                        + " computers must join it again. The original stays as it is."));
+                Labels.wrapping(
+                        "The event continues on this computer as it was when the backup was saved, with its"
+                                + " open sales in a break. Its other computers must join it again. The original stays as it is."));
         TextField file = fileField(form, OPEN, this::chooseFileToOpen);
         TextField words = HostingDialogs.field(form, OPEN + "-words", "The event's five words", "");
         TextField name = HostingDialogs.field(
                 form, OPEN + "-name", "Your name", desk.settings().name());
         HostingDialogs hosting = new HostingDialogs(desk, access);
-        hosting.opening(OPEN, "Open a backup", form, "Open", () -> {
+        Supplier<Callable<EventAccess.Restored>> read = () -> {
             Path chosen = path(file);
             Phrase passphrase = HostingInput.words(words.getText());
             hosting.useName(name.getText());
             return () -> access.restore(chosen, passphrase, network);
-        });
+        };
+        new TaskDialog<>(
+                desk,
+                OPEN,
+                "Open a backup",
+                form,
+                new TaskDialog.Task<>("Open", HostingDialogs.STARTING, read, this::showRestored, restored -> Notice.of(
+                                restored.event().saved().title(), "The event is ready.")
+                        .withAction("Open", () -> showRestored(restored))));
     }
 
     private Optional<Path> chooseFileToOpen() {

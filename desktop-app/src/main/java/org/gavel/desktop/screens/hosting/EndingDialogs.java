@@ -116,7 +116,10 @@ public final class EndingDialogs {
                 desk.event().filter(status -> status.local().name().equals(event.name()));
         VBox controls = new VBox(GAP_PX);
         if (event.oldCopies()) {
-            controls.getChildren().add(warning(LocalChecks.OLD_COPIES));
+            Button keep = new Button("Save the old copy as a backup…");
+            keep.setId(DELETE + "-backup");
+            keep.setOnAction(click -> new BackupDialogs(desk, desk.events().orElseThrow()).saveOldCopy(event));
+            controls.getChildren().addAll(warning(LocalChecks.OLD_COPIES), keep);
         } else {
             if (event.saved().runsNodes()) {
                 controls.getChildren()

@@ -35,7 +35,8 @@ public final class HostingDialogs {
     public static final String DAMAGED = "damaged-event";
     public static final String STOP = "stop-event";
 
-    private static final String STARTING = "Starting the event on this computer. This can take half a minute.";
+    static final String STARTING =
+            "Starting the event on this computer. This can take half a minute, or a few minutes for a large event.";
     private static final double DAMAGED_WIDTH_EM = 40;
     static final double GAP_PX = 12;
 
@@ -201,7 +202,7 @@ public final class HostingDialogs {
                         stopped -> Notice.of(event.title(), "The event is stopped on this computer.")));
     }
 
-    TaskDialog<KnownEvent> opening(
+    private TaskDialog<KnownEvent> opening(
             String id, String heading, Node form, String verb, Supplier<Callable<KnownEvent>> read) {
         return new TaskDialog<>(
                 desk, id, heading, form, new TaskDialog.Task<>(verb, STARTING, read, desk::openEvent, this::ready));

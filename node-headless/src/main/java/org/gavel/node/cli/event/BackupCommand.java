@@ -6,8 +6,10 @@ import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Saves an event as one file. */
@@ -18,16 +20,25 @@ final class BackupCommand extends SavedEventCommand {
     @Parameters(index = "1", paramLabel = "FILE", description = "a new file, or an earlier backup to replace")
     Path file;
 
+    @Option(names = "--old-copy", description = "save what this computer had when it was removed from the event")
+    boolean oldCopy;
+
     @Override
     void run(Events events, EventFolder folder) throws InterruptedException {
-        SavedBackup backup = BackupSaver.save(folder, file);
+        SavedBackup backup = oldCopy ? BackupSaver.saveOldCopy(folder, file) : BackupSaver.save(folder, file);
         print(
                 Json.object(
-                        "file", SystemText.name(backup.file()),
-                        "pictures", backup.pictures(),
-                        "missingPictures", backup.missingPictures()),
+                        "file",
+                        SystemText.name(backup.file()),
+                        "pictures",
+                        backup.pictures(),
+                        "missingPictures",
+                        backup.missingPictures(),
+                        "warnings",
+                        Json.array(backup.warnings(), warning -> warning)),
                 backup.sentence(),
                 "Only the event's passphrase opens it, so keep a copy of " + SystemText.name(folder.passphraseFile())
                         + " elsewhere.");
+        backup.warnings().stream().map(PlainText::line).forEach(context.lines()::err);
     }
 }

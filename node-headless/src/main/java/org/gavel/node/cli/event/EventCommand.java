@@ -28,7 +28,12 @@ abstract class EventCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
-        run(new Events(JvmLauncher.current(), context.environment(), Computer.Platform.current(), SystemText.home()));
+        run(new Events(
+                JvmLauncher.current(),
+                context.environment(),
+                Computer.Platform.current(),
+                SystemText.home(),
+                context.lines()::err));
         return ExitCode.DONE;
     }
 

@@ -5,8 +5,12 @@ import org.gavel.node.event.BackupRestorer;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
+import org.gavel.node.event.RestoredBackup;
+import org.gavel.node.server.RestorableEvent;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Continues an event from a backup. */
@@ -18,6 +22,11 @@ final class RestoreCommand extends EventCommand {
     @Parameters(paramLabel = "FILE", description = "a file that 'event backup' has saved")
     Path file;
 
+    @Option(
+            names = "--paused",
+            description = "put the open sales into a break, so that no lot closes before the guests are connected")
+    boolean paused;
+
     @Mixin
     PassphraseOption passphrase;
 
@@ -28,7 +37,31 @@ final class RestoreCommand extends EventCommand {
     void run(Events events) throws InterruptedException {
         EventNetwork network = where.network();
         BackupRestorer.check(file);
-        EventFolder folder = BackupRestorer.restore(events, file, passphrase.read(context, "the backup"), network);
-        printStarted(folder, toJson(folder));
+        RestoredBackup backup =
+                BackupRestorer.restore(events, file, passphrase.read(context, "the backup"), network, paused);
+        EventFolder folder = events.saved().find(backup.name());
+        printStarted(
+                folder,
+                Json.add(
+                        toJson(folder),
+                        "savedAtMs",
+                        backup.savedAt().toEpochMilli(),
+                        "openSales",
+                        Json.array(
+                                backup.openSales(),
+                                sale -> Json.object(
+                                        "auctionId", sale.id(), "title", sale.title(), "paused", sale.paused()))),
+                backup.sentence());
+        backup.openSales().forEach(sale -> context.lines()
+                .err(RestoredBackup.sentence(sale) + (sale.isSale() ? advice(sale, backup.name()) : "")));
+    }
+
+    private static String advice(RestorableEvent.OpenSale sale, String event) {
+        String clerk =
+                "'gavel-node clerk " + sale.id() + (sale.paused() ? " resume" : " pause") + " --event " + event + "'";
+        return (sale.paused()
+                        ? " Once the guests are connected, run " + clerk + "."
+                        : " For a break, run " + clerk + ", or stop the event and restore it with --paused.")
+                + " A new clerk runs that command with 'desk' first.";
     }
 }

@@ -1,9 +1,9 @@
 package org.gavel.node.server.state;
 
 import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -11,9 +11,12 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
 
 /** Allots one paddle to each bidder with a client or a phone. The bidder keeps it in all sales of the event. */
 public final class EventPaddles {
@@ -22,11 +25,60 @@ public final class EventPaddles {
     /** A sale uses higher numbers for the bidders who join while the ring has no manager. */
     static final int LAST = 9_000;
 
+    /** This many numbers may have been given out in a part of the event that was lost. */
+    private static final int GAP = 1_000;
+
+    /** A gap takes at most a quarter of the numbers that are left, so that restores never use them up. */
+    private static final int GAP_SHARE = 4;
+
+    private static final int ROUND = 100;
+
     private final Map<Uid, Integer> paddles = new LinkedHashMap<>();
     private final NavigableMap<Integer, Uid> holders = new TreeMap<>();
 
     /** The numbers from {@link #FIRST} on that the guest list has taken for the room. They are never allotted. */
     private final Set<Integer> reserved = new TreeSet<>();
+
+    /** The last number of each gap, by the number that precedes the gap. */
+    private final Map<Integer, Integer> gaps = new TreeMap<>();
+
+    /** The latest generation of the ring for which a gap was left. */
+    private long generation;
+
+    /** Returns the highest number that a bidder has, or the one before the first. */
+    public int lastAllotted() {
+        return holders.isEmpty() ? FIRST - 1 : holders.lastKey();
+    }
+
+    /** Returns the number up to which nothing more is allotted. */
+    int lastUsed() {
+        return gaps.getOrDefault(lastAllotted(), lastAllotted());
+    }
+
+    /** Allots no further number up to this one. */
+    public void skipTo(int paddle) {
+        if (paddle > lastUsed()) {
+            gaps.put(lastAllotted(), paddle);
+        }
+    }
+
+    /** Leaves a gap when a generation begins, because the computers that were given up may have allotted more. */
+    void onGeneration(long current) {
+        if (current > generation) {
+            leaveGap(current);
+        }
+    }
+
+    /** Skips the numbers that guests may hold without this state knowing of them. */
+    void leaveGap(long newGeneration) {
+        generation = newGeneration;
+        int rounded = (lastUsed() + GAP + ROUND - 1) / ROUND * ROUND;
+        skipTo(Math.min(rounded, lastUsed() + (LAST - lastUsed()) / GAP_SHARE));
+    }
+
+    boolean containsAll(EventPaddles other) {
+        return paddles.entrySet().containsAll(other.paddles.entrySet());
+    }
 
     /** Returns the bidder's paddle, or nothing if none was allotted. */
     public OptionalInt of(Uid bidder) {
@@ -54,7 +106,7 @@ public final class EventPaddles {
         if (paddles.containsKey(bidder)) {
             return Optional.empty();
         }
-        int next = holders.isEmpty() ? FIRST : holders.lastKey() + 1;
+        int next = lastUsed() + 1;
         while (reserved.contains(next)) {
             next++;
         }
@@ -78,11 +130,34 @@ public final class EventPaddles {
                 : Json.array(reserved, paddle -> holder(paddle).orElseThrow().toString());
     }
 
-    /** Every number below an allotted one is allotted or reserved, so allotting again gives the same paddles. */
-    static EventPaddles of(List<Uid> bidders, List<Uid> reserved) {
+    /** Writes the gaps, or returns null if none was ever left. */
+    JsonObject gapsToJson() {
+        return gaps.isEmpty() && generation == 0
+                ? null
+                : Json.object(
+                        "generation",
+                        generation,
+                        "gaps",
+                        Json.array(gaps.entrySet(), gap -> Json.object("after", gap.getKey(), "last", gap.getValue())));
+    }
+
+    /**
+     * Every number below an allotted one is allotted, reserved or skipped, so allotting again gives the same paddles.
+     */
+    static EventPaddles fromSnapshot(JsonFields ring) throws MalformedException {
         EventPaddles restored = new EventPaddles();
-        restored.reserve(reserved);
-        bidders.forEach(restored::allot);
+        JsonFields skipped = ring.object("skippedPaddles", "the skipped paddles");
+        restored.generation = skipped.numberOr("generation", 0L);
+        for (JsonFields gap : skipped.objects("gaps", LAST)) {
+            long after = gap.number("after");
+            long last = gap.number("last");
+            if (after < 0 || last <= after || last > LAST) {
+                throw new MalformedException("the skipped paddles are out of range");
+            }
+            restored.gaps.put((int) after, (int) last);
+        }
+        restored.reserve(ring.uids("reservedPaddles", SaleWord.PADDLE_MAX));
+        ring.uids("paddles", LAST).forEach(restored::allot);
         return restored;
     }
 }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.function.Function;
 import org.gavel.node.server.replication.InitialLog;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.EventProfile;
@@ -45,6 +46,7 @@ public final class RestoredRing {
             throw new IllegalStateException("the restored ring's state cannot be read back: " + e.getMessage(), e);
         }
         restored.web().onView(view);
+        restored.paddles().leaveGap(EpochGeneration.of(view.id().epoch()));
         return restored;
     }
 

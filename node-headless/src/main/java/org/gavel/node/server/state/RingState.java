@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
@@ -74,6 +73,9 @@ public final class RingState implements StateMachine {
 
     @Override
     public byte[] apply(LogEntry entry) {
+        if (united) {
+            paddles.onGeneration(EpochGeneration.of(entry.epoch()));
+        }
         return switch (entry.kind()) {
             case CONFIG -> configure(entry.body()).toJson();
             case COMMAND -> apply(entry.body()).toJson();
@@ -575,7 +577,8 @@ public final class RingState implements StateMachine {
             "auctions", Json.array(directory.all(), DirectoryEntry::toJson), "answers", answers.toJson(), "people", people.toJson(), "machines", machines.toJson(),
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
             "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson(),
-            "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null, "united", united ? true : null);
+            "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null, "united", united ? true : null,
+            "skippedPaddles", paddles.gapsToJson());
     }
 
     @Override
@@ -590,7 +593,7 @@ public final class RingState implements StateMachine {
         List<OperatorLog.Command> restoredWords = in.list("operators", OperatorLog.KEPT_MAX, OperatorLog.Command::fromJson);
         LedgerEntries restoredLedger = LedgerEntries.fromJson(in.objects("ledger", EntryRules.ENTRIES_MAX));
         CheckoutDesk restoredDesk = CheckoutDesk.fromJson(in.objects("desks", CheckoutDesk.MAX_CLERKS));
-        EventPaddles restoredPaddles = EventPaddles.of(in.uids("paddles", EventPaddles.LAST), in.uids("reservedPaddles", SaleWord.PADDLE_MAX));
+        EventPaddles restoredPaddles = EventPaddles.fromSnapshot(in);
         ExternalItems restoredExternal = ExternalItems.fromSnapshot(in);
         WebState restoredWeb = WebState.fromJson(in.object("web", "the web directory"), restoredLedger.givenNames());
         boolean restoredFounded = in.flagOr("founded", false);

@@ -43,7 +43,7 @@ public final class SalvagedRing {
                 .flatMap(auction -> auction.participants().stream())
                 .filter(bidder -> bidder.paddle() <= EventPaddles.LAST)
                 .forEach(bidder -> holders.put(bidder.paddle(), bidder.uid()));
-        for (int paddle = EventPaddles.FIRST; holders.ceilingKey(paddle) != null; paddle++) {
+        for (int paddle = paddles.lastUsed() + 1; holders.ceilingKey(paddle) != null; paddle++) {
             Uid inTheRoom = Bidder.inTheRoom("", paddle, "").id();
             Uid holder = holders.getOrDefault(paddle, inTheRoom);
             if (holder.equals(inTheRoom) || paddles.of(holder).isPresent()) {

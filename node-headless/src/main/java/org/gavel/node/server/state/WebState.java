@@ -47,6 +47,10 @@ public final class WebState {
         return ++version;
     }
 
+    long version() {
+        return version;
+    }
+
     public boolean hasGuests() {
         return !guests.isEmpty();
     }

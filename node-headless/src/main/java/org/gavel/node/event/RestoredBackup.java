@@ -1,0 +1,30 @@
+package org.gavel.node.event;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import org.gavel.node.server.RestorableEvent;
+import org.gavel.protocol.text.PlainText;
+
+/**
+ * Describes a backup that has been restored.
+ *
+ * @param name the name of the new event
+ */
+public record RestoredBackup(String name, Instant savedAt, List<RestorableEvent.OpenSale> openSales) {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("d MMMM uuuu 'at' HH:mm", Locale.ENGLISH);
+
+    /** Says how old the backup is, and what follows from that. */
+    public String sentence() {
+        return "The backup was saved on " + TIME.format(savedAt.atZone(ZoneId.systemDefault()))
+                + ". Enter later bids and payments again. Guests who came later check in again, and get new numbers.";
+    }
+
+    /** Says whether a sale's clock is running. */
+    public static String sentence(RestorableEvent.OpenSale sale) {
+        return "'" + PlainText.line(sale.title())
+                + (sale.paused() ? "' is in a break." : "' is open, and its time is running.");
+    }
+}
