@@ -350,7 +350,8 @@ class EventBackupTest {
         String sale = begin(clerk, "silent");
         String prepared = prepare(clerk, "evening", LOTS);
         accept(clerk, sale, SaleWord.moveEnd("", 120_000 - HOUR_MS));
-        RestorableEvent backup = saved(home);
+        accept(clerk, sale, SaleWord.closeDesk());
+RestorableEvent backup = saved(home);
 
         backup.pauseSales();
         AuctionHouse desk = restore(backup, 1, ComputerRole.CREATING).client("Kim");
