@@ -83,6 +83,7 @@ test("the search ignores case and accents, and puts an exact lot number first", 
   const find = (query) => filterLots(sales, sales.lots, searchFor(query)).all.current.map((lot) => lot.lot);
   assert.deepEqual(find("BRULEE creme"), ["12"]);
   assert.deepEqual(find("lot 2"), ["2", "12"]);
+  assert.deepEqual(find("#002"), ["2"]);
 });
 
 test("lots that end soon are listed by their end", () => {

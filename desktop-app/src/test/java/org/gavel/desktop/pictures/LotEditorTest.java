@@ -34,6 +34,8 @@ class LotEditorTest {
             changeALotThatSomebodyElseHasChanged();
             removeTheSelectedLot();
             renameALotThatHasABid();
+            makeTheHighBidderTheSeller();
+            addALotUnderAnotherSpelling();
             assertThat(warnings.all()).isEmpty();
         }
     }
@@ -112,6 +114,24 @@ class LotEditorTest {
         awaitClosed();
 
         assertThat(sale().listed("1")).isEqualTo(lot("1", "Blanket", 12_50, 1_250_00));
+    }
+
+    private void makeTheHighBidderTheSeller() {
+        studio.answer(studio.app().house().say(SALE, SaleWord.bid("1", 9_000_00, 17)));
+        studio.press(Ids.Sale.LOT_EDIT);
+        type("seller", "17");
+        studio.press(Ids.yes(EDITOR));
+        studio.awaitText("#" + EDITOR + "-risk", "is its high bidder");
+        studio.press(Ids.yes(EDITOR + "-risk"));
+        awaitClosed();
+    }
+
+    private void addALotUnderAnotherSpelling() {
+        studio.press(Ids.Sale.LOT_ADD);
+        type("number", "001");
+        type("title", "Rug");
+        studio.press(Ids.yes(EDITOR));
+        awaitMessage("Lot 1 is already 'Blanket'");
     }
 
     private static SaleLot lot(String number, String title, long startCents, long reserveCents) {

@@ -87,7 +87,7 @@ public final class ClerkInput {
         SaleWord command = text.startsWith("#")
                 ? input.ofLot(text.substring(1).strip())
                 : input.command(text.replaceFirst("^/\\s*", ""));
-        return new Reading(command, input.doubt, input.further);
+        return new Reading(command.withLot(sale.lotNumber(command.lot())), input.doubt, input.further);
     }
 
     /** Parses a line that starts with a lot's number. */
@@ -146,7 +146,7 @@ public final class ClerkInput {
             return named(text);
         }
         if (isSilent(sale)) {
-            boolean lacksOnlyTheSign = sale.lot(firstWord(text)) != null && text.matches("\\d+\\s+\\d+\\s+\\S.*");
+            boolean lacksOnlyTheSign = sale.typedLot(firstWord(text)) != null && text.matches("\\d+\\s+\\d+\\s+\\S.*");
             throw new IllegalArgumentException("all lots are open at once, so start with the lot, as in: #"
                     + (lacksOnlyTheSign ? "" : "12 ") + text);
         }
@@ -154,7 +154,7 @@ public final class ClerkInput {
             throw new IllegalArgumentException("no lot is open; N opens the next one");
         }
         SaleWord bid = bid(sale.front(), askingCents, text);
-        if (sale.lot(firstWord(text)) != null
+        if (sale.typedLot(firstWord(text)) != null
                 && SEVERAL_NUMBERS.matcher(afterFirstWord(text)).matches()) {
             doubt = "This is a bid of " + Money.format(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot "
                     + bid.lot() + "; for lot " + firstWord(text) + ", write '#" + text + "'.";
@@ -224,7 +224,7 @@ public final class ClerkInput {
     }
 
     private LotInfo known(String number) {
-        LotInfo lot = sale.lot(number);
+        LotInfo lot = sale.typedLot(number);
         if (lot == null) {
             throw new IllegalArgumentException("there is no lot '" + number + "' in this sale");
         }
@@ -255,7 +255,7 @@ public final class ClerkInput {
 
     SaleWord buyNow(String rest) {
         String text = rest.replaceFirst("(?i)^now\\s+", "");
-        LotInfo lot = sale.lot(firstWord(text));
+        LotInfo lot = sale.typedLot(firstWord(text));
         String paddles = afterFirstWord(text);
         if (lot != null
                 && lot.hasFixedPrice()
@@ -318,7 +318,7 @@ public final class ClerkInput {
     }
 
     SaleWord call(String word, String rest) {
-        boolean current = sale.inFront() != null && sale.inFront().equals(sale.lot(rest));
+        boolean current = sale.inFront() != null && sale.inFront().equals(sale.typedLot(rest));
         if (!current && !rest.matches("(?i)|once|twice")) {
             doubt = "'" + word + "' calls the current lot, and '" + rest + "' is ignored.";
         }
@@ -327,11 +327,11 @@ public final class ClerkInput {
 
     /** The word after {@code undo} means a lot if the sale has that lot. Otherwise the reason starts there. */
     SaleWord undo(String rest) {
-        if (!isSilent(sale) && (startsWithBecause(rest) || sale.lot(firstWord(rest)) == null)) {
+        if (!isSilent(sale) && (startsWithBecause(rest) || sale.typedLot(firstWord(rest)) == null)) {
             return SaleWord.undo("", reason(rest));
         }
         String lot = firstLot("undo", rest);
-        if (sale.lot(lot) == null && !Character.isDigit(lot.charAt(0))) {
+        if (sale.typedLot(lot) == null && !Character.isDigit(lot.charAt(0))) {
             throw new IllegalArgumentException("there is no lot '" + lot
                     + "' in this sale; to give a reason, write: undo 12 " + BECAUSE + " " + rest);
         }
@@ -346,7 +346,8 @@ public final class ClerkInput {
         if (startsWithBecause(text)) {
             return afterFirstWord(text);
         }
-        if (sale.lot(text) != null || Arrays.stream(text.split("[\\s,]+")).anyMatch(word -> word.matches("#?\\d.*"))) {
+        if (sale.typedLot(text) != null
+                || Arrays.stream(text.split("[\\s,]+")).anyMatch(word -> word.matches("#?\\d.*"))) {
             doubt = "'" + text + "' is taken as the reason, not as a lot or a paddle.";
         }
         return text;

@@ -295,6 +295,11 @@ public record SaleWord(
                 type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs, count, atMs, sentAtMs);
     }
 
+    /** Returns this command for another lot. */
+    public SaleWord withLot(String number) {
+        return new SaleWord(type, number, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs);
+    }
+
     /** Returns this {@link #buyNow} for several of a lot with a fixed price. It buys all of them or none. */
     public SaleWord times(int otherCount) {
         return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs);

@@ -19,6 +19,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.LotNumbers;
 import org.gavel.protocol.wire.Worded;
 
 /**
@@ -387,6 +388,16 @@ public record SaleInfo(
                 .filter(one -> one.lot().equalsIgnoreCase(number.strip()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    /** Returns the sale's spelling of a number that a person typed, such as 002 for #2, or else what was typed. */
+    public String lotNumber(String typed) {
+        return LotNumbers.resolve(typed, lots.stream().map(LotInfo::lot));
+    }
+
+    /** Returns the lot that a person means by a {@link #lotNumber number}, or null. */
+    public LotInfo typedLot(String typed) {
+        return lot(lotNumber(typed));
     }
 
     /** Returns the lot with this number as it was entered. It is null if there is none, and for anybody but a clerk. */

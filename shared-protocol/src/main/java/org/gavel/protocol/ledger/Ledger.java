@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.LotNumbers;
 import org.gavel.protocol.text.Names;
 
 /**
@@ -327,11 +328,14 @@ public final class Ledger {
     /** Returns the row of a lot. The lot number of a single auction may be empty. */
     public ResultRow row(String saleId, String lot) {
         boolean only = lot.isBlank() && sale(saleId).single();
+        String[] parts = lot.strip().split("/", 2); // A purchase, such as 2/7, begins with its lot's number.
+        parts[0] = LotNumbers.resolve(
+                parts[0], rows(saleId).stream().map(one -> one.lot().split("/", 2)[0]));
+        String number = String.join("/", parts);
         return rows(saleId).stream()
-                .filter(one -> only || one.lot().equalsIgnoreCase(lot.strip()))
+                .filter(one -> only || one.lot().equalsIgnoreCase(number))
                 .findFirst()
-                .orElseThrow(
-                        () -> new LedgerException(LedgerException.Kind.UNKNOWN_LOT, whyNoRow(saleId, lot.strip())));
+                .orElseThrow(() -> new LedgerException(LedgerException.Kind.UNKNOWN_LOT, whyNoRow(saleId, number)));
     }
 
     private String whyNoRow(String saleId, String lot) {

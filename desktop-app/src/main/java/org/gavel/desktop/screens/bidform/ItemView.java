@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.text.LotNumbers;
 
 /**
  * An auction or a lot, as its card, its row and its detail panel show it.
@@ -145,6 +146,7 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
     boolean hasAll(List<String> words) {
         return words.stream()
                 .allMatch(word -> key.toLowerCase(Locale.ROOT).startsWith(word)
+                        || LotNumbers.isAlike(key, word)
                         || String.join(" ", about.title(), about.description(), listing.keywords())
                                 .toLowerCase(Locale.ROOT)
                                 .contains(word));

@@ -18,19 +18,21 @@ final class ListUpdate {
     /** Plans the update for the sale as it stands. An empty list means that there is no usable one. */
     void review(Optional<LotList> usable) {
         list = usable.orElse(null);
-        plan = list == null ? null : MergePlan.of(sale.info(), list, sale.money()::format);
+        plan = list == null
+                ? null
+                : MergePlan.of(sale.info().withGuestNames(sale.guestNames()), list, sale.money()::format);
     }
 
     Optional<MergePlan> plan() {
         return Optional.ofNullable(plan);
     }
 
-    /** Returns the warning that a lot with a bid may become a different thing. */
+    /** Returns the warning that the list affects a bid. */
     Optional<String> risk() {
         return plan().flatMap(reviewed -> reviewed.risk(sale.money()::format));
     }
 
-    /** @param sameThings whether the clerk has confirmed that the lots with bids are still the same things */
+    /** @param sameThings whether the clerk has confirmed the warning */
     boolean maySend(boolean sameThings) {
         return plan != null && (sameThings || risk().isEmpty());
     }
@@ -39,7 +41,8 @@ final class ListUpdate {
      * Returns the command, or an empty result if bids or lots that arrived during the review have outdated the plan.
      */
     Optional<SaleWord> command() {
-        return plan().filter(reviewed -> reviewed.covers(MergePlan.of(sale.info(), list, sale.money()::format)))
+        return plan().filter(reviewed -> reviewed.covers(
+                        MergePlan.of(sale.info().withGuestNames(sale.guestNames()), list, sale.money()::format)))
                 .map(MergePlan::command);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -25,6 +26,7 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.catalogue.merge.LotEdit;
 import org.gavel.node.catalogue.merge.LotPart;
 import org.gavel.node.catalogue.merge.LotRemoval;
+import org.gavel.node.catalogue.merge.MergePlan;
 import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
@@ -41,6 +43,7 @@ final class LotEditor {
     private final String saleId;
     private final String currency;
     private final Consumer<String> onSaved;
+    private final Supplier<Map<Integer, String>> guestNames;
     private final Map<LotPart, TextInputControl> fields = new EnumMap<>(LotPart.class);
     private final VBox content;
     private final LotPhotoField photo;
@@ -61,9 +64,15 @@ final class LotEditor {
     private boolean busy;
     private boolean closed;
 
-    private LotEditor(Desk desk, SaleInfo sale, SaleLot lot, Consumer<String> onSaved) {
+    private LotEditor(
+            Desk desk,
+            SaleInfo sale,
+            SaleLot lot,
+            Supplier<Map<Integer, String>> guestNames,
+            Consumer<String> onSaved) {
         this.desk = desk;
         this.onSaved = onSaved;
+        this.guestNames = guestNames;
         saleId = sale.saleId();
         currency = sale.currency();
         seen = lot;
@@ -90,7 +99,12 @@ final class LotEditor {
      * @param number the lot to edit, or an empty string for a new one
      * @param onSaved receives the number of each lot that was saved
      */
-    static void open(Desk desk, String saleId, String number, Consumer<String> onSaved) {
+    static void open(
+            Desk desk,
+            String saleId,
+            String number,
+            Supplier<Map<Integer, String>> guestNames,
+            Consumer<String> onSaved) {
         desk.feeds()
                 .withClerkName(() -> desk.notifyFailure(
                         ClerkCommands.read(desk.house(), saleId)
@@ -103,7 +117,8 @@ final class LotEditor {
                                             } else if (!desk.overlays()
                                                     .openProperty()
                                                     .get()) { // A double click asks twice.
-                                                new LotEditor(desk, sale, sale.listed(number), onSaved).show();
+                                                new LotEditor(desk, sale, sale.listed(number), guestNames, onSaved)
+                                                        .show();
                                             }
                                         },
                                         desk.ui()),
@@ -117,7 +132,9 @@ final class LotEditor {
         overlay.addButton("Cancel", () -> {}).setId(Ids.no(ID));
         if (seen == null) {
             addButton(
-                    "Save and add another", ID + "-another", () -> save(false, () -> open(desk, saleId, "", onSaved)));
+                    "Save and add another",
+                    ID + "-another",
+                    () -> save(false, () -> open(desk, saleId, "", guestNames, onSaved)));
         }
         overlay.setDefault(addButton("Save", Ids.yes(ID), () -> save(false, () -> {})));
         overlay.setInitialFocus(fields.get(LotPart.TITLE));
@@ -136,7 +153,7 @@ final class LotEditor {
         return button;
     }
 
-    /** @param confirmed whether the user has agreed that a lot with a bid may become a different thing */
+    /** @param confirmed whether the user has agreed to a change that affects a bid */
     private void save(boolean confirmed, Runnable afterwards) {
         Map<LotPart, String> typed = new EnumMap<>(LotPart.class);
         fields.forEach((part, field) -> typed.put(part, field.getText()));
@@ -147,21 +164,30 @@ final class LotEditor {
             refuse(LedgerModel.sentence(e.getMessage()));
             return;
         }
-        await(ClerkCommands.read(desk.house(), saleId), "", sale -> {
-            Optional<String> conflict = edit.conflict(sale);
-            if (conflict.isPresent()) {
-                showConflict(edit, sale, LedgerModel.sentence(conflict.get()));
-                return;
-            }
-            Optional<String> risk = edit.risk(sale, new MoneyFormat(currency)::format);
-            if (risk.isPresent() && !confirmed) {
-                Question question = new Question(
-                        ID + "-risk", "Is it still the same thing?", risk.get(), "Change the lot", "Go back");
-                Dialogs.confirm(desk, question, () -> save(true, afterwards));
-            } else {
-                await(edit.send(desk.house(), sale), "", lot -> saved(lot, afterwards));
-            }
-        });
+        await(
+                photo.check().thenComposeAsync(usable -> ClerkCommands.read(desk.house(), saleId), desk.ui()),
+                "",
+                sale -> {
+                    Optional<String> conflict = edit.conflict(sale);
+                    if (conflict.isPresent()) {
+                        showConflict(edit, sale, LedgerModel.sentence(conflict.get()));
+                        return;
+                    }
+                    MoneyFormat money = new MoneyFormat(currency);
+                    MergePlan plan = edit.plan(sale.withGuestNames(guestNames.get()), money::format);
+                    Optional<String> risk = plan.risk(money::format);
+                    if (risk.isPresent() && !confirmed) {
+                        Question question = new Question(
+                                ID + "-risk",
+                                plan.movesBid() ? "Is it still the same thing?" : "Make the high bidder the seller?",
+                                risk.get(),
+                                "Change the lot",
+                                "Go back");
+                        Dialogs.confirm(desk, question, () -> save(true, afterwards));
+                    } else {
+                        await(edit.send(desk.house(), sale), "", lot -> saved(lot, afterwards));
+                    }
+                });
     }
 
     /** Keeps what the user has changed and shows the rest as it is now, so that saving again is a choice. */

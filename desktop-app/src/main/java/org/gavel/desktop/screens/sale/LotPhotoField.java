@@ -14,8 +14,10 @@ import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.node.catalogue.pictures.PictureException;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.catalogue.pictures.PictureReport;
+import org.gavel.node.catalogue.pictures.PictureScaler;
 import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.protocol.client.RefusedException;
 
@@ -78,6 +80,23 @@ final class LotPhotoField extends VBox {
                 view.setImage(image);
             }
         });
+    }
+
+    /** Fails if the chosen file is no usable picture. */
+    CompletableFuture<Void> check() {
+        return chosen instanceof Photo.Local local
+                ? CompletableFuture.completedFuture(local.file()).thenComposeAsync(LotPhotoField::decode)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    private static CompletableFuture<Void> decode(Path file) {
+        try {
+            PictureScaler.scale(file);
+            return CompletableFuture.completedFuture(null);
+        } catch (PictureException e) {
+            return CompletableFuture.failedFuture(
+                    new RefusedException("the photo " + file.getFileName() + " cannot be used: " + e.getMessage()));
+        }
     }
 
     /** Publishes or removes the photo, if the user has asked for either. */

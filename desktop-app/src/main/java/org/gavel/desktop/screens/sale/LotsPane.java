@@ -69,7 +69,7 @@ final class LotsPane extends HBox implements SaleTab {
         button.setTooltip(new Tooltip(help));
         button.setOnAction(event -> {
             if (mayEdit()) {
-                LotEditor.open(desk, sale.info().saleId(), number.get(), this::choose);
+                LotEditor.open(desk, sale.info().saleId(), number.get(), sale::guestNames, this::choose);
             }
         });
         browser.addAction(button);

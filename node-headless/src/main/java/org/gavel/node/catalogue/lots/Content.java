@@ -44,7 +44,9 @@ final class Content {
 
     /** Returns whether a cell holds a number, with or without a currency. */
     static boolean isNumber(Row.Cell cell) {
-        return cell.number() != null || NUMBER.matcher(cell.text()).matches();
+        return cell.number() != null
+                || NUMBER.matcher(cell.text()).matches()
+                || Prices.SCIENTIFIC.matcher(cell.text()).matches();
     }
 
     /** Returns whether a cell holds an amount above zero, which may be followed by a remark such as 'each'. */

@@ -17,6 +17,9 @@ final class Prices {
     private static final Pattern DECIMALS = Pattern.compile("\\D*(?:.*\\d)?([.,])\\d{1,2}\\D*");
     private static final Pattern GROUPS = Pattern.compile(".*\\d([.,])\\d{3}\\1\\d{3}\\D*");
     private static final Pattern AMBIGUOUS = Pattern.compile("(\\D*[1-9]\\d{0,2})([.,])(\\d{3}\\D*)");
+    /** A spreadsheet exports a cell in the scientific format as it shows it, such as 4.550E+01. */
+    static final Pattern SCIENTIFIC = Pattern.compile("\\d(?:[.,]\\d{1,20})?[Ee][+-]\\d{1,3}");
+
     /** In Sweden, a whole amount is written as 50:-. */
     private static final Pattern WHOLE_CROWNS = Pattern.compile("(?<=\\d):-$");
     /** A smaller difference from whole cents is treated as the spreadsheet's floating-point error. */
@@ -108,6 +111,9 @@ final class Prices {
         }
         if (cell.number() != null) {
             return cents(cell.number(), cell.text());
+        }
+        if (SCIENTIFIC.matcher(cell.text()).matches()) {
+            return cents(new BigDecimal(cell.text().replace(',', '.')), cell.text());
         }
         String text = WHOLE_CROWNS.matcher(cell.text()).replaceFirst("");
         Matcher ambiguous = AMBIGUOUS.matcher(text);

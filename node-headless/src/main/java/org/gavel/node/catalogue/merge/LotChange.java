@@ -6,11 +6,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.text.Names;
 
 /**
  * What one row of a list does to a sale.
@@ -163,10 +165,42 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
                 + (details.isEmpty() ? "" : ": " + String.join("; ", details));
     }
 
-    /** Returns the sentence that warns of a {@link Kind#MOVES_BID} change. */
-    String risk(LongFunction<String> money) {
-        return "Lot " + lot.number() + (before.hasFixedPrice() ? " has purchases at " : " has a bid of ")
-                + money.apply(before.priceCents()) + " for '" + before.title()
-                + "', and the change may make it a different thing (" + details.get(0) + ").";
+    /** Returns the sentences that a person has to confirm. */
+    List<String> risks(LongFunction<String> money) {
+        List<String> risks = new ArrayList<>();
+        if (kind == Kind.MOVES_BID) {
+            risks.add("Lot " + lot.number() + " has " + commitments(money) + " for '" + before.title()
+                    + "', and the change may make it a different thing (" + details.get(0) + ").");
+        }
+        if (makesLeaderSeller()) {
+            risks.add("The new seller of lot " + lot.number() + ", '" + lot.seller()
+                    + "', is its high bidder. The bid stays, and any maximum keeps bidding, until the clerk enters 'undo "
+                    + lot.number() + "'.");
+        }
+        return risks;
+    }
+
+    private String commitments(LongFunction<String> money) {
+        if (!before.hasFixedPrice()) {
+            return "a bid of " + money.apply(before.priceCents());
+        }
+        return before.fixedPrice().purchases().stream()
+                .map(purchase -> money.apply(purchase.priceCents()))
+                .distinct()
+                .collect(Collectors.joining(" and ", "purchases at ", ""));
+    }
+
+    boolean makesLeaderSeller() {
+        return before != null
+                && before.isOpen()
+                && before.bids() > 0
+                && isLeader(lot.seller())
+                && !isLeader(before.texts().get(LotField.SELLER));
+    }
+
+    private boolean isLeader(String seller) {
+        return !seller.isEmpty()
+                && (seller.equals(Integer.toString(before.paddle()))
+                        || Names.isSame(seller, Objects.requireNonNullElse(before.leaderName(), "")));
     }
 }

@@ -60,7 +60,7 @@ public final class LotEdit {
 
     /** Says what somebody else has done meanwhile that this edit would undo. */
     public Optional<String> conflict(SaleInfo sale) {
-        SaleLot present = sale.listed(number);
+        SaleLot present = sale.listed(seen == null ? sale.lotNumber(number) : number);
         if (seen == null) {
             // An equal lot is the one that an earlier attempt added without getting an answer.
             return present == null || present.equals(appliedTo(null))
@@ -85,10 +85,9 @@ public final class LotEdit {
         return text.isEmpty() ? "removed the " + name : "changed the " + name + " to '" + text + "'";
     }
 
-    /** Returns the warning that a person must confirm if a lot with a bid may become a different thing. */
-    public Optional<String> risk(SaleInfo sale, LongFunction<String> money) {
-        return MergePlan.of(sale, List.of(appliedTo(sale.listed(number))), true, money)
-                .risk(money);
+    /** Returns what the edit does to the sale. */
+    public MergePlan plan(SaleInfo sale, LongFunction<String> money) {
+        return MergePlan.of(sale, List.of(appliedTo(sale.listed(number))), true, money);
     }
 
     /** Sends the edit, and returns the lot as it is afterwards. The sale refuses if it no longer has this state. */

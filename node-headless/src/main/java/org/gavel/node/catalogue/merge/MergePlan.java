@@ -1,11 +1,14 @@
 package org.gavel.node.catalogue.merge;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -38,7 +41,7 @@ public record MergePlan(List<LotChange> changes) {
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
         boolean live = sale.saleWay() == SaleWay.LIVE;
         List<LotChange> changes = new ArrayList<>();
-        for (SaleLot row : hasLotNumbers ? rows : TitleMatching.numbered(rows, sale.lots())) {
+        for (SaleLot row : hasLotNumbers ? respelt(rows, sale) : TitleMatching.numbered(rows, sale.lots())) {
             LotInfo before = sale.lot(row.number());
             String title = Titles.key(row.title());
             boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
@@ -49,6 +52,20 @@ public record MergePlan(List<LotChange> changes) {
             changes.sort(Comparator.comparing(change -> change.kind() != Kind.ADD));
         }
         return new MergePlan(changes);
+    }
+
+    /** A spreadsheet turns 002 into 2. Such a row gets the sale's number, unless another row means that lot too. */
+    private static List<SaleLot> respelt(List<SaleLot> rows, SaleInfo sale) {
+        Map<String, String> meant = new HashMap<>();
+        rows.forEach(row -> meant.put(row.number(), sale.lotNumber(row.number())));
+        return rows.stream()
+                .map(row -> {
+                    String number = meant.get(row.number());
+                    boolean stays =
+                            number.equalsIgnoreCase(row.number()) || Collections.frequency(meant.values(), number) > 1;
+                    return stays ? row : row.withNumber(number);
+                })
+                .toList();
     }
 
     /** Returns the command that carries out the plan. */
@@ -93,11 +110,15 @@ public record MergePlan(List<LotChange> changes) {
         return !change.before().title().equals(change.lot().title());
     }
 
-    /** Returns the warning that a person must confirm if a lot with a bid may become a different thing. */
+    /** Returns true if a lot with a bid may become a different thing, which even a script has to confirm. */
+    public boolean movesBid() {
+        return count(Kind.MOVES_BID) > 0;
+    }
+
+    /** Returns the warning that a person must confirm if a bid moves, or a high bidder becomes the lot's seller. */
     public Optional<String> risk(LongFunction<String> money) {
         return changes.stream()
-                .filter(change -> change.kind() == Kind.MOVES_BID)
-                .map(change -> change.risk(money))
+                .flatMap(change -> change.risks(money).stream())
                 .reduce((first, second) -> first + " " + second);
     }
 
@@ -108,12 +129,17 @@ public record MergePlan(List<LotChange> changes) {
     public boolean covers(MergePlan later) {
         return command().equals(later.command())
                 && numbers(Kind.ADD).equals(later.numbers(Kind.ADD))
-                && numbers(Kind.MOVES_BID).containsAll(later.numbers(Kind.MOVES_BID));
+                && numbers(Kind.MOVES_BID).containsAll(later.numbers(Kind.MOVES_BID))
+                && numbers(LotChange::makesLeaderSeller).containsAll(later.numbers(LotChange::makesLeaderSeller));
     }
 
     private List<String> numbers(Kind kind) {
+        return numbers(change -> change.kind() == kind);
+    }
+
+    private List<String> numbers(Predicate<LotChange> wanted) {
         return changes.stream()
-                .filter(change -> change.kind() == kind)
+                .filter(wanted)
                 .map(change -> change.lot().number())
                 .toList();
     }

@@ -10,6 +10,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.text.LotNumbers;
 import org.gavel.protocol.web.LotPicture;
 
 /**
@@ -70,7 +71,7 @@ record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
         }
         return lots.stream()
                 .map(Lot::number)
-                .filter(typed.strip()::equalsIgnoreCase)
+                .filter(LotNumbers.resolve(typed, lots.stream().map(Lot::number))::equals)
                 .findFirst()
                 .orElseThrow(() -> new RefusedException(subject + " has no lot '" + typed + "'; "
                         + (isItem ? "leave the lot out" : "'sale " + subject + "' lists the lots")));

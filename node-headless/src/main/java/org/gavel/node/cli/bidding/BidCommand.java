@@ -17,6 +17,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
@@ -131,7 +132,7 @@ public final class BidCommand extends BidderCommand {
     /** The bid has been answered, so a sale that cannot be read in time is no reason to fail. */
     private void warnIfBelowReserve(AuctionHouse house, String id, String lot) {
         boolean below = await(house.sale(id)
-                .thenApply(sale -> Boolean.FALSE.equals(sale.lot(lot).reserveMet()))
+                .thenApply(sale -> Boolean.FALSE.equals(sale.typedLot(lot).reserveMet()))
                 .completeOnTimeout(false, QUOTE_MS_MAX, TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> false));
         if (below) {
@@ -160,7 +161,7 @@ public final class BidCommand extends BidderCommand {
             return house.quote(id).thenApply(usual);
         }
         return house.sale(id).thenApply(sale -> {
-            LotInfo lot = sale.lot(number);
+            LotInfo lot = sale.typedLot(number);
             return lot == null || !lot.hasFixedPrice()
                     ? usual.apply(sale.quote(lot))
                     : Optional.of(BidConfirmation.beforePurchase(count, cents, Money::format))
@@ -169,12 +170,26 @@ public final class BidCommand extends BidderCommand {
     }
 
     private static CompletableFuture<Quote> quote(AuctionHouse house, String id, String lot) {
-        return lot.isEmpty() ? house.quote(id) : house.sale(id).thenApply(sale -> sale.quote(sale.lot(lot)));
+        return lot.isEmpty() ? house.quote(id) : house.sale(id).thenApply(sale -> sale.quote(sale.typedLot(lot)));
     }
 
     private CompletableFuture<BidResult> send(AuctionHouse house, String id, SaleWord bid) {
         return bid.lot().isEmpty() && bid.bidKind() == BidKind.BID
                 ? house.bid(id, bid.amountCents(), note)
-                : house.say(id, bid.withNote(note));
+                : bidOnLot(house, id, bid.withNote(note));
+    }
+
+    /** Looks up the lot's spelling only after a refusal, so that an ordinary bid need not wait for the list of lots. */
+    private static CompletableFuture<BidResult> bidOnLot(AuctionHouse house, String id, SaleWord bid) {
+        return house.say(id, bid).thenCompose(result -> {
+            CompletableFuture<BidResult> answered = CompletableFuture.completedFuture(result);
+            if (!ReasonCode.UNKNOWN_LOT.code().equals(result.reasonCode())) {
+                return answered;
+            }
+            return house.sale(id)
+                    .thenApply(sale -> sale.lotNumber(bid.lot()))
+                    .exceptionally(failure -> bid.lot())
+                    .thenCompose(number -> number.equals(bid.lot()) ? answered : house.say(id, bid.withLot(number)));
+        });
     }
 }

@@ -137,7 +137,7 @@ public final class WebAddressCommand extends PersonalCommand {
                             new Target(auction, null, await(house.sale(auction)).title()));
         }
         SaleInfo sale = await(house.sale(parts[0]));
-        LotInfo lot = sale.lot(parts[1]);
+        LotInfo lot = sale.typedLot(parts[1]);
         if (lot == null) {
             throw new RefusedException("there is no lot '" + Tables.plain(parts[1]) + "' in " + sale.saleId()
                     + "; 'sale " + sale.saleId() + "' lists its lots");

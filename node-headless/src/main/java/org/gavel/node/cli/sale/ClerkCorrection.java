@@ -55,7 +55,7 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
         }
         String address = words.get(1);
         // A purchase of this sale, such as 2/7, has a slash of its own.
-        int slash = current.lot(address.split("/", 2)[0]) == null ? address.indexOf('/') : -1;
+        int slash = current.typedLot(address.split("/", 2)[0]) == null ? address.indexOf('/') : -1;
         String saleId = slash < 0 ? current.saleId() : address.substring(0, slash);
         String reason = parts.length > 1 ? parts[1] : "";
         return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, priceCents, reason);

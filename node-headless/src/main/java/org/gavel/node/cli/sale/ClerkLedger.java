@@ -52,6 +52,14 @@ final class ClerkLedger {
         }
     }
 
+    /** Returns the sale with the names that the desk has given to its high bidders. */
+    SaleInfo withLeadersNamed(SaleInfo sale) {
+        if (sale.lots().stream().anyMatch(lot -> lot.isOpen() && lot.bids() > 0)) {
+            readInPassing();
+        }
+        return sale.withGuestNames(names);
+    }
+
     /** Makes the next {@link #lookUp} of this paddle read the guests again, since it may be handed out meanwhile. */
     void forget(int paddle) {
         lookedUp.remove(paddle);

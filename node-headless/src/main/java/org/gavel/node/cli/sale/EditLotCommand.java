@@ -1,15 +1,14 @@
 package org.gavel.node.cli.sale;
 
 import com.google.gson.JsonObject;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.gavel.node.catalogue.merge.LotEdit;
 import org.gavel.node.catalogue.merge.LotPart;
 import org.gavel.node.catalogue.merge.LotRemoval;
+import org.gavel.node.catalogue.merge.MergePlan;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.catalogue.pictures.PictureReport;
 import org.gavel.node.cli.command.BidderCommand;
@@ -19,7 +18,6 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
-import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.Money;
@@ -123,8 +121,8 @@ public final class EditLotCommand extends BidderCommand {
         if (!remove && !edits) {
             throw CliException.usage("say what to do, such as --title Quilt, --photo quilt.jpg or --remove");
         }
-        if (photo != null && !Files.isRegularFile(photo)) {
-            throw CliException.usage("there is no file " + SystemText.name(photo) + "; check the name");
+        if (photo != null) {
+            PictureCalls.requirePicture(photo);
         }
         SaleInfo sale = await(ClerkCommands.read(house, saleId));
         return remove ? remove(house, sale) : edit(house, sale, typed);
@@ -150,7 +148,7 @@ public final class EditLotCommand extends BidderCommand {
     }
 
     private int remove(AuctionHouse house, SaleInfo sale) {
-        LotRemoval removal = LotRemoval.of(sale, number);
+        LotRemoval removal = LotRemoval.of(sale, sale.lotNumber(number));
         confirm(removal.risk(), "Withdraw the lot?");
         await(removal.send(house));
         print(removal.lot().lot(), removal.lot().title(), removal.deletes() ? "removed" : "withdrawn", false);
@@ -158,7 +156,7 @@ public final class EditLotCommand extends BidderCommand {
     }
 
     private int edit(AuctionHouse house, SaleInfo sale, Map<LotPart, String> typed) {
-        String chosen = Objects.requireNonNullElse(number, LotEdit.nextNumber(sale));
+        String chosen = number == null ? LotEdit.nextNumber(sale) : sale.lotNumber(number);
         SaleLot before = sale.listed(chosen);
         if (before == null && title == null) {
             throw CliException.usage(
@@ -174,7 +172,13 @@ public final class EditLotCommand extends BidderCommand {
         if (photo != null) {
             pictures.call(PicturePublisher::requireWebNodes);
         }
-        confirm(edit.risk(sale, Money::format), "Change the lot?");
+        MergePlan plan =
+                edit.plan(seller == null ? sale : new ClerkLedger(house).withLeadersNamed(sale), Money::format);
+        if (plan.movesBid() || !yes && Question.isWelcome(context)) {
+            confirm(plan.risk(Money::format), "Change the lot?");
+        } else {
+            plan.risk(Money::format).map(PlainText::line).ifPresent(context.lines()::err);
+        }
         SaleLot lot = await(edit.send(house, sale));
         boolean pictured = photo != null && publish(pictures, lot);
         print(

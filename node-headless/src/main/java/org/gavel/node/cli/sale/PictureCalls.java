@@ -3,9 +3,11 @@ package org.gavel.node.cli.sale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.gavel.node.catalogue.pictures.PictureException;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.catalogue.pictures.PictureReport;
+import org.gavel.node.catalogue.pictures.PictureScaler;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.CliException;
@@ -44,6 +46,24 @@ record PictureCalls(AuctionHouse house, CommandContext context, boolean json) {
         }
     }
 
+    /** Refuses a file that cannot be published. Only decoding all of it shows that. */
+    static void requirePicture(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw CliException.usage("there is no file " + SystemText.name(file) + "; check the name");
+        }
+        useNoDisplay();
+        try {
+            PictureScaler.scale(file);
+        } catch (PictureException e) {
+            throw new CliException(ExitCode.USAGE, PlainText.line(SystemText.name(file) + ": " + e.getMessage()), e);
+        }
+    }
+
+    /** Without this, scaling needs a display where DISPLAY is set, and puts an icon into the Dock of macOS. */
+    private static void useNoDisplay() {
+        System.setProperty("java.awt.headless", "true");
+    }
+
     /** Checks what can be checked before a sale is started, so that a mistake leaves no sale behind. */
     PictureFolder prepare(Path path) {
         PictureFolder folder = readFolder(path);
@@ -68,8 +88,7 @@ record PictureCalls(AuctionHouse house, CommandContext context, boolean json) {
     }
 
     <T> T call(PublisherCall<T> call) {
-        // Without this, scaling needs a display where DISPLAY is set, and puts an icon into the Dock of macOS.
-        System.setProperty("java.awt.headless", "true");
+        useNoDisplay();
         try {
             return call.on(new PicturePublisher(house));
         } catch (InterruptedException e) {

@@ -37,7 +37,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
             print(plan, false, plan.summary() + "; this was a dry run, so " + saleId + " is unchanged");
             return;
         }
-        if (!confirmed && (plan.risk(Money::format).isPresent() || Question.isWelcome(context))) {
+        if (!confirmed && (plan.movesBid() || Question.isWelcome(context))) {
             Question.ask(
                     context,
                     plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."),
@@ -46,6 +46,8 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
                 throw new RefusedException(saleId + " got new bids or lots meanwhile, so the list was not sent; "
                         + "run the command again to see what it would change");
             }
+        } else {
+            plan.risk(Money::format).map(PlainText::line).ifPresent(context.lines()::err);
         }
         ClientCommand.await(ClerkCommands.require(house, saleId, plan.command()));
         print(plan, true, saleId + " was updated: " + plan.added() + " added, " + plan.changed() + " changed");
@@ -56,7 +58,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         if (sale.phase() == SalePhase.FINISHED) {
             throw new RefusedException(saleId + " is finished; sell these lots in a new sale");
         }
-        return sale;
+        return new ClerkLedger(house).withLeadersNamed(sale);
     }
 
     private void print(MergePlan plan, boolean applied, String line) {

@@ -97,7 +97,7 @@ public record PaperBids(List<Line> lines) {
         if (!parts.matches()) {
             throw new IllegalArgumentException("give the lot, the paddle and the amount, such as '12 17 130'");
         }
-        LotInfo lot = sale.lot(parts.group(1));
+        LotInfo lot = sale.typedLot(parts.group(1));
         if (lot == null) {
             throw new IllegalArgumentException("the sale has no lot " + parts.group(1) + "; check the sheet");
         }

@@ -30,7 +30,8 @@ export function searchFor(query) {
     if (!wanted) return 1;
     if (!verdicts.has(lot)) {
       const text = fold([lot.lot, lot.title, lot.description, lot.seller].join(" "));
-      verdicts.set(lot, fold(lot.lot) === wanted ? 2 : Number(wanted.split(" ").every((word) => text.includes(word))));
+      const isItsNumber = fold(lot.lot).replace(/^0+/, "") === wanted.replace(/^0+/, "");
+      verdicts.set(lot, isItsNumber ? 2 : Number(wanted.split(" ").every((word) => text.includes(word))));
     }
     return verdicts.get(lot);
   };

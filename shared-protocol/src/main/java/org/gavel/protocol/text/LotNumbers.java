@@ -1,0 +1,37 @@
+package org.gavel.protocol.text;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Finds the lot that a person means. Only clients do so: a sale compares numbers as they are spelt, because a stored
+ * log may hold both 2 and 002.
+ */
+public final class LotNumbers {
+    private static final Pattern PADDING = Pattern.compile("^#?\\s*(?:0+(?=\\d))?");
+
+    private LotNumbers() {}
+
+    /** Returns 002 for 2 or #2, unless 2 is listed too. If no number fits, or several do, it returns what was typed. */
+    public static String resolve(String typed, Stream<String> numbers) {
+        List<String> listed = numbers.distinct().toList();
+        String text = typed.strip();
+        return Stream.of(text, text.replaceFirst("^#\\s*", ""))
+                .flatMap(spelling -> listed.stream().filter(spelling::equalsIgnoreCase))
+                .findFirst()
+                .orElseGet(() -> {
+                    List<String> alike = listed.stream()
+                            .filter(number -> isAlike(number, text))
+                            .toList();
+                    return alike.size() == 1 && !text.isEmpty() ? alike.get(0) : text;
+                });
+    }
+
+    /** Returns true if two numbers differ at most in case, a leading # and leading zeros. */
+    public static boolean isAlike(String one, String other) {
+        return PADDING.matcher(one)
+                .replaceFirst("")
+                .equalsIgnoreCase(PADDING.matcher(other).replaceFirst(""));
+    }
+}
