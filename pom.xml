@@ -59,7 +59,7 @@
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
     <junit.version>5.14.0</junit.version>
-    <assertj.version>3.27.6</assertj.version>
+    <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.4.1</archunit.version>
     <zxing.version>3.5.4</zxing.version>
     <selenium.version>4.55.0</selenium.version>
@@ -231,7 +231,8 @@
             </execution>
             <execution>
               <id>standard-licences</id>
-              <phase>prepare-package</phase>
+              <!-- This must precede licence-holders. -->
+              <phase>process-classes</phase>
               <goals><goal>unpack</goal></goals>
               <configuration>
                 <artifactItems>
@@ -327,6 +328,19 @@
                 <condition property="gavel.release" value="${project.version} (${git.commit})" else="${project.version}">
                   <equals arg1="${git.exit}" arg2="0"/>
                 </condition>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Two standard licences are templates, and each serves several libraries. -->
+            <id>licence-holders</id>
+            <phase>prepare-package</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target>
+                <fileset id="templates" dir="${licences.folder}/standard" erroronmissingdir="false"/>
+                <replaceregexp match="[$][{]copyright.years.*" replace="the holders that licences.txt names" encoding="UTF-8"><fileset refid="templates"/></replaceregexp>
+                <replaceregexp match="[$][{]organizationName[}]" replace="copyright holder" encoding="UTF-8"><fileset refid="templates"/></replaceregexp>
               </target>
             </configuration>
           </execution>

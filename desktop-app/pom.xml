@@ -122,6 +122,23 @@
       <build>
         <plugins>
           <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>launchers</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[17.0.12,21.0.2),[21.0.4,)</version>
+                      <message>Build the packages with JDK 17.0.12, 21.0.4 or newer. An older launcher for Windows may end the event when the app closes (JDK-8325203).</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>

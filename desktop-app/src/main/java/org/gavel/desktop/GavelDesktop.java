@@ -32,7 +32,7 @@ public final class GavelDesktop {
     public static void main(String[] given) {
         String[] args = JvmLauncher.arguments(given);
         Map<String, String> environment = SystemText.environment();
-        Optional<String> unfit = Natives.unsupportedReason();
+        Optional<String> unfit = Natives.unsupportedReason().or(() -> Natives.outdatedSystem().filter(why -> parse(args).snapshot == null));
         Optional<String> noDisplay = Display.whyNone(environment, Computer.Platform.current());
         if (unfit.isPresent()) {
             withoutWindow(parse(args), "Cannot open a window here (" + unfit.get() + ")", "Use --demo to run the demo in the terminal, or 'gavel-node client' to bid.");

@@ -2,12 +2,17 @@ package org.gavel.desktop.launch;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.module.ModuleDescriptor.Version;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.gavel.protocol.web.Computer;
@@ -31,6 +36,9 @@ public final class Natives {
     private static final String OS_NAME = System.getProperty("os.name");
 
     private static final String OS_ARCH = System.getProperty("os.arch");
+
+    /** JavaFX's library for GTK on ARM is linked against this version. Drawing without a window does not load it. */
+    private static final String ARM_GLIBC_MIN = "2.38";
 
     private Natives() {}
 
@@ -57,6 +65,38 @@ public final class Natives {
                 : "";
         return Optional.of("the desktop app supports 64-bit Linux, macOS and Windows, but not this Java on " + osName
                 + " (" + osArch + ")" + remedy);
+    }
+
+    /** Returns the reason why this system's C library is too old for a window, or empty if it is not known to be. */
+    public static Optional<String> outdatedSystem() {
+        return outdatedSystem(platform(), Natives::glibcVersion);
+    }
+
+    static Optional<String> outdatedSystem(String platform, Supplier<Optional<String>> glibc) {
+        if (!platform.equals("linux-aarch64")) {
+            return Optional.empty();
+        }
+        return glibc.get()
+                .filter(version -> Version.parse(version).compareTo(Version.parse(ARM_GLIBC_MIN)) < 0)
+                .map(version -> "on ARM the desktop app needs glibc " + ARM_GLIBC_MIN + ", but this system has "
+                        + version + "; upgrade to Debian 13, a Raspberry Pi OS based on it, or Ubuntu 24.04");
+    }
+
+    /** Reads the version from the banner in the C library that this process has loaded. */
+    private static Optional<String> glibcVersion() {
+        try {
+            Matcher library = Pattern.compile("/\\S*/libc(\\.so\\.6|-[\\d.]+so)")
+                    .matcher(Files.readString(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1));
+            String content =
+                    library.find() ? Files.readString(Path.of(library.group()), StandardCharsets.ISO_8859_1) : "";
+            return Pattern.compile("release version (\\d+\\.\\d+)")
+                    .matcher(content)
+                    .results()
+                    .map(banner -> banner.group(1))
+                    .findFirst();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /**

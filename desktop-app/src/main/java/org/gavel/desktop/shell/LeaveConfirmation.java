@@ -6,6 +6,7 @@ import javafx.stage.WindowEvent;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.protocol.web.Computer;
 
 /** Asks for confirmation before the user leaves a cluster or closes the app, if something would be lost. */
 final class LeaveConfirmation {
@@ -41,8 +42,11 @@ final class LeaveConfirmation {
         if (asking) {
             return;
         }
-        LeaveConsequences consequences = LeaveConsequences.of(
-                        desk.feed(), desk.view().get(), desk.board().get())
+        LeaveConsequences consequences = desk.event()
+                .filter(event -> closing && event.local().running())
+                .flatMap(event -> LeaveConsequences.ofHosting(Computer.Platform.current()))
+                .or(() -> LeaveConsequences.of(
+                        desk.feed(), desk.view().get(), desk.board().get()))
                 .orElse(null);
         if (consequences == null) {
             action.run();

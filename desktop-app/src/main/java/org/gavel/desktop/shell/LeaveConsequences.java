@@ -6,6 +6,8 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.node.event.LocalChecks;
+import org.gavel.protocol.web.Computer;
 
 /**
  * Describes what the user loses by leaving the current cluster. It does not use JavaFX.
@@ -29,6 +31,11 @@ record LeaveConsequences(boolean ends, String loss) {
             case LIVE ->
                 feed.nodesOfItsOwn() > 0 ? Optional.of(ofOwnNodes(feed.nodesOfItsOwn(), view, board)) : ofBids(board);
         };
+    }
+
+    /** Returns what closing the app may do to an event that runs on this computer. */
+    static Optional<LeaveConsequences> ofHosting(Computer.Platform platform) {
+        return LocalChecks.beforeQuitting(platform).map(warning -> new LeaveConsequences(false, warning));
     }
 
     private static LeaveConsequences ofOwnNodes(int own, ClusterView view, List<BoardLine> board) {

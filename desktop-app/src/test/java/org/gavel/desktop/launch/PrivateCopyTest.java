@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -86,6 +87,18 @@ class PrivateCopyTest {
         assertThat(PrivateCopy.ownJar("lib/gavel-desktop.jar")).contains(Path.of("lib", "gavel-desktop.jar"));
         assertThat(PrivateCopy.ownJar("target/classes")).isEmpty();
         assertThat(PrivateCopy.ownJar("target/classes" + File.pathSeparator + "gson.jar"))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldReportAnOldSystemOnlyOnArm() {
+        assertThat(Natives.outdatedSystem("linux-aarch64", () -> Optional.of("2.36"))
+                        .orElseThrow())
+                .contains("2.36", "Debian 13");
+        assertThat(Natives.outdatedSystem("linux-aarch64", () -> Optional.of("2.38")))
+                .isEmpty();
+        assertThat(Natives.outdatedSystem("linux-aarch64", Optional::empty)).isEmpty();
+        assertThat(Natives.outdatedSystem("linux-amd64", () -> Optional.of("2.36")))
                 .isEmpty();
     }
 }

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,6 +24,10 @@ class LicencesIT {
                     .contains(library)
                     .doesNotContain("org.junit");
             assertThat(folder.resolve("standard/apache_v2.txt")).isNotEmptyFile();
+            try (Stream<Path> texts = Files.list(folder.resolve("standard"))) {
+                texts.forEach(
+                        text -> assertThat(text).content(StandardCharsets.UTF_8).doesNotContain("${"));
+            }
             assertThat(folder.resolve("libraries/commons-csv-jar/META-INF/NOTICE.txt"))
                     .isNotEmptyFile();
         }

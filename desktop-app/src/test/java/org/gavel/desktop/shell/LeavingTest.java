@@ -23,6 +23,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -269,5 +270,14 @@ class LeavingTest {
             TestWindow.run(() -> field.setDisable(false));
             assertThat(TestWindow.call(window.window().scene()::getFocusOwner)).isSameAs(field);
         }
+    }
+
+    @Test
+    void shouldWarnTheHostOfAnEventOnlyOnAMac() {
+        assertThat(LeaveConsequences.ofHosting(Computer.Platform.MACOS)
+                        .orElseThrow()
+                        .loss())
+                .contains("local network");
+        assertThat(LeaveConsequences.ofHosting(Computer.Platform.WINDOWS)).isEmpty();
     }
 }

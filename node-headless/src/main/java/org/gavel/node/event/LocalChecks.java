@@ -109,6 +109,17 @@ public final class LocalChecks {
         return problems;
     }
 
+    /**
+     * Returns the warning for a system on which the event's access to the network belongs to the app that started it.
+     */
+    public static Optional<String> beforeQuitting(Computer.Platform platform) {
+        return platform == Computer.Platform.MACOS
+                ? Optional.of(
+                        "macOS may cut the event off from the local network when the app that started it quits."
+                                + " Keep that app open during the event. If phones lose the page, stop the event on this computer and resume it.")
+                : Optional.empty();
+    }
+
     static String notAdmitted() {
         return "The event has not admitted this computer yet. Switch on all its other computers. If they are on, "
                 + Firewalls.advice(Computer.Platform.current(), "this computer") + ".";

@@ -10,7 +10,8 @@ import org.gavel.protocol.web.Computer;
 
 /**
  * Keeps the computer from sleeping, and on request its display from turning off. A laptop with Windows' Modern Standby
- * sleeps as soon as its display is off. The request ends with this process, even if that is killed.
+ * sleeps as soon as its display is off, so on Windows the display always stays on. The request ends with this process,
+ * even if that is killed.
  *
  * <p>Windows ties the request to a thread, so one long-lived thread must make all calls.
  */
@@ -18,6 +19,7 @@ public final class StayAwake implements AutoCloseable {
     private static final int ES_CONTINUOUS = 0x8000_0000;
     private static final int ES_SYSTEM_REQUIRED = 1;
     private static final int ES_DISPLAY_REQUIRED = 2;
+    static final int WINDOWS_REQUEST = ES_SYSTEM_REQUIRED | ES_DISPLAY_REQUIRED;
     private static final Path GNOME_INHIBIT = Path.of("/usr/bin/gnome-session-inhibit");
 
     private final Computer.Platform platform = Computer.Platform.current();
@@ -41,7 +43,7 @@ public final class StayAwake implements AutoCloseable {
     private void request(boolean withDisplay) {
         display = withDisplay;
         if (platform == Computer.Platform.WINDOWS) {
-            grantedByWindows = setExecutionState(ES_SYSTEM_REQUIRED | (display ? ES_DISPLAY_REQUIRED : 0));
+            grantedByWindows = setExecutionState(WINDOWS_REQUEST);
             return;
         }
         endHolders();

@@ -45,4 +45,11 @@ class StayAwakeTest {
         event.world.run(5_000);
         assertThat(SaleActivity.isSelling(house).join()).isFalse();
     }
+
+    @Test
+    void shouldAlwaysAskWindowsForTheDisplay() {
+        assertThat(StayAwake.WINDOWS_REQUEST)
+                .as("1 holds the system, and 2 the display")
+                .isEqualTo(1 | 2);
+    }
 }

@@ -70,5 +70,8 @@ abstract class EventCommand implements Callable<Integer> {
                 forPrograms,
                 Stream.concat(Stream.of(first, second), Stream.of(more)).toArray(String[]::new));
         LocalChecks.problems(folder).forEach(context.lines()::err);
+        if (event.runsNodes()) {
+            LocalChecks.beforeQuitting(Computer.Platform.current()).ifPresent(context.lines()::err);
+        }
     }
 }

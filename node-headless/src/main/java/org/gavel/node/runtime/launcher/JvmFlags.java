@@ -35,14 +35,18 @@ public final class JvmFlags {
     public static final List<String> WEB_NODE = List.of(
             "-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=96m");
 
-    /** For an event's background service. It does little, and nobody waits for it during a collection. */
+    /**
+     * For an event's background service. It does little, and nobody waits for it during a collection. It calls Windows
+     * to stay awake, and the permission in the jar's manifest counts only with {@code -jar}.
+     */
     public static final List<String> EVENT_SERVICE = List.of(
             "-Xms12m",
             "-XX:MaxNewSize=2m",
             "-XX:MinHeapFreeRatio=20",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            "-XX:CompileThresholdScaling=10");
+            "-XX:CompileThresholdScaling=10",
+            "--enable-native-access=ALL-UNNAMED");
 
     /**
      * For an event's node, which shares a laptop with the window. Its heap grows with the event's size, and then has

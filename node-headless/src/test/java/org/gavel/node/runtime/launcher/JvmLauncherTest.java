@@ -80,4 +80,12 @@ class JvmLauncherTest {
             assertThat(JvmFlags.unlessTuned(List.of(flag), JvmFlags.WEB_NODE)).isEmpty();
         }
     }
+
+    @Test
+    void shouldAllowNativeAccessWithoutTheJarsManifest() {
+        assertThat(JvmLauncher.current()
+                        .process(JvmFlags.EVENT_SERVICE, List.of())
+                        .command())
+                .contains("--enable-native-access=ALL-UNNAMED");
+    }
 }

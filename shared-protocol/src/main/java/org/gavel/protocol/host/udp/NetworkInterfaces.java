@@ -28,11 +28,13 @@ final class NetworkInterfaces {
     private static final int DISCARD_PORT = 9;
     /** Networks with fewer host bits have no broadcast address (RFC 3021). */
     private static final int BROADCAST_PREFIX_MAX = 30;
+
+    private static final int SINGLE_ADDRESS_PREFIX = 32;
     /**
      * Matches tunnel names. A tunnel takes the default route from the physical interface but does not reach the LAN.
      */
     private static final Pattern TUNNEL = Pattern.compile(
-            "\\b(tun\\d|utun|tap\\d|tap-|wg\\d|ppp|ipsec|gpd|tailscale|zerotier|zt\\w{8}|wireguard|wintun|openvpn|vpn|anyconnect|pangp|fortinet|nordlynx|hamachi)");
+            "vpn|\\b(tunnel|tun\\d|utun|tap\\d|tap\\b|wg\\d|ppp|ipsec|gpd|tailscale|zerotier|zt\\w{8}|wireguard|wintun|anyconnect|pangp|fortinet|nordlynx|hamachi)");
     /** Matches interfaces that connect this machine to its own containers and virtual machines. */
     private static final Pattern INTERNAL = Pattern.compile(
             "\\b(docker|podman|br-|virbr|lxcbr|lxdbr|incusbr|cni|flannel|cali|veth|vmnet|vboxnet|vnet\\d|bridge1\\d\\d|virtualbox|vmware|vethernet|hyper-v virtual|vnic\\d|parallels|npcap|km-test)");
@@ -53,13 +55,19 @@ final class NetworkInterfaces {
         }
 
         private boolean looksLike(Pattern kind) {
-            return kind.matcher((device.getName() + " " + device.getDisplayName()).toLowerCase(Locale.ROOT))
-                    .find();
+            return kind.matcher(names().toLowerCase(Locale.ROOT)).find();
+        }
+
+        private String names() {
+            return device.getName() + " " + device.getDisplayName();
         }
 
         private boolean isTunnel() {
             try {
-                return device.isPointToPoint() || looksLike(TUNNEL);
+                return device.isPointToPoint()
+                        || !device.isLoopback()
+                                && NetworkInterfaces.isTunnel(
+                                        prefixLength, device.getHardwareAddress() != null, names());
             } catch (SocketException e) {
                 return true; // The interface has just disappeared.
             }
@@ -82,6 +90,13 @@ final class NetworkInterfaces {
     }
 
     private NetworkInterfaces() {}
+
+    /** A card on a LAN has neighbours and a hardware address. Only its name reveals a tunnel that imitates both. */
+    static boolean isTunnel(int prefixLength, boolean hasHardwareAddress, String names) {
+        return prefixLength == SINGLE_ADDRESS_PREFIX
+                || !hasHardwareAddress
+                || TUNNEL.matcher(names.toLowerCase(Locale.ROOT)).find();
+    }
 
     /** Returns every IPv4 address of every interface that is up. Self-assigned addresses come last. */
     static List<Nic> all() {
