@@ -30,6 +30,9 @@ public final class MonitorJson {
             || status.inm() == null || status.auctionId() == null) {
             throw new MalformedException("a status without node ID, name, role, phase, view, manager or auction");
         }
+        if (!ReportFields.areValid(status)) {
+            throw new MalformedException("a status with an incomplete part or an invalid node ID");
+        }
         return status;
     }
 
@@ -41,8 +44,8 @@ public final class MonitorJson {
     public static List<TraceEvent> readEvents(String json) throws MalformedException {
         List<TraceEvent> events = read(() -> GSON.fromJson(json, EVENTS));
         for (TraceEvent event : events) {
-            if (event == null || event.node() == null || event.protocol() == null || event.kind() == null || event.subject() == null) {
-                throw new MalformedException("an event without node, protocol, kind or subject");
+            if (event == null || event.node() == null || event.protocol() == null || event.kind() == null || event.subject() == null || !ReportFields.areValid(event)) {
+                throw new MalformedException("an event without node, protocol, kind, subject or sentence");
             }
             if (event.facts() != null && event.facts().election() != null && !event.facts().election().isComplete()) {
                 throw new MalformedException("an event with an incomplete record of an election");

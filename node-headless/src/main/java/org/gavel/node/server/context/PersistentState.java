@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * What a node stores beside its logs so that it can resume after a restart: its incarnation and the ring that it
@@ -63,7 +64,20 @@ public final class PersistentState {
         return after.equals(MOVED);
     }
 
-    public void enterRing(long foundation, long logId) {
+    /** Checks that a node could read its stored facts. */
+public static void check(Store store) throws MalformedException {
+try {
+store.fact(INCARNATION).ifPresent(Long::parseLong);
+PersistentState state = new PersistentState(store);
+state.ring();
+state.boundTo();
+StoredAuctions served = new StoredAuctions(store);
+for (StoredAuctions.Auction auction : served.load()) { served.timeMs(auction); served.timeEpoch(auction, 0); }
+} catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
+throw new MalformedException("node.log has a record that Gavel cannot have written", e);
+} }
+
+public void enterRing(long foundation, long logId) {
         store.storeFact(RING, hex(foundation) + SEPARATOR + hex(logId), () -> {});
     }
 

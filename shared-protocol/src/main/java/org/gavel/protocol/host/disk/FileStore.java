@@ -257,13 +257,13 @@ public final class FileStore implements Store, AutoCloseable {
         JournalReader reader = JournalReader.open(file);
         // Windows cannot replace or rename an open file, so the reader is closed before either happens.
         try (reader) {
-            for (JournalChange change = reader.next(); change != null; change = reader.next()) {
+            reader.replay(change -> {
                 if (change.kind() != JournalChange.Kind.FACT) {
                     change.applyTo(memory, group);
                 } else if (!lengths.load(change.text(0), change.factValue())) {
                     cacheFact(change.text(0), change.factValue());
                 }
-            }
+            });
         }
         if (reader.end() == JournalReader.End.DAMAGED) {
             setAsideDamaged(file, group, file + " is corrupted (at byte " + reader.offset() + ")", onDamage);

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /** Reads a store file record by record, even while it is being written. It does not load the whole file into memory. */
@@ -80,7 +81,19 @@ public final class JournalReader implements AutoCloseable {
         return change;
     }
 
-    private JournalChange read() throws IOException {
+    /** Applies all records. One that makes no sense although its checksum is right ends the file as damaged. */
+void replay(Consumer<JournalChange> apply) throws IOException {
+for (JournalChange change = next(); change != null; change = next()) {
+try {
+if (change.kind() == JournalChange.Kind.FACT && change.text(0).equals(FileStore.CHECKPOINT)) { Long.parseLong(change.factValue()); }
+apply.accept(change);
+} catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
+offset -= PREFIX_BYTES + change.length();
+end = End.DAMAGED;
+return;
+} } }
+
+private JournalChange read() throws IOException {
         if (!load(offset, PREFIX_BYTES)) {
             return null;
         }

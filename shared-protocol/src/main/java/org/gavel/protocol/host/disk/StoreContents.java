@@ -51,13 +51,11 @@ public final class StoreContents {
     private void load(Path file) throws IOException {
         long group = FileStore.groupOf(file);
         try (JournalReader reader = JournalReader.open(file)) {
-            for (JournalChange change = reader.next(); change != null; change = reader.next()) {
+            reader.replay(change -> {
                 if (change.kind() != JournalChange.Kind.FACT) {
                     change.applyTo(memory, group);
                 } else if (!lengths.load(change.text(0), change.factValue())) {
-                    memory.storeFact(change.text(0), change.factValue(), () -> {});
-                }
-            }
+                    memory.storeFact(change.text(0), change.factValue(), () -> {}); } });
             if (group == FileStore.FACTS) {
                 number = reader.store();
             }
