@@ -9,16 +9,30 @@ import java.util.stream.Stream;
 
 /** The readers that {@code .ci/fuzz} tries. */
 enum FuzzedReader {
-WORKBOOKS(WorkbookTarget::new), LOTS(() -> new ListTarget(false)), GUESTS(() -> new ListTarget(true)), BACKUPS(BackupTarget::new), LOGS(LogTarget::new), EXIF(ExifTarget::new), CLERK(ClerkTarget::new), LESSONS(LessonTarget::new), RECORDINGS(RecordingTarget::new);
+    WORKBOOKS(WorkbookTarget::new),
+    LOTS(() -> new ListTarget(false)),
+    GUESTS(() -> new ListTarget(true)),
+    BACKUPS(BackupTarget::new),
+    LOGS(LogTarget::new),
+    EXIF(ExifTarget::new),
+    CLERK(ClerkTarget::new),
+    LESSONS(LessonTarget::new),
+    RECORDINGS(RecordingTarget::new);
 
-private final Supplier<FuzzTarget> target;
+    private final Supplier<FuzzTarget> target;
 
-FuzzedReader(Supplier<FuzzTarget> target) { this.target = target; }
+    FuzzedReader(Supplier<FuzzTarget> target) {
+        this.target = target;
+    }
 
-FuzzTarget newTarget() { return target.get(); }
+    FuzzTarget newTarget() {
+        return target.get();
+    }
 
-/** Returns the files of a folder of the project, by name. Tests run in this module's folder. */
-static List<Path> files(String folder) throws IOException {
-try (Stream<Path> files = Files.list(Path.of("..", folder))) { return files.sorted().toList(); }
-}
+    /** Returns the files of a folder of the project, by name. Tests run in this module's folder. */
+    static List<Path> files(String folder) throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("..", folder))) {
+            return files.sorted().toList();
+        }
+    }
 }

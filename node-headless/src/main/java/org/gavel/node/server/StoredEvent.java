@@ -45,6 +45,7 @@ public final class StoredEvent {
 
     public StoredEvent(StoreContents contents) throws MalformedException {
         this.contents = contents;
+        PersistentState.check(contents.store());
         ringLog = ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
         for (long group : contents.groups()) {
             boolean unfinished = ring.auctionOfGroup(group)

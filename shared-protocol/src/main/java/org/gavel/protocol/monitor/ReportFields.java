@@ -9,42 +9,73 @@ import org.gavel.protocol.monitor.NodeStatus.Details;
 import org.gavel.protocol.monitor.NodeStatus.ElectionReport;
 import org.gavel.protocol.monitor.NodeStatus.LogReport;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
+
 /** Checks the parts of a report, because Gson leaves a missing field null. A whole part may be absent. */
 final class ReportFields {
-private static final Pattern ID = Pattern.compile("\\p{XDigit}{16}");
+    private static final Pattern ID = Pattern.compile("\\p{XDigit}{16}");
 
-private ReportFields() {}
+    private ReportFields() {}
 
-static boolean areValid(NodeStatus status) {
-return isId(status.uid()) && Stream.of(status.inm(), status.successor(), status.predecessor()).filter(Objects::nonNull).allMatch(ReportFields::isIdOrEmpty) && each(status.suspicions(), ReportFields::isId) && each(status.lastHeardMs(), heard -> isId(heard.uid())) && areValid(status.ringLog()) && areValid(status.auction()) && (status.details() == null || areValid(status.details()));
-}
+    static boolean areValid(NodeStatus status) {
+        return isId(status.uid())
+                && Stream.of(status.inm(), status.successor(), status.predecessor())
+                        .filter(Objects::nonNull)
+                        .allMatch(ReportFields::isIdOrEmpty)
+                && each(status.suspicions(), ReportFields::isId)
+                && each(status.lastHeardMs(), heard -> isId(heard.uid()))
+                && areValid(status.ringLog())
+                && areValid(status.auction())
+                && (status.details() == null || areValid(status.details()));
+    }
 
-static boolean areValid(TraceEvent event) {
-TraceEvent.Facts facts = event.facts();
-return event.sentence() != null && (facts == null || Stream.of(facts.parties(), facts.relays(), facts.dead()).allMatch(nodes -> each(nodes, node -> true)));
-}
+    static boolean areValid(TraceEvent event) {
+        TraceEvent.Facts facts = event.facts();
+        return event.sentence() != null
+                && (facts == null
+                        || Stream.of(facts.parties(), facts.relays(), facts.dead())
+                                .allMatch(nodes -> each(nodes, node -> true)));
+    }
 
-private static boolean areValid(Details details) {
-return details.elections() != null && each(details.elections(), ReportFields::areValid) && areValid(details.ringLog()) && areValid(details.auctionLog()) && each(details.suspicionWhys(), doubt -> isId(doubt.uid()) && doubt.why() != null) && each(details.otherAuctions(), other -> areValid(other.auction()) && areValid(other.auctionLog()) && (other.election() == null || areValid(other.election())));
-}
+    private static boolean areValid(Details details) {
+        return details.elections() != null
+                && each(details.elections(), ReportFields::areValid)
+                && areValid(details.ringLog())
+                && areValid(details.auctionLog())
+                && each(details.suspicionWhys(), doubt -> isId(doubt.uid()) && doubt.why() != null)
+                && each(
+                        details.otherAuctions(),
+                        other -> areValid(other.auction())
+                                && areValid(other.auctionLog())
+                                && (other.election() == null || areValid(other.election())));
+    }
 
-private static boolean areValid(LogStatus log) {
-return log == null || log.role() != null && log.tail() != null && each(log.tail(), entry -> true);
-}
+    private static boolean areValid(LogStatus log) {
+        return log == null || log.role() != null && log.tail() != null && each(log.tail(), entry -> true);
+    }
 
-private static boolean areValid(LogReport log) {
-return log == null || isIdOrEmpty(log.leader()) && log.holders() != null && each(log.holders(), holder -> isId(holder.uid()));
-}
+    private static boolean areValid(LogReport log) {
+        return log == null
+                || isIdOrEmpty(log.leader())
+                        && log.holders() != null
+                        && each(log.holders(), holder -> isId(holder.uid()));
+    }
 
-private static boolean areValid(ElectionReport election) {
-return election.state() != null && election.view() != null && Stream.of(election.best(), election.leader(), election.successor()).allMatch(ReportFields::isIdOrEmpty);
-}
+    private static boolean areValid(ElectionReport election) {
+        return election.state() != null
+                && election.view() != null
+                && Stream.of(election.best(), election.leader(), election.successor())
+                        .allMatch(ReportFields::isIdOrEmpty);
+    }
 
-private static <T> boolean each(List<T> orNull, Predicate<T> isValid) {
-return orNull == null || orNull.stream().allMatch(one -> one != null && isValid.test(one));
-}
+    private static <T> boolean each(List<T> orNull, Predicate<T> isValid) {
+        return orNull == null || orNull.stream().allMatch(one -> one != null && isValid.test(one));
+    }
 
-private static boolean isId(String text) { return text != null && ID.matcher(text).matches(); }
+    private static boolean isId(String text) {
+        return text != null && ID.matcher(text).matches();
+    }
 
-private static boolean isIdOrEmpty(String text) { return "".equals(text) || isId(text); }
+    private static boolean isIdOrEmpty(String text) {
+        return "".equals(text) || isId(text);
+    }
 }

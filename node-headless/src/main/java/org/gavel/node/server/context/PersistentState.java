@@ -65,19 +65,23 @@ public final class PersistentState {
     }
 
     /** Checks that a node could read its stored facts. */
-public static void check(Store store) throws MalformedException {
-try {
-store.fact(INCARNATION).ifPresent(Long::parseLong);
-PersistentState state = new PersistentState(store);
-state.ring();
-state.boundTo();
-StoredAuctions served = new StoredAuctions(store);
-for (StoredAuctions.Auction auction : served.load()) { served.timeMs(auction); served.timeEpoch(auction, 0); }
-} catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
-throw new MalformedException("node.log has a record that Gavel cannot have written", e);
-} }
+    public static void check(Store store) throws MalformedException {
+        try {
+            store.fact(INCARNATION).ifPresent(Long::parseLong);
+            PersistentState state = new PersistentState(store);
+            state.ring();
+            state.boundTo();
+            StoredAuctions served = new StoredAuctions(store);
+            for (StoredAuctions.Auction auction : served.load()) {
+                served.timeMs(auction);
+                served.timeEpoch(auction, 0);
+            }
+        } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
+            throw new MalformedException("node.log has a record that Gavel cannot have written", e);
+        }
+    }
 
-public void enterRing(long foundation, long logId) {
+    public void enterRing(long foundation, long logId) {
         store.storeFact(RING, hex(foundation) + SEPARATOR + hex(logId), () -> {});
     }
 

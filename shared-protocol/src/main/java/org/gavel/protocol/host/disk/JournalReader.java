@@ -82,18 +82,22 @@ public final class JournalReader implements AutoCloseable {
     }
 
     /** Applies all records. One that makes no sense although its checksum is right ends the file as damaged. */
-void replay(Consumer<JournalChange> apply) throws IOException {
-for (JournalChange change = next(); change != null; change = next()) {
-try {
-if (change.kind() == JournalChange.Kind.FACT && change.text(0).equals(FileStore.CHECKPOINT)) { Long.parseLong(change.factValue()); }
-apply.accept(change);
-} catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
-offset -= PREFIX_BYTES + change.length();
-end = End.DAMAGED;
-return;
-} } }
+    void replay(Consumer<JournalChange> apply) throws IOException {
+        for (JournalChange change = next(); change != null; change = next()) {
+            try {
+                if (change.kind() == JournalChange.Kind.FACT && change.text(0).equals(FileStore.CHECKPOINT)) {
+                    Long.parseLong(change.factValue());
+                }
+                apply.accept(change);
+            } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
+                offset -= PREFIX_BYTES + change.length();
+                end = End.DAMAGED;
+                return;
+            }
+        }
+    }
 
-private JournalChange read() throws IOException {
+    private JournalChange read() throws IOException {
         if (!load(offset, PREFIX_BYTES)) {
             return null;
         }

@@ -55,7 +55,9 @@ public final class StoreContents {
                 if (change.kind() != JournalChange.Kind.FACT) {
                     change.applyTo(memory, group);
                 } else if (!lengths.load(change.text(0), change.factValue())) {
-                    memory.storeFact(change.text(0), change.factValue(), () -> {}); } });
+                    memory.storeFact(change.text(0), change.factValue(), () -> {});
+                }
+            });
             if (group == FileStore.FACTS) {
                 number = reader.store();
             }
