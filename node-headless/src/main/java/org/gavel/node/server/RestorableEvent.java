@@ -86,20 +86,18 @@ public final class RestorableEvent {
 
     /** Makes {@link #write} put the open sales into a break, as if their organisers had called one at the backup. */
     public void pauseSales() {
-        for (OpenSale sale : openSales()) {
-            EventSnapshot.Auction auction = auctions.get(sale.id());
-            AuctionState state = new AuctionState();
-            state.restore(states.get(sale.id()));
-            state.apply(
-                    auction.timeMs(),
-                    new CommandId(state.terms().seller(), 0, 0),
-                    SaleWord.pause().toBytes());
-            AuctionSnapshot paused = state.snapshot();
-            states.put(sale.id(), paused);
-            auctions.put(
-                    sale.id(),
-                    new EventSnapshot.Auction(auction.group(), auction.index(), auction.timeMs(), paused.toBytes()));
-        }
+        openSales().stream().filter(OpenSale::isSale).forEach(sale -> applyAsOrganiser(sale.id(), SaleWord.pause()));
+    }
+
+    private void applyAsOrganiser(String id, SaleWord command) {
+        EventSnapshot.Auction auction = auctions.get(id);
+        AuctionState state = new AuctionState();
+        state.restore(states.get(id));
+        state.apply(auction.timeMs(), new CommandId(state.terms().seller(), 0, 0), command.toBytes());
+        AuctionSnapshot changed = state.snapshot();
+        states.put(id, changed);
+        auctions.put(
+                id, new EventSnapshot.Auction(auction.group(), auction.index(), auction.timeMs(), changed.toBytes()));
     }
 
     /** Makes {@link #write} count the paddles up to this one as given out. */
@@ -194,6 +192,10 @@ public final class RestorableEvent {
     }
 
     private void writeAuction(Store store, StoredAuctions served, RingView view, DirectoryEntry entry) {
+        SaleSnapshot sale = states.get(entry.auctionId()).sale();
+        if (sale != null && sale.deskClosed()) {
+            applyAsOrganiser(entry.auctionId(), SaleWord.openDesk());
+        }
         EventSnapshot.Auction auction = auctions.get(entry.auctionId());
         Assignment terms = entry.assignment();
         Acceptor acceptor = entry.group().acceptors().get(0);

@@ -42,6 +42,10 @@ public final class CheckoutDesk {
         return !closed.isEmpty();
     }
 
+    void openAll() {
+        closed.clear();
+    }
+
     public boolean isClerk(Uid client) {
         return clerks.values().stream().anyMatch(ofSale -> ofSale.contains(client));
     }

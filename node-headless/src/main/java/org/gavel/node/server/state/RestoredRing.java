@@ -46,6 +46,8 @@ public final class RestoredRing {
             throw new IllegalStateException("the restored ring's state cannot be read back: " + e.getMessage(), e);
         }
         restored.web().onView(view);
+        // The clerks' keys may be lost with their computers, and a closed desk would not even admit the new one.
+        restored.checkoutDesk().openAll();
         restored.paddles().leaveGap(EpochGeneration.of(view.id().epoch()));
         return restored;
     }
