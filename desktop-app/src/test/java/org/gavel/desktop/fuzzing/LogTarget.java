@@ -26,13 +26,15 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Reads and replays a node's logs. The first two bytes choose a piece that the rest replaces: a whole record, a fact's
- * value, a snapshot or an entry's body. All checksums are then made right.
+ * Reads and replays a node's logs. An input edits one piece: a whole record, a part of a fact, a snapshot or an entry's
+ * body. It holds the piece's number (2 bytes), an offset (2), how many bytes to remove (1), and the bytes to insert.
+ * All checksums are then made right.
  */
 final class LogTarget implements FuzzTarget {
     private static final String FIXTURE =
             "node-headless/src/test/resources/org/gavel/node/cli/1865f66d-event/634456edca008549";
     private static final int HEADER_BYTES = 24;
+    private static final int EDIT_BYTES = 5;
 
     private record Log(Path file, byte[] header, List<JournalChange> records) {}
 
@@ -52,26 +54,21 @@ final class LogTarget implements FuzzTarget {
             }
             logs.add(new Log(file, Arrays.copyOf(Files.readAllBytes(file), HEADER_BYTES), records));
         }
-        List<byte[]> seeds = new ArrayList<>();
         write(piece -> {
-            seeds.add(ByteBuffer.allocate(Short.BYTES + piece.length)
-                    .putShort((short) seeds.size())
-                    .put(piece)
-                    .array());
+            pieces++;
             return piece;
         });
-        pieces = seeds.size();
-        return seeds;
+        return List.of(new byte[EDIT_BYTES]);
     }
 
     @Override
     public boolean read(byte[] input, Path folder) throws IOException {
-        if (input.length < Short.BYTES) {
+        if (input.length < EDIT_BYTES) {
             return false;
         }
         AtomicInteger before =
                 new AtomicInteger(Math.floorMod(ByteBuffer.wrap(input).getShort(), pieces));
-        write(piece -> before.getAndDecrement() == 0 ? Arrays.copyOfRange(input, Short.BYTES, input.length) : piece);
+        write(piece -> before.getAndDecrement() == 0 ? edited(piece, input) : piece);
         try {
             StoredEvent event = new StoredEvent(StoreContents.read(folder.resolve("store")));
             event.salvage();
@@ -90,6 +87,16 @@ final class LogTarget implements FuzzTarget {
             }
         }
         return store;
+    }
+
+    private static byte[] edited(byte[] piece, byte[] edit) {
+        int from = Math.floorMod(ByteBuffer.wrap(edit).getShort(Short.BYTES), piece.length + 1);
+        int to = Math.min(piece.length, from + Byte.toUnsignedInt(edit[EDIT_BYTES - 1]));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(piece, 0, from);
+        bytes.write(edit, EDIT_BYTES, edit.length - EDIT_BYTES);
+        bytes.write(piece, to, piece.length - to);
+        return bytes.toByteArray();
     }
 
     private void write(UnaryOperator<byte[]> change) throws IOException {

@@ -45,7 +45,7 @@ public final class StoredEvent {
 
     public StoredEvent(StoreContents contents) throws MalformedException {
         this.contents = contents;
-        PersistentState.check(contents.store());
+
         ringLog = ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
         for (long group : contents.groups()) {
             boolean unfinished = ring.auctionOfGroup(group)
@@ -59,7 +59,9 @@ public final class StoredEvent {
             }
         }
         StoredAuctions served = new StoredAuctions(contents.store());
-        served.load().forEach(auction -> servedTimesMs.put(auction.number(), served.timeMs(auction)));
+        if (PersistentState.isReadable(contents.store())) {
+            served.load().forEach(auction -> servedTimesMs.put(auction.number(), served.timeMs(auction)));
+        }
     }
 
     public boolean isRingWhole() {
@@ -71,6 +73,7 @@ public final class StoredEvent {
         return isRingWhole()
                 && damagedSales().isEmpty()
                 && contents.isWhole(FileStore.FACTS)
+                && PersistentState.isReadable(contents.store())
                 && new PersistentState(contents.store()).ring().isPresent()
                 && running()
                         .allMatch(entry ->

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.MalformedException;
 
 /**
  * What a node stores beside its logs so that it can resume after a restart: its incarnation and the ring that it
@@ -64,8 +63,8 @@ public final class PersistentState {
         return after.equals(MOVED);
     }
 
-    /** Checks that a node could read its stored facts. */
-    public static void check(Store store) throws MalformedException {
+    /** Returns true if a node could read its stored facts. */
+    public static boolean isReadable(Store store) {
         try {
             store.fact(INCARNATION).ifPresent(Long::parseLong);
             PersistentState state = new PersistentState(store);
@@ -76,8 +75,9 @@ public final class PersistentState {
                 served.timeMs(auction);
                 served.timeEpoch(auction, 0);
             }
+            return true;
         } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
-            throw new MalformedException("node.log has a record that Gavel cannot have written", e);
+            return false;
         }
     }
 
