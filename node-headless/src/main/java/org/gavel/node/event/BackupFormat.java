@@ -15,12 +15,14 @@ import org.gavel.protocol.web.WebLimits;
  * trailer: "GAVELEND"
  * </pre>
  *
- * <p>The first record is a JSON object with {@code name}, {@code title}, {@code savedAtMs} (optional),
+ * <p>The first record is a JSON object with {@code name}, {@code title}, {@code savedAtMs} (from format 2),
  * {@code ringBytes} and {@code auctions}, each with {@code group}, {@code index}, {@code timeMs} and {@code bytes}. The
  * snapshots of the ring and of those auctions follow, then each picture behind its ID, and last an empty record.
  */
 final class BackupFormat {
-    static final int NUMBER = 1;
+    /** A reader of format 1 would ignore the skipped paddles, and so renumber the guests. */
+    static final int NUMBER = 2;
+
     static final String MAGIC = "GAVELBAK";
     static final String TRAILER = "GAVELEND";
 

@@ -83,7 +83,7 @@ final class BackupReader implements AutoCloseable {
         if (header.get(salt).get(check).getInt() != BackupFormat.checksum(header.array())) {
             throw new MalformedException("its beginning has been altered");
         }
-        if (format != BackupFormat.NUMBER) {
+        if (format < 1 || format > BackupFormat.NUMBER) {
             throw refusal("was saved by a newer version of Gavel. Install that version on this computer.", null);
         }
         file.position(recordsEnd());

@@ -76,15 +76,16 @@ public final class BackupSaver {
                     "The event is stopped on this computer. Resume it, and save the backup again.");
         }
         try (GavelClient client = EventClients.open(folder)) {
+            BackupSaver saver;
             try {
-                BackupSaver saver = new BackupSaver(folder, Waiting.on(client.call(AuctionClient::eventSnapshot)));
-                return saver.write(file, saver.pictureIds.isEmpty() ? List.of() : awaitPages(client));
+                saver = new BackupSaver(folder, Waiting.on(client.call(AuctionClient::eventSnapshot)));
             } catch (NoAnswerException | NoClusterException e) {
                 if (folder.read().role() != ComputerRole.MEMBER) {
                     throw e;
                 }
                 return saveOwnCopy(folder, file, gaps(client));
             }
+            return saver.write(file, saver.pictureIds.isEmpty() ? List.of() : awaitPages(client));
         } catch (RefusedException e) {
             throw new EventException(EventException.Kind.REFUSED, "No backup was saved: " + e.getMessage() + ".", e);
         } catch (ClientException e) {

@@ -42,12 +42,15 @@ final class LocalCopy {
                                 .isEmpty())
                 .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
                 .forEach(chosen::add);
-        Path gathered = Files.createTempDirectory(folder.nodeData(), "old-copy");
+        Path gathered = folder.nodeData().resolve("old-copy");
+        EventFolder.deleteTree(gathered); // A crash may have left it.
+        Files.createDirectory(gathered).toFile().deleteOnExit();
         try {
             for (Path file : chosen) {
                 // The facts describe the logs that are in use, and would make the others look damaged.
                 if (FileStore.groupOf(file) != FileStore.FACTS) {
                     String name = file.getFileName().toString().replaceFirst("\\.log\\..*", ".log");
+                    gathered.resolve(name).toFile().deleteOnExit();
                     Files.copy(file, gathered.resolve(name), StandardCopyOption.REPLACE_EXISTING);
                 }
             }
@@ -57,7 +60,7 @@ final class LocalCopy {
         }
     }
 
-    /** Returns the highest paddle in the copy, or 0 if it cannot be read. */
+    /** Returns the highest paddle that the copy has allotted or skipped, or 0 if it cannot be read. */
     static int lastPaddle(EventFolder folder) {
         try {
             return current(folder).lastPaddle();

@@ -7,9 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
@@ -24,6 +23,7 @@ import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.CommandId;
+import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
@@ -138,18 +138,29 @@ public final class RestorableEvent {
     private static boolean hasBidsOf(AuctionSnapshot later, AuctionSnapshot earlier) {
         Map<Uid, Long> bids = new HashMap<>();
         later.participants().forEach(bidder -> bids.put(bidder.uid(), bidder.bids()));
-        Map<String, Long> prices = highBids(later);
+        Map<String, LotState> lots = new HashMap<>();
+        lotsOf(later).forEach(lot -> lots.put(lot.lot().number(), lot));
         return earlier.participants().stream().allMatch(bidder -> bids.getOrDefault(bidder.uid(), 0L) >= bidder.bids())
-                && highBids(earlier).entrySet().stream()
-                        .allMatch(lot -> prices.getOrDefault(lot.getKey(), 0L) >= lot.getValue());
+                && lotsOf(earlier).stream()
+                        .allMatch(lot -> hasBidsOf(lots.get(lot.lot().number()), lot));
     }
 
-    private static Map<String, Long> highBids(AuctionSnapshot state) {
-        return Stream.ofNullable(state.sale())
-                .flatMap(sale -> sale.lots().stream())
-                .filter(lot -> lot.standing().bids() > 0)
-                .collect(Collectors.toMap(
-                        lot -> lot.lot().number(), lot -> lot.standing().priceCents(), Math::max));
+    private static boolean hasBidsOf(LotState later, LotState earlier) {
+        if (later == null
+                || !Set.copyOf(later.purchases().orders())
+                        .containsAll(earlier.purchases().orders())) {
+            return false;
+        }
+        long priceCents = later.standing().priceCents();
+        boolean hasMaximum =
+                later.phase().isOver() || Math.max(priceCents, later.maximumCents()) >= earlier.maximumCents();
+        return hasMaximum
+                && (earlier.standing().bids() == 0
+                        || priceCents >= earlier.standing().priceCents());
+    }
+
+    private static List<LotState> lotsOf(AuctionSnapshot state) {
+        return state.sale() == null ? List.of() : state.sale().lots();
     }
 
     /** Returns the title in the ledger, or an empty string. */

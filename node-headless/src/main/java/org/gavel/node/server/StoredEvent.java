@@ -129,7 +129,7 @@ public final class StoredEvent {
     }
 
     public int lastPaddle() {
-        return ring.paddles().lastAllotted();
+        return ring.paddles().lastUsed();
     }
 
     public int ledgerEntries() {

@@ -21,10 +21,8 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
@@ -315,6 +313,8 @@ class BackupFileTest {
         }
         List<Path> before = files(home);
         Path file = stick.resolve("old.gavel");
+        Files.createFile(
+                Files.createDirectory(removed.nodeData().resolve("old-copy")).resolve("group-2.log"));
 
         assertThat(BackupSaver.saveOldCopy(removed, file).warnings()).hasSize(1);
 
@@ -326,23 +326,9 @@ class BackupFileTest {
 
     @Test
     void shouldSkipThePaddlesOfAnotherVersionOnThisComputer() throws Exception {
-        EventSnapshot busy = changed(ring -> IntStream.rangeClosed(1, 2_000)
-                .forEach(guest -> ring.getAsJsonArray("paddles").add(new Uid(guest).toString())));
-        EventFolder other = BackupRestorer.store(
-                events(),
-                Optional::empty,
-                new BackupReader.Contents(ORIGINAL, "Fair", new RestorableEvent(busy)),
-                WORDS,
-                NETWORK);
+        int first = LocalCopy.lastPaddle(store(fixture(), WORDS));
 
-        byte[] ring =
-                LocalCopy.current(store(fixture(), WORDS)).salvage().snapshot().ring();
-
-        JsonFields gap = JsonFields.parse(ring, "the ring")
-                .object("skippedPaddles", "the gaps")
-                .objects("gaps", 1)
-                .get(0);
-        assertThat(LocalCopy.lastPaddle(other)).isBetween(2_500, (int) gap.number("last"));
+        assertThat(LocalCopy.lastPaddle(store(fixture(), WORDS))).isEqualTo(first + 1_000);
     }
 
     @Test

@@ -351,7 +351,7 @@ class EventBackupTest {
         String prepared = prepare(clerk, "evening", LOTS);
         accept(clerk, sale, SaleWord.moveEnd("", 120_000 - HOUR_MS));
         accept(clerk, sale, SaleWord.closeDesk());
-RestorableEvent backup = saved(home);
+        RestorableEvent backup = saved(home);
 
         backup.pauseSales();
         AuctionHouse desk = restore(backup, 1, ComputerRole.CREATING).client("Kim");
@@ -364,6 +364,21 @@ RestorableEvent backup = saved(home);
         accept(desk, sale, SaleWord.resume());
         SaleInfo resumed = desk.sale(sale).join();
         assertThat(resumed.leftMs(resumed.lot(CLOCK))).isBetween(110_000L, 120_000L);
+    }
+
+    @Test
+    void shouldNotTakeALongerLogForOneThatHasEveryPurchase() throws MalformedException {
+        event = new SimulatedEvent(1);
+        Laptop home = event.add();
+        AuctionHouse clerk = home.client("Robin");
+        String sale = begin(clerk, "silent");
+        accept(clerk, sale, SaleWord.buyNow(TICKETS, TICKET_CENTS, 7));
+        RestorableEvent earlier = saved(home);
+
+        accept(clerk, sale, SaleWord.undoPurchase(TICKETS, 7));
+        accept(clerk, sale, SaleWord.bid(CLOCK, 20_00, 7));
+
+        assertThat(saved(home).continues(earlier)).isFalse();
     }
 
     private RestorableEvent saved(Laptop laptop) throws MalformedException {

@@ -46,12 +46,12 @@ public final class EventPaddles {
     private long generation;
 
     /** Returns the highest number that a bidder has, or the one before the first. */
-    public int lastAllotted() {
+    private int lastAllotted() {
         return holders.isEmpty() ? FIRST - 1 : holders.lastKey();
     }
 
     /** Returns the number up to which nothing more is allotted. */
-    int lastUsed() {
+    public int lastUsed() {
         return gaps.getOrDefault(lastAllotted(), lastAllotted());
     }
 
