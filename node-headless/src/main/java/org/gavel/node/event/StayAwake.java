@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -19,10 +20,11 @@ public final class StayAwake implements AutoCloseable {
     private static final int ES_CONTINUOUS = 0x8000_0000;
     private static final int ES_SYSTEM_REQUIRED = 1;
     private static final int ES_DISPLAY_REQUIRED = 2;
-    static final int WINDOWS_REQUEST = ES_SYSTEM_REQUIRED | ES_DISPLAY_REQUIRED;
+
     private static final Path GNOME_INHIBIT = Path.of("/usr/bin/gnome-session-inhibit");
 
-    private final Computer.Platform platform = Computer.Platform.current();
+    private final Computer.Platform platform;
+    private final IntPredicate windows;
     /** The commands that hold the request on macOS and Linux. */
     private final List<Process> holders = new ArrayList<>();
 
@@ -31,6 +33,13 @@ public final class StayAwake implements AutoCloseable {
 
     /** Makes the request, which includes the display if {@code display} is true. */
     public StayAwake(boolean display) {
+        this(display, Computer.Platform.current(), StayAwake::setExecutionState);
+    }
+
+    /** @param windows passes flags to Windows, and returns whether it has accepted them */
+    StayAwake(boolean display, Computer.Platform platform, IntPredicate windows) {
+        this.platform = platform;
+        this.windows = windows;
         request(display);
     }
 
@@ -43,7 +52,7 @@ public final class StayAwake implements AutoCloseable {
     private void request(boolean withDisplay) {
         display = withDisplay;
         if (platform == Computer.Platform.WINDOWS) {
-            grantedByWindows = setExecutionState(WINDOWS_REQUEST);
+            grantedByWindows = windows.test(ES_SYSTEM_REQUIRED | ES_DISPLAY_REQUIRED);
             return;
         }
         endHolders();
@@ -95,7 +104,7 @@ public final class StayAwake implements AutoCloseable {
     @Override
     public void close() {
         if (grantedByWindows) {
-            setExecutionState(0);
+            windows.test(0);
             grantedByWindows = false;
         }
         endHolders();

@@ -2,6 +2,7 @@ package org.gavel.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
@@ -48,8 +49,8 @@ class StayAwakeTest {
 
     @Test
     void shouldAlwaysAskWindowsForTheDisplay() {
-        assertThat(StayAwake.WINDOWS_REQUEST)
-                .as("1 holds the system, and 2 the display")
-                .isEqualTo(1 | 2);
+        List<Integer> requests = new ArrayList<>();
+        new StayAwake(false, Computer.Platform.WINDOWS, requests::add).close();
+        assertThat(requests).as("1 holds the system, and 2 the display").containsExactly(1 | 2, 0);
     }
 }

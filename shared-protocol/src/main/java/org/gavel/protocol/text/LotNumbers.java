@@ -1,6 +1,7 @@
 package org.gavel.protocol.text;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -30,8 +31,11 @@ public final class LotNumbers {
 
     /** Returns true if two numbers differ at most in case, a leading # and leading zeros. */
     public static boolean isAlike(String one, String other) {
-        return PADDING.matcher(one)
-                .replaceFirst("")
-                .equalsIgnoreCase(PADDING.matcher(other).replaceFirst(""));
+        return unpadded(one).equals(unpadded(other));
+    }
+
+    /** Returns what numbers that are {@link #isAlike alike} have in common. */
+    public static String unpadded(String number) {
+        return PADDING.matcher(number).replaceFirst("").toLowerCase(Locale.ROOT);
     }
 }

@@ -134,9 +134,9 @@ final class LotEditor {
             addButton(
                     "Save and add another",
                     ID + "-another",
-                    () -> save(false, () -> open(desk, saleId, "", guestNames, onSaved)));
+                    () -> save(null, () -> open(desk, saleId, "", guestNames, onSaved)));
         }
-        overlay.setDefault(addButton("Save", Ids.yes(ID), () -> save(false, () -> {})));
+        overlay.setDefault(addButton("Save", Ids.yes(ID), () -> save(null, () -> {})));
         overlay.setInitialFocus(fields.get(LotPart.TITLE));
         overlay.setOnClosed(() -> closed = true);
         desk.overlays().show(overlay);
@@ -153,8 +153,8 @@ final class LotEditor {
         return button;
     }
 
-    /** @param confirmed whether the user has agreed to a change that affects a bid */
-    private void save(boolean confirmed, Runnable afterwards) {
+    /** @param confirmed the plan whose warning the user has accepted, or null */
+    private void save(MergePlan confirmed, Runnable afterwards) {
         Map<LotPart, String> typed = new EnumMap<>(LotPart.class);
         fields.forEach((part, field) -> typed.put(part, field.getText()));
         LotEdit edit;
@@ -176,14 +176,14 @@ final class LotEditor {
                     MoneyFormat money = new MoneyFormat(currency);
                     MergePlan plan = edit.plan(sale.withGuestNames(guestNames.get()), money::format);
                     Optional<String> risk = plan.risk(money::format);
-                    if (risk.isPresent() && !confirmed) {
+                    if (risk.isPresent() && (confirmed == null || !confirmed.covers(plan))) {
                         Question question = new Question(
                                 ID + "-risk",
                                 plan.movesBid() ? "Is it still the same thing?" : "Make the high bidder the seller?",
                                 risk.get(),
                                 "Change the lot",
                                 "Go back");
-                        Dialogs.confirm(desk, question, () -> save(true, afterwards));
+                        Dialogs.confirm(desk, question, () -> save(plan, afterwards));
                     } else {
                         await(edit.send(desk.house(), sale), "", lot -> saved(lot, afterwards));
                     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.text.Money;
 
@@ -50,6 +51,9 @@ final class Prices {
     /** An amount that was read as thousands only because the list is separated by commas, or null. */
     private final String assumed;
 
+    /** A scientific amount that lacks its last whole digits, or null. */
+    private final String rounded;
+
     /**
      * Creates a parser.
      *
@@ -57,6 +61,11 @@ final class Prices {
      * @param separator the separator of a text file; spreadsheets use commas where the decimal mark is a point
      */
     Prices(List<String> amounts, char decimalMark, char separator) {
+        rounded = amounts.stream()
+                .filter(SCIENTIFIC.asMatchPredicate())
+                .filter(amount -> new BigDecimal(amount.replace(',', '.')).scale() < 0)
+                .findFirst()
+                .orElse(null);
         boolean commas = amounts.stream().anyMatch(amount -> isDecimalBy(',', amount));
         boolean points = amounts.stream().anyMatch(amount -> isDecimalBy('.', amount));
         assumed = decimalMark != UNKNOWN || commas || points || separator != ','
@@ -74,10 +83,15 @@ final class Prices {
         }
     }
 
-    /** Returns a note if the decimal mark is an assumption. */
+    /** Returns a note if the decimal mark is an assumption, or an amount may have lost digits. */
     Optional<String> note() {
-        return Optional.ofNullable(assumed)
-                .map(amount -> "the comma in '" + amount + "' was read as separating thousands");
+        return Stream.concat(
+                        Stream.ofNullable(assumed)
+                                .map(amount -> "the comma in '" + amount + "' was read as separating thousands"),
+                        Stream.ofNullable(rounded)
+                                .map(amount -> "'" + amount
+                                        + "' may have been rounded by the spreadsheet, so check the prices"))
+                .reduce((first, second) -> first + "; " + second);
     }
 
     private static boolean isGroupedBy(char mark, String amount) {

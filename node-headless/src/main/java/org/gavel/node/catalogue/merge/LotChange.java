@@ -174,8 +174,8 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
         }
         if (makesLeaderSeller()) {
             risks.add("The new seller of lot " + lot.number() + ", '" + lot.seller()
-                    + "', is its high bidder. The bid stays, and any maximum keeps bidding, until the clerk enters 'undo "
-                    + lot.number() + "'.");
+                    + "', is its high bidder. The bid stays, and any maximum keeps bidding, until the clerk takes it back with '#"
+                    + lot.number() + " undo'.");
         }
         return risks;
     }

@@ -18,6 +18,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.LotNumbers;
 
 /**
  * What a list would add to a sale and change in it. Rows are matched by lot number. Without lot numbers they are
@@ -57,7 +58,12 @@ public record MergePlan(List<LotChange> changes) {
     /** A spreadsheet turns 002 into 2. Such a row gets the sale's number, unless another row means that lot too. */
     private static List<SaleLot> respelt(List<SaleLot> rows, SaleInfo sale) {
         Map<String, String> meant = new HashMap<>();
-        rows.forEach(row -> meant.put(row.number(), sale.lotNumber(row.number())));
+        Map<String, List<String>> alike =
+                sale.lots().stream().map(LotInfo::lot).collect(Collectors.groupingBy(LotNumbers::unpadded));
+        for (SaleLot row : rows) {
+            List<String> candidates = alike.getOrDefault(LotNumbers.unpadded(row.number()), List.of());
+            meant.put(row.number(), LotNumbers.resolve(row.number(), candidates.stream()));
+        }
         return rows.stream()
                 .map(row -> {
                     String number = meant.get(row.number());

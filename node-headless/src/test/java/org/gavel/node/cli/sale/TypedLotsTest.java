@@ -54,7 +54,8 @@ class TypedLotsTest {
 
     @Test
     void shouldReadAPriceInScientificNotation() throws IOException {
-        assertThat(merge("002,Lamp,4.550E+01\n003,Vase,\"1,25E+03\"")).contains("becomes 45.50", "becomes 1250.00");
+        assertThat(merge("002,Lamp,4.550E+01\n003,Vase,\"1,25E+03\""))
+                .contains("becomes 45.50", "becomes 1250.00", "'1,25E+03' may have been rounded");
     }
 
     private String merge(String rows) throws IOException {
@@ -73,7 +74,7 @@ class TypedLotsTest {
     void shouldWarnAScriptThatMakesTheHighBidderTheSeller() {
         terminal.run("bid eve-1/002 90 --max --as mika");
         terminal.run("event lot eve-1 --lot 002 --seller Mika");
-        assertThat(terminal.program.err.toString()).contains("high bidder", "undo 002");
+        assertThat(terminal.program.err.toString()).contains("high bidder", "#002 undo");
     }
 
     @Test
