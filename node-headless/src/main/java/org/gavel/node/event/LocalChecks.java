@@ -35,8 +35,8 @@ public final class LocalChecks {
 
     /** Describes a computer that has both an event and one restored from its backup, or two such restored events. */
     public static final String OTHER_VERSION =
-            "This computer also has another version of this event, because a backup was opened. Each version keeps its"
-                    + " own guests' names. Delete the one that you do not need.";
+            "This computer also has another version of this event, because a backup was opened. It may have later bids and"
+                    + " payments, and keeps its guests' names until you delete it. Save its results first.";
 
     static final String PHOTOS_STUCK =
             "This computer cannot leave the event yet, because no other computer has taken its photos. Leave it on,"

@@ -19,7 +19,8 @@ public record RestoredBackup(String name, Instant savedAt, List<RestorableEvent.
     /** Says how old the backup is, and what follows from that. */
     public String sentence() {
         return "The backup was saved on " + TIME.format(savedAt.atZone(ZoneId.systemDefault()))
-                + ". Enter later bids and payments again. Guests who came later check in again, and get new numbers.";
+                + ". Enter later bids, charges and payments again. Guests who came later check in again, and get"
+                + " much higher numbers, so that none is used twice. Save a new backup now.";
     }
 
     /** Says whether a sale's clock is running. */

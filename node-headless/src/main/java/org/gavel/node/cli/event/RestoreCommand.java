@@ -62,6 +62,6 @@ final class RestoreCommand extends EventCommand {
         return (sale.paused()
                         ? " Once the guests are connected, run " + clerk + "."
                         : " For a break, run " + clerk + ", or stop the event and restore it with --paused.")
-                + " A new clerk runs that command with 'desk' first.";
+                + " If you are not its clerk yet, first run that command with 'desk' as its last word.";
     }
 }
