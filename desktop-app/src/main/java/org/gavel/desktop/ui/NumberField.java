@@ -1,6 +1,5 @@
 package org.gavel.desktop.ui;
 
-import javafx.application.Platform;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.control.Spinner;
@@ -14,6 +13,7 @@ public final class NumberField extends HBox {
     private final Spinner<Integer> spinner;
     private final int usual;
     private final int max;
+    private boolean selectsAtLayout;
 
     /** Creates the line, with words before and after the number. */
     public NumberField(String id, String before, int usual, int max, String after) {
@@ -29,11 +29,10 @@ public final class NumberField extends HBox {
         spinner.getEditor()
                 .setTextFormatter(new TextFormatter<>(
                         change -> change.getControlNewText().matches("[0-9]{0,5}") ? change : null));
-        // Typing replaces the number. The editor moves its caret when it gets the focus, so this comes afterwards.
-        spinner.focusedProperty().addListener((property, was, focused) -> {
-            if (focused) {
-                Platform.runLater(spinner.getEditor()::selectAll);
-            }
+        // Typing replaces the number, whether the keyboard or the mouse has brought the focus here.
+        spinner.focusedProperty().addListener(changed -> {
+            selectsAtLayout = spinner.isFocused();
+            requestLayout();
         });
         setAlignment(Pos.CENTER_LEFT);
         Label first = Labels.of(before);
@@ -51,5 +50,15 @@ public final class NumberField extends HBox {
     public int value() {
         String digits = spinner.getEditor().getText();
         return digits.isEmpty() ? usual : Math.max(1, Math.min(max, Integer.parseInt(digits)));
+    }
+
+    /** The editor moves its caret when it gets the focus, so the selection comes afterwards. */
+    @Override
+    protected void layoutChildren() {
+        super.layoutChildren();
+        if (selectsAtLayout) {
+            selectsAtLayout = false;
+            spinner.getEditor().selectAll();
+        }
     }
 }

@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.gavel.node.server.RestorableEvent;
 import org.gavel.protocol.text.PlainText;
 
@@ -27,5 +28,10 @@ public record RestoredBackup(String name, Instant savedAt, List<RestorableEvent.
     public static String sentence(RestorableEvent.OpenSale sale) {
         return "'" + PlainText.line(sale.title())
                 + (sale.paused() ? "' is in a break." : "' is open, and its time is running.");
+    }
+
+    /** Describes each open sale, and adds the advice to those that are in a break. */
+    public Stream<String> saleSentences(String advice) {
+        return openSales.stream().map(sale -> sentence(sale) + (sale.paused() ? " " + advice : ""));
     }
 }

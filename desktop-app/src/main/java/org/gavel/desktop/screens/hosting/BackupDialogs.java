@@ -30,7 +30,6 @@ import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.TaskDialog;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.event.EventNetwork;
-import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.RestoredName;
@@ -122,11 +121,7 @@ public final class BackupDialogs {
         report(
                 "The backup is open",
                 restored.backup().sentence(),
-                restored.backup().openSales().stream()
-                        .map(sale -> RestoredBackup.sentence(sale)
-                                + (sale.paused()
-                                        ? " Once the guests are connected, open the sale and click Resume."
-                                        : "")));
+                restored.backup().saleSentences("Once the guests are connected, open the sale and click Resume."));
     }
 
     /** Unlike a notice, this stays until it has been read. */
