@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -35,7 +35,7 @@ record LeaveConsequences(boolean ends, String loss) {
 
     /** Returns what closing the app may do to an event that runs on this computer. */
     static Optional<LeaveConsequences> ofHosting(Computer.Platform platform) {
-        return LocalChecks.beforeQuitting(platform).map(warning -> new LeaveConsequences(false, warning));
+        return EventAccess.warningBeforeQuitting(platform).map(warning -> new LeaveConsequences(false, warning));
     }
 
     private static LeaveConsequences ofOwnNodes(int own, ClusterView view, List<BoardLine> board) {

@@ -2,6 +2,7 @@ package org.gavel.desktop.model.event;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
@@ -9,10 +10,12 @@ import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.ClusterListing;
 
 /**
@@ -74,5 +77,10 @@ public interface EventAccess {
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {
         return EventHealth.read(house, own, WebAddresses::storedPictures);
+    }
+
+    /** Returns what closing the app may do to an event that it has started on this system. */
+    static Optional<String> warningBeforeQuitting(Computer.Platform platform) {
+        return LocalChecks.beforeQuitting(platform);
     }
 }

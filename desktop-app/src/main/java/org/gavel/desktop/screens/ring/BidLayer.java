@@ -66,13 +66,14 @@ final class BidLayer extends Group {
     boolean move(long clockMs) {
         List<Journey> playing = view.elections().scene().isShown() ? List.of() : journeys.at(clockMs);
         Set<BidJourneys.Entry> present = new HashSet<>();
+        List<Bounds> occupied = new ArrayList<>(taken);
         for (Journey journey : playing) {
             if (seating.has(journey.auctioneer()) && !journey.hops().isEmpty()) {
                 present.add(journey.entry());
                 if (!figures.containsKey(journey.entry())) {
                     figures.put(journey.entry(), new Figure(journey));
                 }
-                figures.get(journey.entry()).show(journey);
+                figures.get(journey.entry()).show(journey, occupied);
             }
         }
         figures.entrySet()
@@ -131,6 +132,12 @@ final class BidLayer extends Group {
         return cost;
     }
 
+    /** Takes the pill's place, and returns false if that is not free. */
+    private static boolean occupy(Pill pill, List<Bounds> occupied) {
+        Bounds box = pill.getBoundsInParent();
+        return occupied.stream().noneMatch(box::intersects) && occupied.add(box);
+    }
+
     private MoneyFormat money(Uid auctioneer) {
         String auctionId = view.node(auctioneer).map(NodeView::auctionId).orElse("");
         return board.stream()
@@ -143,6 +150,7 @@ final class BidLayer extends Group {
     /** The bidder, the lines and the messages of one journey. */
     private final class Figure {
         private final Group group = new Group();
+        private final Pill bidder = new Pill();
         /** The message to or from each follower. NOBODY stands for the bidder. */
         private final Map<Uid, Pill> pills = new HashMap<>();
 
@@ -157,7 +165,7 @@ final class BidLayer extends Group {
             auctioneer = journey.auctioneer();
             money = money(auctioneer);
             RingLayout layout = seating.layout(auctioneer);
-            Pill bidder = new Pill();
+
             bidder.setGraphic(Glyphs.shape(Glyphs.PERSON, "person"));
             group.setManaged(false);
             group.getChildren().add(bidder);
@@ -174,7 +182,9 @@ final class BidLayer extends Group {
             addLine(fromBidder);
         }
 
-        void show(Journey journey) {
+        /** A message may fly past a label, but nothing rests on one. Labels can change after the bidder was placed. */
+        void show(Journey journey, List<Bounds> occupied) {
+            bidder.setVisible(occupy(bidder, occupied));
             if (journey.cents() != cents) {
                 cents = journey.cents();
                 amount = money.format(cents);
@@ -185,7 +195,8 @@ final class BidLayer extends Group {
                     moving.add(place(hop, journey.accepted()));
                 }
             }
-            pills.values().forEach(pill -> pill.setVisible(moving.contains(pill)));
+            pills.values()
+                    .forEach(pill -> pill.setVisible(moving.contains(pill) && (!still || occupy(pill, occupied))));
         }
 
         private Pill place(Hop hop, boolean accepted) {

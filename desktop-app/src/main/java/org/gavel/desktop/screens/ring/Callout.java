@@ -35,6 +35,10 @@ final class Callout extends Group {
         return verdict.equals(otherVerdict) && comparison.equals(otherComparison);
     }
 
+    boolean covers(Bounds other) {
+        return other.intersects(box.getLayoutX(), box.getLayoutY(), box.getWidth(), box.getHeight());
+    }
+
     void pointAt(Bounds token, RingLayout layout, Bounds centre) {
         applyCss();
         box.autosize();

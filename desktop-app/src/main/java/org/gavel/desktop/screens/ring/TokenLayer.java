@@ -74,6 +74,10 @@ final class TokenLayer extends Group {
         for (TokenFigure figure : figures.values()) {
             moving |= figure.move(elapsedMs);
         }
+        // A callout hides a waiting token whole, because half an ID would read as part of the comparison.
+        pills.getChildren()
+                .forEach(pill -> pill.setVisible(callouts.getChildren().stream()
+                        .noneMatch(callout -> ((Callout) callout).covers(pill.getBoundsInParent()))));
         return moving;
     }
 
