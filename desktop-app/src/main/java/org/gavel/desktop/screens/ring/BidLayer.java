@@ -67,6 +67,12 @@ final class BidLayer extends Group {
         List<Journey> playing = view.elections().scene().isShown() ? List.of() : journeys.at(clockMs);
         Set<BidJourneys.Entry> present = new HashSet<>();
         List<Bounds> occupied = new ArrayList<>(taken);
+        if (still && !playing.isEmpty()) {
+            view.nodes().stream()
+                    .map(NodeView::uid)
+                    .filter(seating::has)
+                    .forEach(node -> occupied.add(box(seating.layout(node), seating.seat(node))));
+        }
         for (Journey journey : playing) {
             if (seating.has(journey.auctioneer()) && !journey.hops().isEmpty()) {
                 present.add(journey.entry());
@@ -95,11 +101,10 @@ final class BidLayer extends Group {
     private Bounds placeForBidder(double width, double height, RingLayout layout, int auctioneer) {
         List<Bounds> obstacles = new ArrayList<>(taken);
         figures.values().forEach(figure -> obstacles.add(figure.place));
-        double radius = layout.nodeRadius();
+
         for (int seat = 0; seat < layout.count(); seat++) {
             if (seat != auctioneer) {
-                obstacles.add(new BoundingBox(
-                        layout.seatX(seat) - radius, layout.seatY(seat) - radius, 2 * radius, 2 * radius));
+                obstacles.add(box(layout, seat));
             }
         }
         double middle = layout.freeRadius() * 0.7;
@@ -130,6 +135,11 @@ final class BidLayer extends Group {
             cost += obstacles.stream().anyMatch(obstacle -> obstacle.contains(x, y)) ? 20 * STEP : 0;
         }
         return cost;
+    }
+
+    private static Bounds box(RingLayout layout, int seat) {
+        double radius = layout.nodeRadius();
+        return new BoundingBox(layout.seatX(seat) - radius, layout.seatY(seat) - radius, 2 * radius, 2 * radius);
     }
 
     /** Takes the pill's place, and returns false if that is not free. */
