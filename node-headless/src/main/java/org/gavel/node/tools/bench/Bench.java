@@ -28,6 +28,8 @@ final class Bench {
     private static final long TAKE_OVER_MS = 60_000;
     static final Uid BIDDER = new Uid(3);
 
+    private record Outage(long sinceMs, long lengthMs) { }
+
     private final BenchSettings settings;
     private final BenchReport report;
     private final HistoryRecorder history;
@@ -82,7 +84,7 @@ final class Bench {
         }
     }
 
-    private void killActives(BenchGroup group, Load load, String auctionId) throws InterruptedException {
+    private void killActives(BenchGroup group, Load load, String auctionId) throws IOException, InterruptedException {
         if (settings.kills() == 0) {
             return;
         }
@@ -92,8 +94,10 @@ final class Bench {
         for (int i = 0; i < takeOversMs.length; i++) {
             Uid active = group.awaitWhole(auctionId);
             TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
-            takeOversMs[i] = killOnce(group, load, auctionId, active);
-            report.kill(i + 1, takeOversMs[i]);
+            Outage outage = killOnce(group, load, auctionId, active);
+            takeOversMs[i] = outage.lengthMs;
+            report.kill(i + 1, outage.lengthMs,
+                FailoverPhases.of(group.eventsSince(outage.sinceMs), outage.sinceMs, outage.sinceMs + outage.lengthMs).orElse(null));
             group.startNode();
         }
         report.kills(takeOversMs);
@@ -103,12 +107,13 @@ final class Bench {
      * From the kill to the accepted answer that ends the silence. (What the dead active had answered before it died may still arrive
      * within the first moments: that is why the end of the longest silence counts, not the first answer.)
      */
-    private long killOnce(BenchGroup group, Load load, String auctionId, Uid active) throws InterruptedException {
+    private Outage killOnce(BenchGroup group, Load load, String auctionId, Uid active) throws InterruptedException {
         LocalNode victim = group.process(active);
         load.startMeasuring();
         if (settings.freeze()) {
             group.freeze(active, TAKE_OVER_MS);
         }
+        long killedAtMs = System.currentTimeMillis();
         long killedNs = System.nanoTime();
         if (!settings.freeze()) {
             victim.kill();
@@ -118,7 +123,7 @@ final class Bench {
             long endNs = load.longestSilenceEndNs(FLOWING_MS);
             if (endNs != 0 && group.hasOtherActive(auctionId, active)) {
                 victim.kill();
-                return TimeUnit.NANOSECONDS.toMillis(endNs - killedNs);
+                return new Outage(killedAtMs, TimeUnit.NANOSECONDS.toMillis(endNs - killedNs));
             }
         }
         throw new NodeFailedException("no bid was accepted within " + TAKE_OVER_MS / 1_000 + " s of killing " + victim.name(), null);

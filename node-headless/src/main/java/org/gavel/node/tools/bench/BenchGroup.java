@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
+import org.gavel.node.client.WatchedCluster;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
@@ -38,6 +39,7 @@ import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
@@ -50,6 +52,7 @@ final class BenchGroup implements AutoCloseable {
     private static final String CLUSTER = "bench";
     private static final long READY_MS = 30_000;
     private static final long AUCTION_MS = TimeUnit.HOURS.toMillis(6);
+    private static final long EVENTS_MS = 5_000;
     private static final long POLL_MS = 100;
     /** Start price and step of each lot. */
     static final long LOT_CENTS = 100;
@@ -170,6 +173,15 @@ final class BenchGroup implements AutoCloseable {
     /** Returns when the node has acknowledged the command, which it does just before it freezes. */
     void freeze(Uid uid, long forMs) throws InterruptedException {
         Waiting.on(operator.fault(uid.toString(), "pause", forMs));
+    }
+
+    /** Fetches the nodes' events afterwards, because nodes that are watched do more work. */
+    List<TraceEvent> eventsSince(long wallClockMs) throws IOException, InterruptedException {
+        try (WatchedCluster cluster = WatchedCluster.open(bind, port, List.of(), CLUSTER, admission)) {
+            cluster.recall();
+            cluster.await(watched -> watched.recalled().size() >= living().size(), EVENTS_MS);
+            return cluster.eventsSince(wallClockMs);
+        }
     }
 
     LocalNode process(Uid uid) {

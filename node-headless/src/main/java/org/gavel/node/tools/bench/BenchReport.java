@@ -50,9 +50,12 @@ final class BenchReport {
             rounded(max), "cpuMicrosPerBid", rounded(cpuMicros), "bids", result.bids(), "rejected", result.rejected());
     }
 
-    void kill(int number, long ms) {
-        tell(String.format(Locale.ROOT, "kill %2d of the auctioneer under load: next accepted bid after %d ms", number, ms),
-            "kill", "number", number, "takeOverMs", ms);
+    /** @param phases null if the nodes' events do not show them */
+    void kill(int number, long ms, FailoverPhases phases) {
+        String parts = phases == null ? "" : String.format(Locale.ROOT, " (detection %d, election %d, recovery %d, reconnection %d)",
+            phases.detectionMs(), phases.electionMs(), phases.recoveryMs(), phases.reconnectionMs());
+        tell(String.format(Locale.ROOT, "kill %2d of the auctioneer under load: next accepted bid after %d ms%s", number, ms, parts),
+            "kill", "number", number, "takeOverMs", ms, "phases", phases == null ? null : GSON.toJsonTree(phases));
     }
 
     void kills(long[] takeOversMs) {
