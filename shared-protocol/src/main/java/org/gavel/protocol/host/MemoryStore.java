@@ -54,8 +54,10 @@ public final class MemoryStore implements Store {
             }
             int covered = (int) Math.min(added.size(), Math.max(0, firstIndex - index));
             int kept = (int) Math.max(0, index - firstIndex);
-            entries.subList(kept, entries.size()).clear();
-            entries.addAll(added.subList(covered, added.size()));
+            if (kept < entries.size()) {
+                entries.subList(kept, entries.size()).clear();
+            }
+            entries.addAll(covered == 0 ? added : added.subList(covered, added.size()));
         }
 
         private void replaceBySnapshot(long index, byte[] state) {

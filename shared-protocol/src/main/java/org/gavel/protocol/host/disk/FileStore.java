@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -86,7 +84,7 @@ public final class FileStore implements Store, AutoCloseable {
     /** The writer thread owns this map once the store is open. */
     private final Map<Long, Journal> journals = new HashMap<>();
 
-    private final BlockingQueue<Write> writes = new LinkedBlockingQueue<>();
+    private final WriteQueue<Write> writes = new WriteQueue<>();
     private final Thread writer = new Thread(this::write, "gavel-store");
     private volatile boolean closed;
     private volatile long writeInProgress;
@@ -326,7 +324,7 @@ public final class FileStore implements Store, AutoCloseable {
             return;
         }
         addedBytes.remove(group);
-        writes.add(new Write(group, true, whole(group), onStored));
+        enqueue(new Write(group, true, whole(group), onStored));
     }
 
     /** Returns the records that reproduce a group's complete state. */
@@ -356,7 +354,7 @@ public final class FileStore implements Store, AutoCloseable {
             add(FACTS, JournalChange.fact(key, value), onStored);
         } else {
             addedBytes.remove(FACTS);
-            writes.add(new Write(FACTS, true, whole(FACTS), onStored));
+            enqueue(new Write(FACTS, true, whole(FACTS), onStored));
         }
     }
 
@@ -377,21 +375,21 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void storeCommitted(long group, long index) {
         memory.storeCommitted(group, index);
-        writes.add(new Write(group, false, List.of(JournalChange.committed(index)), null, COMMIT_INDEX_DELAY_MS));
+        enqueue(new Write(group, false, List.of(JournalChange.committed(index)), null, COMMIT_INDEX_DELAY_MS));
     }
 
     @Override
     public void drop(long group, Runnable onStored) {
         memory.drop(group, () -> {});
         addedBytes.remove(group);
-        writes.add(new Write(group, true, null, onStored));
+        enqueue(new Write(group, true, null, onStored));
     }
 
     @Override
     public void setAside(long group, long lineage, Runnable onStored) {
         memory.recover(group).ifPresent(log -> {
             SetAsideLog id = SetAsideLog.of(group, lineage, log);
-            writes.add(new Write(group, true, whole(log), null, 0, () -> {
+            enqueue(new Write(group, true, whole(log), null, 0, () -> {
                 journals.remove(group).close();
                 LeftoverFiles.setAsideReplaced(fileOf(group), id, log.committedIndex(), disk);
             }));
@@ -401,7 +399,7 @@ public final class FileStore implements Store, AutoCloseable {
 
     @Override
     public void deleteSetAside() {
-        writes.add(new Write(FACTS, true, whole(FACTS), null, 0, () -> LeftoverFiles.deleteSetAside(directory, disk)));
+        enqueue(new Write(FACTS, true, whole(FACTS), null, 0, () -> LeftoverFiles.deleteSetAside(directory, disk)));
     }
 
     /** Rewrites every file that is kept, and deletes the others. */
@@ -409,13 +407,13 @@ public final class FileStore implements Store, AutoCloseable {
     public void purge(Set<Long> keptGroups, Runnable onStored) {
         for (long group : mirror.groups()) {
             if (keptGroups.contains(group)) {
-                writes.add(new Write(group, true, whole(group), null));
+                enqueue(new Write(group, true, whole(group), null));
             } else {
                 drop(group, null);
             }
         }
         addedBytes.clear();
-        writes.add(new Write(
+        enqueue(new Write(
                 FACTS, true, whole(FACTS), onStored, 0, () -> LeftoverFiles.deleteInterrupted(directory, disk)));
     }
 
@@ -429,13 +427,17 @@ public final class FileStore implements Store, AutoCloseable {
         return memory.recover(group);
     }
 
+    private void enqueue(Write write) {
+        writes.add(write, write.delayMs);
+    }
+
     private void add(long group, JournalChange change, Runnable onStored) {
         add(group, change, onStored, 0);
     }
 
     private void add(long group, JournalChange change, Runnable onStored, long delayMs) {
         addedBytes.merge(group, (long) change.length(), Long::sum);
-        writes.add(new Write(group, false, List.of(change), onStored, delayMs));
+        enqueue(new Write(group, false, List.of(change), onStored, delayMs));
     }
 
     // ---------------------------------------------------------------- writer thread
@@ -458,18 +460,9 @@ public final class FileStore implements Store, AutoCloseable {
 
     /** Collects writes until one of them is due. Returns none if it is time to verify the files of an idle store. */
     private List<Write> nextBatch() throws InterruptedException {
-        List<Write> batch = new ArrayList<>();
-        Write next = writes.poll(writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS, TimeUnit.MILLISECONDS);
-        long startNanos = System.nanoTime();
-        long delayMs = Long.MAX_VALUE;
-        while (next != null) {
-            batch.add(next);
-            delayMs = Math.min(delayMs, next.delayMs);
-            long leftNanos = TimeUnit.MILLISECONDS.toNanos(delayMs) - (System.nanoTime() - startNanos);
-            next = leftNanos > 0 ? writes.poll(leftNanos, TimeUnit.NANOSECONDS) : null;
-        }
-        writes.drainTo(batch);
-        return batch;
+        // The first wait is short, so that a busy store's lazy writes need not wake this thread.
+        List<Write> batch = writes.take(LAZY_ENTRIES_DELAY_MS);
+        return batch.isEmpty() ? writes.take(writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS) : batch;
     }
 
     /**
@@ -529,8 +522,12 @@ public final class FileStore implements Store, AutoCloseable {
             journal(one.getKey()).append(one.getValue());
             meter.onFsynced();
         }
-        List<Runnable> stored =
-                batch.stream().map(Write::onStored).filter(done -> done != null).toList();
+        List<Runnable> stored = new ArrayList<>();
+        for (Write write : batch) {
+            if (write.onStored != null) {
+                stored.add(write.onStored);
+            }
+        }
         if (!stored.isEmpty()) {
             runCallbacks(stored);
         }
@@ -587,7 +584,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void close() throws IOException {
         closed = true;
-        writes.add(new Write(FACTS, false, List.of(), null));
+        enqueue(new Write(FACTS, false, List.of(), null));
         boolean interrupted = Thread.interrupted(); // An earlier interrupt must not cut the last writes short.
         try {
             writer.join();
