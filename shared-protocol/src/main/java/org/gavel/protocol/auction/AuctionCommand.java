@@ -28,6 +28,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static final int NAME_CHARS_READ_MAX = 1_000;
     /** How {@link #bid} begins. */
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] USUAL_NOTE = ",\"note\":".getBytes(StandardCharsets.US_ASCII);
 
     /** Creates a command that names no rules. */
     public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder) {
@@ -138,6 +139,9 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         boolean bid = in.takes(USUAL_BID);
         boolean amount = bid;
         long amountCents = amount ? in.number() : 0;
+        if (bid && in.takes(USUAL_NOTE)) {
+            bid = in.skipText() <= NOTE_CHARS_MAX;
+        }
         String name = "";
         String lot = null;
         long paddle = 0;

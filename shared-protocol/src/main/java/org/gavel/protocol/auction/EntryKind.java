@@ -43,6 +43,6 @@ public enum EntryKind implements Worded {
 
     /** Returns the kind with this word, or {@link #OTHER}. */
     public static EntryKind of(String word) {
-        return Worded.findOr(EntryKind.class, word, OTHER);
+        return BID.word.equals(word) ? BID : Worded.findOr(EntryKind.class, word, OTHER);
     }
 }

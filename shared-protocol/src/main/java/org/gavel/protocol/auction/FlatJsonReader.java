@@ -1,7 +1,6 @@
 package org.gavel.protocol.auction;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 
 /**
  * Reads one flat JSON object as our own programs write it (no white space, no escapes, whole numbers): a tenth of the time of a general
@@ -59,7 +58,7 @@ final class FlatJsonReader {
 
     /** Passes over these very bytes if they come next. */
     boolean takes(byte[] expected) {
-        boolean next = bytes.length - at >= expected.length && Arrays.equals(bytes, at, at + expected.length, expected, 0, expected.length);
+        boolean next = JsonBytes.startsWith(bytes, at, expected);
         at += next ? expected.length : 0;
         return next;
     }

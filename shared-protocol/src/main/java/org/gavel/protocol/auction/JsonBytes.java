@@ -59,6 +59,19 @@ final class JsonBytes {
         return tens << 8 | quarters - 10 * tens;
     }
 
+    /** Compares a short prefix. The quick compiler has no intrinsic for {@code Arrays.equals}, so a loop is faster. */
+    static boolean startsWith(byte[] bytes, int offset, byte[] prefix) {
+        if (bytes.length - offset < prefix.length) {
+            return false;
+        }
+        for (int i = 0; i < prefix.length; i++) {
+            if (bytes[offset + i] != prefix[i]) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Writes sixteen hex digits and returns the offset after them. */
     static int putHex(byte[] to, int offset, long bits) {
         LONGS.set(to, offset, hex(bits >>> 32));

@@ -2,7 +2,6 @@ package org.gavel.protocol.auction;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.gavel.protocol.identity.Sha256;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -43,7 +42,7 @@ public record RelayedBid(
     /** Returns true if the command that begins at {@code start} is a relayed bid or the refusal of one. */
     public static boolean isRelayed(byte[] bytes, int start) {
         int end = start + PREFIX.length;
-        return bytes.length > end && Arrays.equals(bytes, start, end, PREFIX, 0, PREFIX.length);
+        return bytes.length > end && JsonBytes.startsWith(bytes, start, PREFIX);
     }
 
     /** Returns the command as it stands in the log. */

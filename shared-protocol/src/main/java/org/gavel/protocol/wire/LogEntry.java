@@ -40,11 +40,19 @@ public final class LogEntry {
     private static final int SEQUENCE_AT = 53;
     private static final int LOWEST_UNANSWERED_AT = 61;
 
-    /** The only field, because a replica keeps up to 20,000 entries and the garbage collector copies them during its pauses. */
     private final byte[] bytes;
+    // These are read many times for each bid, so they are decoded once.
+    private final long epoch;
+    private final long index;
+    private final long session;
+    private final long sequence;
 
     private LogEntry(byte[] bytes) {
         this.bytes = bytes;
+        epoch = longAt(EPOCH_AT);
+        index = longAt(INDEX_AT);
+        session = longAt(SESSION_AT);
+        sequence = longAt(SEQUENCE_AT);
     }
 
     /** Makes the entry behind one with {@code previousChecksum} (0 for the first). */
@@ -127,11 +135,11 @@ public final class LogEntry {
 
     /** The epoch in which it was first sequenced, for ever. */
     public long epoch() {
-        return longAt(EPOCH_AT);
+        return epoch;
     }
 
     public long index() {
-        return longAt(INDEX_AT);
+        return index;
     }
 
     /** The leader's group time when it was sequenced: auction time in an auction. */
@@ -149,11 +157,11 @@ public final class LogEntry {
     }
 
     public long session() {
-        return longAt(SESSION_AT);
+        return session;
     }
 
     public long sequence() {
-        return longAt(SEQUENCE_AT);
+        return sequence;
     }
 
     public long lowestUnanswered() {

@@ -41,7 +41,7 @@ final class RecentJson {
     /** The JSON of the last message of this type if that was equal, or null. Carried bytes are no part of it, so those who carry any are not asked for. */
     byte[] written(Message message) {
         Written last = message instanceof Message.Carrier ? null : written.get(message.type());
-        return last != null && last.message.equals(message) ? last.json : null;
+        return last != null && (last.message == message || last.message.equals(message)) ? last.json : null;
     }
 
     void wrote(Message message, byte[] json) {

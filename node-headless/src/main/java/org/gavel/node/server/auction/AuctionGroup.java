@@ -8,6 +8,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupStatus;
+import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -524,7 +525,7 @@ public final class AuctionGroup {
         }
 
         @Override
-        public void onApplied(LogEntry entry, byte[] outcome) {
+        public void onApplied(LogEntry entry, LazyOutcome outcome) {
             if (entry.kind() == LogEntry.Kind.CONFIG) {
                 adoptMembers(log.committedConfiguration());
             }

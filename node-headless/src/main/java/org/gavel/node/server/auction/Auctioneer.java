@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.SubmitResult;
 import org.gavel.protocol.auction.AuctionCommand;
@@ -415,11 +416,11 @@ public final class Auctioneer {
 
     // ---------------------------------------------------------------- events of the replicated log
 
-    void onApplied(LogEntry entry, byte[] outcome) {
+    void onApplied(LogEntry entry, LazyOutcome outcome) {
         if (!serving) {
             return;
         }
-        trace.onCommitted(entry, outcome);
+        trace.onCommitted(entry, outcome.json());
         trace.onDelivered(entry);
         if (entry.kind() != LogEntry.Kind.COMMAND) {
             replacement.reconfigureIfNeeded();
@@ -432,8 +433,8 @@ public final class Auctioneer {
             if (own || !proposedClose && state().dueAtMs() < endTimerAtMs) {
                 setEndTimer(); // The next lot may end at the same time.
             }
-            if (entry.kind() == LogEntry.Kind.COMMAND) {
-                ledgerCopy.onOutcome(outcome);
+            if (entry.kind() == LogEntry.Kind.COMMAND && state().isSale()) {
+                ledgerCopy.onOutcome(outcome.json());
             }
         }
         if (entry.index() == replica.endIndex()) {

@@ -7,6 +7,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupSettings;
+import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.heartbeat.Death;
@@ -316,8 +317,8 @@ public final class RingGroup {
         }
 
         @Override
-        public void onApplied(LogEntry entry, byte[] outcome) {
-            listener.onRingApplied(entry, outcome);
+        public void onApplied(LogEntry entry, LazyOutcome outcome) {
+            listener.onRingApplied(entry, outcome.json());
             installView();
         }
 

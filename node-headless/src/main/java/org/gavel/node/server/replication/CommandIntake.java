@@ -93,7 +93,7 @@ final class CommandIntake {
 
     private SubmitResult answered(SessionTable.Key key, long sequence) {
         SessionTable.Answer answer = replica.sessions().answer(key, sequence);
-        return answer != null ? SubmitResult.answered(answer.index(), answer.outcome())
+        return answer != null ? SubmitResult.answered(answer.index(), answer.outcome().json())
                 : SubmitResult.refused("command " + sequence + " was executed, but its answer is no longer stored; the client acknowledged it, or newer answers replaced it");
     }
 
@@ -112,11 +112,11 @@ final class CommandIntake {
         }
     }
 
-    void onApplied(LogEntry entry, byte[] outcome) {
-        if (entry.kind() == LogEntry.Kind.COMMAND && !entry.client().isNobody()) {
+    void onApplied(LogEntry entry, LazyOutcome outcome) {
+        if (!underWay.isEmpty() && entry.kind() == LogEntry.Kind.COMMAND && !entry.client().isNobody()) {
             SessionTable.Key key = SessionTable.key(entry);
             if (underWay.containsKey(key)) {
-                meter.onCommitted(entry, outcome);
+                meter.onCommitted(entry, outcome.json());
             }
             underWay.remove(key, entry.sequence());
         }

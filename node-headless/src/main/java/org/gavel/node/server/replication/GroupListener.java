@@ -19,8 +19,8 @@ public interface GroupListener {
     /** A take-over did not reach its promises in time, or its log source died; another election is due. */
     void onTakeOverFailed(long epoch, String reason);
 
-    /** An entry was committed and applied here, in log order, on every replica; {@code outcome} as JSON x. */
-    void onApplied(LogEntry entry, byte[] outcome);
+    /** An entry was committed and applied here, in log order, on every replica. */
+    void onApplied(LogEntry entry, LazyOutcome outcome);
 
     /** Leader only: all entries that one word of an acceptor committed have been applied. */
     default void onCommitted() { }

@@ -280,7 +280,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         }
     }
 
-    private void onApplied(LogEntry entry, byte[] outcome) {
+    private void onApplied(LogEntry entry, LazyOutcome outcome) {
         if (leadership == null && takeOver == null) {
             links.trace().committed(entry, links.logNumber(), followedEpoch, leader());
         }

@@ -18,8 +18,8 @@ import org.gavel.protocol.wire.MalformedException;
  * <p>Stored means that the host's store completed; entries of one pass go to it together.
  */
 final class Replica implements EntrySource {
-    private static final byte[] EMPTY_OUTCOME = "{\"type\":\"empty\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8);
-    private static final byte[] NOTHING = {};
+    private static final LazyOutcome EMPTY_OUTCOME = LazyOutcome.of("{\"type\":\"empty\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    private static final LazyOutcome NOTHING = LazyOutcome.of(new byte[0]);
     /**
      * A recovered log skips this many indexes. Clients may have seen entries that were lost, and so they find themselves behind, load a snapshot,
      * and turn away from an overruled leader.
@@ -36,7 +36,7 @@ final class Replica implements EntrySource {
     private final SessionTable sessions;
     private final StoredLog stored;
     private final Runnable onStored;
-    private final BiConsumer<LogEntry, byte[]> onApplied;
+    private final BiConsumer<LogEntry, LazyOutcome> onApplied;
     private long logId;
     private long promisedEpoch;
     private PeerId promisedTo = PeerId.UNKNOWN;
@@ -56,7 +56,7 @@ final class Replica implements EntrySource {
      * @param onApplied after an entry was applied
      */
     Replica(long group, long logId, Host host, StateMachine machine, GroupListener listener, GroupSettings settings, Runnable onStored,
-            BiConsumer<LogEntry, byte[]> onApplied) {
+            BiConsumer<LogEntry, LazyOutcome> onApplied) {
         this.group = group;
         this.logId = logId != 0 ? logId : host.random() | 1;
         this.host = host;
@@ -241,7 +241,7 @@ final class Replica implements EntrySource {
     }
 
     private void apply(LogEntry entry) {
-        byte[] outcome = outcomeOf(entry);
+        LazyOutcome outcome = outcomeOf(entry);
         commitIndex = entry.index();
         log.setOutcome(entry.index(), outcome);
         if (entry.kind() == LogEntry.Kind.CONFIG) {
@@ -255,12 +255,12 @@ final class Replica implements EntrySource {
         }
     }
 
-    private byte[] outcomeOf(LogEntry entry) {
+    private LazyOutcome outcomeOf(LogEntry entry) {
         if (entry.kind() == LogEntry.Kind.EMPTY) {
             return EMPTY_OUTCOME;
         }
         if (entry.kind() == LogEntry.Kind.CONFIG || entry.client().isNobody()) {
-            return machine.apply(entry);
+            return machine.applyLazily(entry);
         }
         if (sessions.isRepeat(entry)) {
             // No correct leader appends a command twice; were it to happen, every replica would skip it alike.
@@ -268,7 +268,7 @@ final class Replica implements EntrySource {
             SessionTable.Answer answer = sessions.answer(SessionTable.key(entry), entry.sequence());
             return answer == null ? NOTHING : answer.outcome();
         }
-        byte[] outcome = machine.apply(entry);
+        LazyOutcome outcome = machine.applyLazily(entry);
         sessions.record(entry, outcome);
         return outcome;
     }

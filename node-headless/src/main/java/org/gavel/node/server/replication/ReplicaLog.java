@@ -12,7 +12,7 @@ final class ReplicaLog {
     private static final int SLOTS_MIN = 256;
 
     private LogEntry[] entries = new LogEntry[SLOTS_MIN];
-    private byte[][] outcomes = new byte[SLOTS_MIN][];
+    private LazyOutcome[] outcomes = new LazyOutcome[SLOTS_MIN];
     private long base;
     private long baseEpoch;
     private long baseChecksum;
@@ -117,7 +117,7 @@ final class ReplicaLog {
     void reset(long index, long epoch, long checksum, long timeMs) {
         longBytes = 0;
         entries = new LogEntry[SLOTS_MIN];
-        outcomes = new byte[SLOTS_MIN][];
+        outcomes = new LazyOutcome[SLOTS_MIN];
         base = index;
         last = index;
         baseEpoch = epoch;
@@ -125,13 +125,13 @@ final class ReplicaLog {
         baseTimeMs = timeMs;
     }
 
-    void setOutcome(long index, byte[] outcome) {
+    void setOutcome(long index, LazyOutcome outcome) {
         outcomes[slot(index)] = outcome;
     }
 
     /** The outcome of an applied entry, or null. */
     byte[] outcome(long index) {
-        return index <= base || index > last ? null : outcomes[slot(index)];
+        return index <= base || index > last || outcomes[slot(index)] == null ? null : outcomes[slot(index)].json();
     }
 
     private int slot(long index) {
@@ -140,10 +140,10 @@ final class ReplicaLog {
 
     private void grow() {
         LogEntry[] oldEntries = entries;
-        byte[][] oldOutcomes = outcomes;
+        LazyOutcome[] oldOutcomes = outcomes;
         int oldMask = oldEntries.length - 1;
         entries = new LogEntry[oldEntries.length * 2];
-        outcomes = new byte[oldEntries.length * 2][];
+        outcomes = new LazyOutcome[oldEntries.length * 2];
         for (long i = base + 1; i <= last; i++) {
             entries[slot(i)] = oldEntries[(int) (i & oldMask)];
             outcomes[slot(i)] = oldOutcomes[(int) (i & oldMask)];

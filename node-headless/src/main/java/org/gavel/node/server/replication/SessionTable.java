@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.identity.Uid;
@@ -34,7 +35,7 @@ final class SessionTable {
     }
 
     /** An answer that the client may still ask for. */
-    record Answer(long sequence, long index, byte[] outcome) { }
+    record Answer(long sequence, long index, LazyOutcome outcome, int countedBytes) { }
 
     private static final class Session {
         private long lastSequence;
@@ -50,7 +51,9 @@ final class SessionTable {
     private final int repliesMax;
     private final Map<Key, Session> sessions = new LinkedHashMap<>();
     private final Set<Key> retired = new LinkedHashSet<>();
+    /** The length of all answers. It is only an upper bound until that reaches the limit, so that no outcome is encoded just to be measured. */
     private long answerBytes;
+    private boolean countsExactly;
     /** The last of {@link #sessions} and its key, or null. The commands of a batch often come from one session, which then needs no lookup. */
     private Session newest;
     private Key newestKey;
@@ -67,16 +70,32 @@ final class SessionTable {
     }
 
     /** The entry was applied, with this outcome. */
-    void record(LogEntry entry, byte[] outcome) {
+    void record(LogEntry entry, LazyOutcome outcome) {
         Session session = isOfNewest(entry) ? newest : makeNewest(key(entry));
         session.lastSequence = entry.sequence();
-        keep(session, new Answer(entry.sequence(), entry.index(), outcome));
+        keep(session, new Answer(entry.sequence(), entry.index(), outcome, countsExactly ? outcome.json().length : outcome.lengthBound()));
         while (session.answers.size() > repliesMax
                 || !session.answers.isEmpty() && session.answers.peek().sequence() < entry.lowestUnanswered()) {
             drop(session);
         }
-        for (Iterator<Session> idle = sessions.values().iterator(); answerBytes > ANSWER_BYTES_MAX;) {
-            dropAll(idle.next());
+        if (answerBytes > ANSWER_BYTES_MAX) {
+            countExactly();
+            for (Iterator<Session> idle = sessions.values().iterator(); answerBytes > ANSWER_BYTES_MAX;) {
+                dropAll(idle.next());
+            }
+        }
+    }
+
+    /** Replicas have encoded different outcomes, so only the exact lengths may decide which answers are dropped. */
+    private void countExactly() {
+        if (countsExactly) {
+            return;
+        }
+        countsExactly = true;
+        for (Session session : sessions.values()) {
+            List<Answer> answers = List.copyOf(session.answers);
+            dropAll(session);
+            answers.forEach(a -> keep(session, new Answer(a.sequence(), a.index(), a.outcome(), a.outcome().json().length)));
         }
     }
 
@@ -100,11 +119,11 @@ final class SessionTable {
 
     private void keep(Session session, Answer answer) {
         session.answers.add(answer);
-        answerBytes += answer.outcome().length;
+        answerBytes += answer.countedBytes();
     }
 
     private void drop(Session session) {
-        answerBytes -= session.answers.remove().outcome().length;
+        answerBytes -= session.answers.remove().countedBytes();
     }
 
     private void dropAll(Session session) {
@@ -161,18 +180,19 @@ final class SessionTable {
     }
 
     byte[] encode() {
+        countsExactly = false; // The table may have shrunk, and counting it once more for each snapshot is cheap.
         int length = 4;
         for (Session session : sessions.values()) {
             length += 8 + 8 + 8 + 4;
             for (Answer answer : session.answers) {
-                length += 8 + 8 + 4 + answer.outcome().length;
+                length += 8 + 8 + 4 + answer.outcome().json().length;
             }
         }
         ByteBuffer out = ByteBuffer.allocate(length + 4 + 16 * retired.size()).putInt(sessions.size());
         sessions.forEach((key, session) -> {
             out.putLong(key.client().value()).putLong(key.session()).putLong(session.lastSequence).putInt(session.answers.size());
             for (Answer a : session.answers) {
-                out.putLong(a.sequence()).putLong(a.index()).putInt(a.outcome().length).put(a.outcome());
+                out.putLong(a.sequence()).putLong(a.index()).putInt(a.outcome().json().length).put(a.outcome().json());
             }
         });
         out.putInt(retired.size());
@@ -190,7 +210,7 @@ final class SessionTable {
         sessions.putAll(readSessions);
         retired.clear();
         retired.addAll(readRetired);
-        answerBytes = sessions.values().stream().flatMap(session -> session.answers.stream()).mapToLong(answer -> answer.outcome().length).sum();
+        answerBytes = sessions.values().stream().flatMap(session -> session.answers.stream()).mapToLong(Answer::countedBytes).sum();
     }
 
     /** Throws if {@link #decode} would. */
@@ -208,7 +228,8 @@ final class SessionTable {
                 for (int answers = in.getInt(); answers > 0; answers--) {
                     long sequence = in.getLong();
                     long index = in.getLong();
-                    session.answers.add(new Answer(sequence, index, SnapshotImage.block(in)));
+                    byte[] json = SnapshotImage.block(in);
+                    session.answers.add(new Answer(sequence, index, LazyOutcome.of(json), json.length));
                 }
                 sessions.put(key, session);
             }

@@ -13,6 +13,11 @@ public interface StateMachine {
      */
     byte[] apply(LogEntry entry);
 
+    /** Does the same as {@link #apply}, but may defer the encoding of the outcome. */
+    default LazyOutcome applyLazily(LogEntry entry) {
+        return LazyOutcome.of(apply(entry));
+    }
+
     /** The whole state as JSON. */
     byte[] snapshot();
 

@@ -18,7 +18,7 @@ class SessionTableTest {
         LogEntry second = apply(table, 1, 2, 1);
         assertThat(table.isRepeat(second)).isTrue();
         assertThat(table.lastSequence(key(1))).isEqualTo(2);
-        assertThat(new String(table.answer(key(1), 1).outcome(), StandardCharsets.UTF_8)).isEqualTo("answer 1");
+        assertThat(new String(table.answer(key(1), 1).outcome().json(), StandardCharsets.UTF_8)).isEqualTo("answer 1");
     }
 
     @Test
@@ -85,16 +85,16 @@ class SessionTableTest {
         SessionTable table = new SessionTable(GroupSettings.defaults());
         byte[] large = new byte[(int) (SessionTable.ANSWER_BYTES_MAX / 3)];
         LogEntry first = LogEntry.create(0, 1, ++index, 0, LogEntry.Kind.COMMAND, new Uid(1), 5, 1, 1, new byte[0]);
-        table.record(first, large);
+        table.record(first, LazyOutcome.of(large));
         for (int client = 2; client <= 3; client++) {
-            table.record(LogEntry.create(0, 1, ++index, 0, LogEntry.Kind.COMMAND, new Uid(client), 5, 1, 1, new byte[0]), large);
+            table.record(LogEntry.create(0, 1, ++index, 0, LogEntry.Kind.COMMAND, new Uid(client), 5, 1, 1, new byte[0]), LazyOutcome.of(large));
         }
         SessionTable copy = new SessionTable(GroupSettings.defaults());
         copy.decode(table.encode());
         for (SessionTable one : new SessionTable[] {table, copy}) {
             index = 3;
             assertThat(one.answer(key(1), 1)).as("all have room").isNotNull();
-            one.record(LogEntry.create(0, 1, ++index, 0, LogEntry.Kind.COMMAND, new Uid(4), 5, 1, 1, new byte[0]), large);
+            one.record(LogEntry.create(0, 1, ++index, 0, LogEntry.Kind.COMMAND, new Uid(4), 5, 1, 1, new byte[0]), LazyOutcome.of(large));
             assertThat(one.answer(key(1), 1)).isNull();
             assertThat(one.isRepeat(first)).as("it was carried out").isTrue();
             assertThat(one.answer(key(2), 1)).isNotNull();
@@ -130,7 +130,7 @@ class SessionTableTest {
 
     private LogEntry apply(SessionTable table, long client, long sequence, long lowestUnanswered) {
         LogEntry entry = LogEntry.create(0, 1, ++index, 0, LogEntry.Kind.COMMAND, new Uid(client), 5, sequence, lowestUnanswered, new byte[0]);
-        table.record(entry, ("answer " + sequence).getBytes(StandardCharsets.UTF_8));
+        table.record(entry, LazyOutcome.of(("answer " + sequence).getBytes(StandardCharsets.UTF_8)));
         return entry;
     }
 

@@ -155,8 +155,8 @@ final class TestNode implements StateMachine, GroupListener, PeerHealth {
     }
 
     @Override
-    public void onApplied(LogEntry entry, byte[] outcome) {
-        cluster.applied(this, entry, outcome);
+    public void onApplied(LogEntry entry, LazyOutcome outcome) {
+        cluster.applied(this, entry, outcome.json());
     }
 
     @Override

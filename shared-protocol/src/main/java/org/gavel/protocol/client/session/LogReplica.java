@@ -22,6 +22,7 @@ public final class LogReplica {
     }
 
     private final AuctionState state = new AuctionState();
+    private final byte[] outcomeBuffer = new byte[512];
     private Status status = Status.EMPTY;
     private long index;
     private long commandIndex;
@@ -54,7 +55,7 @@ public final class LogReplica {
             return null;
         }
         Outcome outcome = state.apply(entry);
-        if (!Arrays.equals(outcome.toJson(), expected)) {
+        if (!Arrays.equals(outcome.toJson(outcomeBuffer), expected)) {
             status = Status.DIVERGED;
             return null;
         }

@@ -9,6 +9,7 @@ import java.util.Set;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupStatus;
+import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.node.server.replication.SubmitResult;
@@ -206,7 +207,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
     public void onTakeOverFailed(long epoch, String reason) { }
 
     @Override
-    public void onApplied(LogEntry entry, byte[] outcome) {
+    public void onApplied(LogEntry entry, LazyOutcome outcome) {
         if (entry.client().equals(CLIENT)) {
             applied = entry.sequence();
         }
