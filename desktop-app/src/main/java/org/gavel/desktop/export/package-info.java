@@ -2,6 +2,6 @@
  * Writes a picture of a screen as a PNG or PDF file. {@link org.gavel.desktop.export.Picture} decides when a screen
  * has enough data to be captured.
  *
- * <p>See {@code --snapshot} in docs/reference/desktop-app.md. Tested in {@code PictureTest} and {@code PdfFileTest}.
+ * <p>The app's option {@code --snapshot} uses it. Tested in {@code PictureTest} and {@code PdfFileTest}.
  */
 package org.gavel.desktop.export;

@@ -203,7 +203,7 @@ class WholeEventIT {
 
     private void checkOut(Laptop stage) throws Exception {
         stage.awaitText("2 unpaid bills");
-        for (String paddle : List.of("17", "501")) {
+        for (String paddle : List.of("17", "1501")) {
             stage.click("Checkout");
             stage.fill("checkout-search", paddle);
             stage.read("To pay");

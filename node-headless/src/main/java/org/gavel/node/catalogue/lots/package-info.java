@@ -3,7 +3,7 @@
  * sold.
  *
  * <p>{@link org.gavel.node.catalogue.lots.LotsFile} reads a text or a workbook into tables and chooses one.
- * {@code Header} finds its header. {@code Columns} gives each column a meaning by its words ({@code Vocabulary},
+ * {@code TableHeader} finds its header. {@code Columns} gives each column a meaning by its words ({@code Vocabulary},
  * {@code columns.txt}) and its cells ({@code Content}), or asks. {@code Layout} tells lots from headings and totals,
  * {@code LotRows} converts them, and {@code Prices} infers the decimal mark from the whole list. {@code GuestRows}
  * reads a guest list through the same steps, with {@code ContactCells}.
