@@ -17,6 +17,7 @@ import org.gavel.desktop.launch.Start;
 import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.launcher.QuickStart;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.web.Computer;
 
@@ -30,6 +31,7 @@ public final class GavelDesktop {
     private GavelDesktop() { }
 
     public static void main(String[] given) {
+        QuickStart.configure();
         String[] args = JvmLauncher.arguments(given);
         Map<String, String> environment = SystemText.environment();
         Optional<String> unfit = Natives.unsupportedReason().or(() -> Natives.outdatedSystem().filter(why -> parse(args).snapshot == null));

@@ -130,9 +130,9 @@ public final class LiveFeed implements ClusterFeed {
         return settings;
     }
 
-    /** Starts one planned node for each processor while the window is being built. More would delay the window. */
+    /** Starts two planned nodes for each processor while the window is being built. Fewer would leave processors idle, and more would delay the window. */
     public void beginBesideWindow() {
-        localNodes.startAhead(Runtime.getRuntime().availableProcessors());
+        localNodes.startAhead(2 * Runtime.getRuntime().availableProcessors());
     }
 
     @Override

@@ -143,7 +143,7 @@ public final class SecondProcess {
      */
     static ProcessBuilder prepare(JvmLauncher launcher, List<String> given, int java, List<String> arguments) {
         List<String> flags = new ArrayList<>(given);
-        flags.removeIf(flag -> flag.startsWith("-agentlib") || flag.startsWith("-javaagent"));
+        flags.removeIf(flag -> flag.startsWith("-agent") || flag.startsWith("-javaagent"));
         flags.addAll(java >= WARNS_SINCE ? PERMISSIONS : List.of());
         flags.addAll(launcher.flags());
         return launcher.withFlags(flags).process(JvmFlags.limitsHeap(given) ? List.of() : JvmFlags.WINDOW, arguments);

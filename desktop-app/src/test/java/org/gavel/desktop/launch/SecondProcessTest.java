@@ -22,7 +22,12 @@ class SecondProcessTest {
 
     @Test
     void shouldNotPassOnAgents() {
-        assertThat(flags(List.of("-agentlib:jdwp=transport=dt_socket,address=5005", "-javaagent:a.jar"), 17))
+        assertThat(flags(
+                        List.of(
+                                "-agentlib:jdwp=transport=dt_socket,address=5005",
+                                "-javaagent:a.jar",
+                                "-agentpath:a.so"),
+                        17))
                 .noneMatch(flag -> flag.contains("agent"));
     }
 

@@ -26,9 +26,10 @@ import org.gavel.node.cli.shell.WaitCommand;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.event.EventException;
-import org.gavel.node.runtime.launcher.HotMethods;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
+import org.gavel.node.runtime.launcher.QuickStart;
+import org.gavel.node.runtime.launcher.RestartInPlace;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.ClientException;
@@ -59,16 +60,17 @@ public final class GavelNode {
     /** A node keeps these libraries in memory only if it has the option that uses them. */
     private static final Map<String, String> NEEDED_BY_OPTION = Map.of("catalogue", "org/postgresql/", "web", "org/eclipse/jetty/");
 
+    private static final List<String> BRIEF = List.of("status", "list", "start", "bid", "leave");
+
     private GavelNode() { }
 
     public static void main(String[] args) {
-        if (!ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
-            // Jetty would start the JMX server to find this out. It affects only padding, and is right for every heap below 32 GB.
-            System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+        QuickStart.configure();
+        if (isNode(args)) {
+            RestartInPlace.withNodeFlags();
+        }
+        if (isBrief(args) || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
             StandardStream.install();
-            if (isNode(args)) {
-                HotMethods.restrictCompiler();
-            }
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), Computer.Platform.current()).ifPresent(context.lines()::err);
             System.exit(run(context, JvmLauncher.arguments(args)));
@@ -117,6 +119,11 @@ public final class GavelNode {
             meant[0] = OTHER_WORDS.getOrDefault(meant[0].toLowerCase(Locale.ROOT), meant[0]);
         }
         return meant;
+    }
+
+    /** These commands usually end within a moment, so they do not guard against a new jar by reading this one into memory. */
+    private static boolean isBrief(String... args) {
+        return args.length > 0 && BRIEF.contains(args[0]) && !String.join(" ", args).toLowerCase(Locale.ROOT).contains("--watch");
     }
 
     private static boolean isNode(String... args) {

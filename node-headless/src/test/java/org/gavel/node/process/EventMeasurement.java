@@ -43,7 +43,7 @@ class EventMeasurement {
                 .forEach(name -> flags.add("-D" + name + "=" + System.getProperty(name)));
         List<String> command = new ArrayList<>(List.of("unshare", "--net"));
         command.addAll(new JvmLauncher(System.getProperty("java.class.path"), EventTrial.class.getName(), flags)
-                .command(JvmFlags.WEB_NODE, List.of(kind.name(), folder.toString())));
+                .command(JvmFlags.NODE, List.of(kind.name(), folder.toString())));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("XDG_CONFIG_HOME", folder.toString());
         Process trial = builder.start();

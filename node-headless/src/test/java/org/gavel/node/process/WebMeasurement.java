@@ -37,7 +37,7 @@ class WebMeasurement {
     /** All of them serve the page. Phones use the auctioneer and its followers, which have the most other work. */
     private static final int NODES = 4;
     /** These are the flags that {@code --nodes} gives a web node. A node that is started alone gets none. */
-    private static final List<String> FLAGS = Boolean.getBoolean("gavel.noFlags") ? List.of() : JvmFlags.WEB_NODE;
+    private static final List<String> FLAGS = Boolean.getBoolean("gavel.noFlags") ? List.of() : JvmFlags.NODE;
 
     private static final int STEADY_PER_SECOND = 20;
     private static final int STEADY_SECONDS = Integer.getInteger("gavel.seconds", 50);

@@ -1,5 +1,7 @@
 package org.gavel.protocol.identity;
 
+import java.util.Objects;
+
 /**
  * One start of one party: who it is, which start of it, and where it receives.
  *
@@ -24,6 +26,21 @@ public record NodeRef(Uid uid, long incarnation, Address address, String name, P
 
     public PeerId peer() {
         return new PeerId(uid, incarnation);
+    }
+
+    /** This is written by hand, because Java takes tens of milliseconds to link a record's own method at its first use. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeRef that && Objects.equals(uid, that.uid) && incarnation == that.incarnation
+                && Objects.equals(address, that.address) && Objects.equals(name, that.name) && Objects.equals(process, that.process);
+    }
+
+    @Override
+    public int hashCode() {
+        int hash = 31 * Objects.hashCode(uid) + Long.hashCode(incarnation);
+        hash = 31 * hash + Objects.hashCode(address);
+        hash = 31 * hash + Objects.hashCode(name);
+        return 31 * hash + Objects.hashCode(process);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.gavel.protocol.identity;
 
+import java.util.Objects;
+
 /**
  * Which operating-system process a node is, so that a member on the same machine can see that it has ended; and where it keeps its data, so that a later start there
  * proves it.
@@ -24,5 +26,16 @@ public record ProcessIdentity(String host, long pid, long startTicks, long home)
 
     public ProcessIdentity at(long itsHome) {
         return new ProcessIdentity(host, pid, startTicks, itsHome);
+    }
+
+    /** This is written by hand, like {@link NodeRef#equals}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof ProcessIdentity that && Objects.equals(host, that.host) && pid == that.pid && startTicks == that.startTicks && home == that.home;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * (31 * Objects.hashCode(host) + Long.hashCode(pid)) + Long.hashCode(startTicks)) + Long.hashCode(home);
     }
 }

@@ -23,7 +23,6 @@ import org.gavel.node.runtime.NodeOutput;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.runtime.NodeProcess;
 import org.gavel.node.runtime.NodeStartException;
-import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.SmallHeap;
 import org.gavel.node.runtime.supervisor.Downtime;
 import org.gavel.node.runtime.supervisor.NodeSupervisor;
@@ -97,7 +96,7 @@ public final class NodeCommand extends BoundedCommand {
     long heartbeatMs;
 
     @Option(names = "--items", paramLabel = "FILE", description = "the items to sell: a list of lots (.csv, .tsv or .xlsx; preview it with 'gavel-node lots FILE'), or a JSON array of "
-            + "{id, title, description?, startPriceCents, incrementCents, reserveCents?} (default: a dozen samples)")
+            + "{id, title, description?, startPriceCents, incrementCents, reserveCents?, buyNowCents?} (default: a dozen samples)")
     Path items;
 
     @Option(names = "--catalogue", paramLabel = "URL", description = "sell the items in a PostgreSQL database and write the results back, such as "
@@ -177,7 +176,7 @@ public final class NodeCommand extends BoundedCommand {
     private int superviseNodes() throws InterruptedException {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
-        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, web == null ? List.of() : JvmFlags.WEB_NODE),
+        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase),
                 RestartPolicy.AFTER_CRASH, (number, line) -> context.lines().out(line), context.lines()::err);
         supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
         Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));

@@ -22,18 +22,19 @@ public final class JvmFlags {
             .toList();
 
     /**
-     * A benchmark's nodes choose their compilers as any node does, and have a young generation in which the garbage of
-     * a bid dies.
+     * Nodes are to use the quick compiler alone. The optimising one would compile the event loop again after each
+     * change of load or role, just when a failover needs the processor.
      */
-    public static final List<String> FULL_SPEED =
-            List.of("-Xms256m", "-Xmx256m", "-Xmn128m", "-XX:+UseSerialGC", "-XX:-UsePerfData");
+    private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     /**
-     * For a node that serves the bidding page. Java's defaults let its memory grow with the machine's, to over 300 MB
-     * on one with 24 GB. This heap has no limit either, but it grows only when its live data does.
+     * For the nodes of the commands {@code node} and {@code bench}. Java's defaults let a node's memory grow with the
+     * machine's, to over 300 MB on one with 24 GB. This heap has no limit either, but it grows only when its live data
+     * does.
      */
-    public static final List<String> WEB_NODE = List.of(
-            "-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=96m");
+    public static final List<String> NODE = Stream.concat(
+                    QUICK.stream(), Stream.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:MetaspaceSize=96m"))
+            .toList();
 
     /**
      * For an event's background service. It does little, and nobody waits for it during a collection. It calls Windows
@@ -117,17 +118,18 @@ public final class JvmFlags {
         VARIABLES.forEach(name -> environment.computeIfPresent(name, (same, flags) -> flags.replaceAll(DEBUGGER, "")));
     }
 
-    static boolean choosesCompilers(List<String> given) {
-        return has(given, COMPILERS);
+    /** Returns the options that a node adds to the user's. A user who chooses the compilers gets none. */
+    public static List<String> forNode(List<String> given) {
+        return has(given, COMPILERS) ? List.of() : beside(given, isTuned(given) ? QUICK : NODE);
     }
 
     public static boolean limitsHeap(List<String> given) {
         return has(given, HEAP_LIMIT);
     }
 
-    /** Returns the wanted options, or none if the given ones show that the user has tuned the heap or the compiler. */
-    public static List<String> unlessTuned(List<String> given, List<String> wanted) {
-        return has(given, TUNING) ? List.of() : wanted;
+    /** Returns whether the user has tuned the heap, the collector or the compiler. */
+    static boolean isTuned(List<String> given) {
+        return has(given, TUNING);
     }
 
     /** Returns the wanted options without a collector or a compiler level that the given ones have chosen. */
@@ -139,7 +141,7 @@ public final class JvmFlags {
                 .toList();
     }
 
-    private static boolean has(List<String> flags, String pattern) {
+    static boolean has(List<String> flags, String pattern) {
         return flags.stream().anyMatch(Pattern.compile(pattern).asMatchPredicate());
     }
 }

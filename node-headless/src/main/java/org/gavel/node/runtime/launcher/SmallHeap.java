@@ -6,10 +6,10 @@ import java.lang.management.ManagementFactory;
 import javax.management.NotificationEmitter;
 
 /**
- * Keeps the heap small in a process that was started without {@link JvmFlags#WEB_NODE}. Java's default collector, G1,
- * takes a 64th of the machine's memory and fills it with garbage. It gives memory back only after a marking cycle, so
- * this class asks for one whenever the heap is much larger than its content. Marking runs beside the program, whereas
- * the pause of a full collection could cause a failover.
+ * Keeps the heap small in a process that was started without {@link JvmFlags#NODE}. Java's default collector, G1, takes
+ * a 64th of the machine's memory and fills it with garbage. It gives memory back only after a marking cycle, so this
+ * class asks for one whenever the heap is much larger than its content. Marking runs beside the program, whereas the
+ * pause of a full collection could cause a failover.
  */
 public final class SmallHeap {
     /** A heap of this size is left alone. */
@@ -37,7 +37,7 @@ public final class SmallHeap {
      * Takes charge of the heap, unless the user has tuned Java. Call it before the node starts, since it pauses once.
      */
     public static void keep() {
-        if (JvmFlags.unlessTuned(JvmFlags.given(), JvmFlags.WEB_NODE).isEmpty()) {
+        if (JvmFlags.isTuned(JvmFlags.given())) {
             return;
         }
         // Only HotSpot has collectors of this name, and only it is sure to have the options.

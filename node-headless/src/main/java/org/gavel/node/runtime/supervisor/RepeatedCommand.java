@@ -12,17 +12,15 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
  *
  * @param options the arguments after {@code node}, as the user typed them
  * @param input a line for each node's standard input, or null for none
- * @param defaultFlags Java's options for each node, unless the user has tuned Java
  */
-public record RepeatedCommand(List<String> options, String input, List<String> defaultFlags)
-        implements NodeSupervisor.Starter {
+public record RepeatedCommand(List<String> options, String input) implements NodeSupervisor.Starter {
     /** This hidden option tells a node which of its machine's nodes it is. */
     public static final String NUMBER_OPTION = "--node-number";
 
     @Override
     public Process start(int number, boolean restart) throws IOException {
         JvmLauncher launcher = JvmLauncher.current().withFlags(JvmFlags.typed());
-        List<String> wanted = JvmFlags.unlessTuned(JvmFlags.given(), defaultFlags);
+        List<String> wanted = JvmFlags.forNode(JvmFlags.given());
         return JvmLauncher.start(launcher.process(wanted, arguments(number, restart)), input);
     }
 

@@ -63,8 +63,8 @@ public final class WarmUp {
     }
 
     /**
-     * Returns after a second in which the process did almost nothing, which may be never. The warm-up makes Java
-     * discard compiled code, and a busy node would lose most of its throughput until it has compiled that code again.
+     * Returns after a second in which the process did almost nothing, which may be never. The warm-up takes processor
+     * time and makes Java discard compiled code, which would delay the bids and a failover of a busy node.
      */
     static void awaitIdle(LongSupplier cpuMs, Runnable waitASecond) {
         long beforeMs;

@@ -39,7 +39,7 @@ public final class BenchCommand extends BoundedCommand {
     @Option(names = "--repeat", paramLabel = "N", defaultValue = "1", description = "measure this many times in a row under unchanged load, to see whether throughput is steady (default: ${DEFAULT-VALUE})")
     int repeats;
 
-    @Option(names = "--warmup", paramLabel = "N", defaultValue = "25", description = "seconds of load before measuring starts (default: ${DEFAULT-VALUE}); without warm-up, throughput is 2 to 3 times lower")
+    @Option(names = "--warmup", paramLabel = "N", defaultValue = "25", description = "seconds of load before measuring starts (default: ${DEFAULT-VALUE})")
     long warmupSeconds;
 
     @Option(names = "--outstanding", paramLabel = "N", split = ",", defaultValue = "1,16,128", description = "number of bids in flight at the same time (default: ${DEFAULT-VALUE})")
@@ -91,7 +91,7 @@ public final class BenchCommand extends BoundedCommand {
         } else if (mode.equals(IDLE)) {
             new IdleBench(report, seconds * 1_000).run(JvmLauncher.current());
         } else {
-            List<String> flags = flags(JvmFlags.FULL_SPEED);
+            List<String> flags = flags(JvmFlags.NODE);
             try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                     () -> System.currentTimeMillis() * 1_000, "bench", false)) {
                 new Bench(new BenchSettings(warmupSeconds * 1_000, seconds * 1_000, repeats, depths, kills, freeze, !noCrashHints, flags, data, sealed), report,

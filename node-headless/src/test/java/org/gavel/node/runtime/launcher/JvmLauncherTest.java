@@ -73,11 +73,15 @@ class JvmLauncherTest {
     }
 
     @Test
-    void shouldLeaveJavaAloneIfTheUserHasTunedIt() {
-        assertThat(JvmFlags.unlessTuned(List.of("-Dx=y", "--enable-native-access=ALL-UNNAMED"), JvmFlags.WEB_NODE))
-                .isEqualTo(JvmFlags.WEB_NODE);
-        for (String flag : List.of("-Xmx48m", "-XX:MaxRAMPercentage=5", "-XX:+UseZGC", "-XX:TieredStopAtLevel=4")) {
-            assertThat(JvmFlags.unlessTuned(List.of(flag), JvmFlags.WEB_NODE)).isEmpty();
+    void shouldGiveANodeOnlyTheOptionsThatTheUserHasLeftOpen() {
+        assertThat(JvmFlags.forNode(List.of("-Dx=y", "--enable-native-access=ALL-UNNAMED")))
+                .isEqualTo(JvmFlags.NODE);
+        for (String heap : List.of("-Xmx48m", "-XX:MaxRAMPercentage=5")) {
+            assertThat(JvmFlags.forNode(List.of(heap))).containsExactly("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        }
+        assertThat(JvmFlags.forNode(List.of("-XX:+UseZGC"))).containsExactly("-XX:TieredStopAtLevel=1");
+        for (String compilers : List.of("-XX:+TieredCompilation", "-XX:TieredStopAtLevel=4", "-Xint")) {
+            assertThat(JvmFlags.forNode(List.of(compilers))).isEmpty();
         }
     }
 

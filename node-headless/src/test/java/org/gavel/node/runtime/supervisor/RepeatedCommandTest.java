@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Test;
 class RepeatedCommandTest {
     @Test
     void shouldRepeatTheOptionsAfterTheNodesNumber() {
-        assertThat(new RepeatedCommand(List.of("--data", "folder"), null, List.of()).arguments(2, false))
+        assertThat(new RepeatedCommand(List.of("--data", "folder"), null).arguments(2, false))
                 .containsExactly("node", "--node-number=2", "--data", "folder");
     }
 
     @Test
     void shouldAcceptAMovedFolderOnlyAtTheFirstStart() {
-        RepeatedCommand command = new RepeatedCommand(List.of("--moved"), null, List.of());
+        RepeatedCommand command = new RepeatedCommand(List.of("--moved"), null);
 
         assertThat(command.arguments(1, false)).contains("--moved");
         assertThat(command.arguments(1, true)).doesNotContain("--moved");

@@ -88,7 +88,7 @@ class SecuredFloodMeasurement {
 
     @Test
     void measure() throws IOException, InterruptedException {
-        try (BenchGroup group = new BenchGroup(JvmLauncher.current(), JvmFlags.FULL_SPEED, List.of(), null, true);
+        try (BenchGroup group = new BenchGroup(JvmLauncher.current(), JvmFlags.NODE, List.of(), null, true);
                 GavelClient client = group.client("bencher", Bench.BIDDER)) {
             Load load;
             try (UdpHost eavesdropper =

@@ -76,7 +76,9 @@ public final class LedgerReader {
 
     private Copy copy = new Copy(List.of(), LedgerPage.Position.START);
     private Copy titleCopy = copy;
-    private Ledger last = Ledger.EMPTY;
+    /** Is null until the first reading, because most clients never need the classes of the ledger. */
+    private Ledger last;
+
     private WebDirectory lastDirectory = WebDirectory.EMPTY;
     private List<CheckedIn> lastCheckedIn = List.of();
     /** Whether the last reading came with a doubt, so that waiting for a manager is unlikely to help. */
@@ -189,7 +191,7 @@ public final class LedgerReader {
     private Ledger ledger(List<Part> parts, LedgerPage page, List<LedgerEntry> entries, List<CheckedIn> guests) {
         List<SaleResult> results =
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList();
-        Ledger current = last.updated(results, entries, guests);
+        Ledger current = (last == null ? Ledger.EMPTY : last).updated(results, entries, guests);
         List<String> gaps = new ArrayList<>(parts.stream()
                 .filter(part -> part.result() == null
                         || !current.isExcluded(part.result().saleId()))
