@@ -308,6 +308,8 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <!-- Plugins of one phase run in this order, and -Pdist builds the packages from the shaded jar with Ant. -->
+      <plugin><artifactId>maven-shade-plugin</artifactId></plugin>
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
