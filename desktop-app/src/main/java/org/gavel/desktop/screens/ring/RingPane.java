@@ -128,6 +128,9 @@ public final class RingPane extends Pane {
      */
     public void dress(double newFontPx, boolean reducedMotion) {
         fontPx = newFontPx;
+        if (reducedMotion && !still) {
+            rest();
+        }
         still = reducedMotion;
         draw();
     }

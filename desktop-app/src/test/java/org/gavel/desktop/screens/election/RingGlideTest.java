@@ -10,6 +10,7 @@ import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.testing.FakeFeed;
@@ -125,6 +126,15 @@ class RingGlideTest {
             Point2D old = place(restarted);
             ring.show(afterwards, "", List.of());
             assertThat(place(restarted)).isEqualTo(seat(restarted)).isNotEqualTo(old);
+        });
+    }
+
+    @Test
+    void shouldEndAGlideAsSoonAsMotionIsReduced() {
+        TestWindow.run(() -> {
+            ring.show(afterwards, "", List.of());
+            ring.dress(Preferences.FONT_PX, true);
+            assertThat(place(restarted)).isEqualTo(seat(restarted));
         });
     }
 
