@@ -61,7 +61,7 @@ final class BenchReport {
     void kills(long[] takeOversMs) {
         long[] sorted = takeOversMs.clone();
         Arrays.sort(sorted);
-        long median = sorted[sorted.length / 2];
+        long median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
         long max = sorted[sorted.length - 1];
         tell(String.format(Locale.ROOT, "%d kills: median %d ms, from %d to %d ms", sorted.length, median, sorted[0], max),
             "kills", "count", sorted.length, "medianMs", median, "minMs", sorted[0], "maxMs", max);
