@@ -130,7 +130,7 @@ public final class LiveFeed implements ClusterFeed {
         return settings;
     }
 
-    /** Starts two planned nodes for each processor while the window is being built. Fewer would leave processors idle, and more would delay the window. */
+    /** Starts two planned nodes for each processor while the window is being built. That delays the window, but completes the ring sooner. */
     public void beginBesideWindow() {
         localNodes.startAhead(2 * Runtime.getRuntime().availableProcessors());
     }

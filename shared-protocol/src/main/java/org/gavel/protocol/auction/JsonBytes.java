@@ -59,7 +59,7 @@ final class JsonBytes {
         return tens << 8 | quarters - 10 * tens;
     }
 
-    /** Compares a short prefix. The quick compiler has no intrinsic for {@code Arrays.equals}, so a loop is faster. */
+    /** Compares a short prefix. This is a plain loop, because nodes run without the optimising compiler. */
     static boolean startsWith(byte[] bytes, int offset, byte[] prefix) {
         if (bytes.length - offset < prefix.length) {
             return false;

@@ -12,7 +12,7 @@
  * <p>Invariants: per link number every message is delivered once, in order, without a hole from the first on; a message is either
  * acknowledged or reported undelivered (or still on its way); at most 64 consecutive numbers are in flight, the bits of an acknowledgement;
  * 'acknowledged' means received, never held.
- * <p>A peer that is heard elsewhere than it is looked for, since its machine has another address, is asked there ({@code PeerAddresses}) and followed once it has answered.
+ * <p>If a peer's datagrams come from a new address, {@code PeerAddresses} probes that address, and uses it once the peer has answered.
  * <p>Limits: {@link org.gavel.protocol.link.LinkSettings}: 1,024 messages and 4 MiB per peer, 64 datagrams in flight and as many early
  * ones kept (8 MiB of them on all links together), datagrams of 32 KiB within one machine (256 KiB of them in flight), 20,000 links (idle ones are forgotten to make room), 64 unfinished unnumbered messages of at most 64 KiB.
  * <p>Tested in {@code MovingTest} of the nodes, {@code LinkLayerTest}, {@code LinkFaultsTest}, {@code LinkPropertyTest}, {@code SendHalfTest}, {@code ReceiveHalfTest}, {@code RoundTripTest}.

@@ -22,8 +22,8 @@ public final class JvmFlags {
             .toList();
 
     /**
-     * Nodes are to use the quick compiler alone. The optimising one would compile the event loop again after each
-     * change of load or role, just when a failover needs the processor.
+     * These options select the quick compiler (C1) alone. The optimising one (C2) would compile the event loop again
+     * after each change of load or role, just when a failover needs the processor.
      */
     private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 

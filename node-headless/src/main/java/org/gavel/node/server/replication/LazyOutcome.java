@@ -2,7 +2,7 @@ package org.gavel.node.server.replication;
 
 import java.util.function.Supplier;
 
-/** The outcome of an applied entry. It may be encoded only when it is read, because followers send no answers. */
+/** The outcome of an applied entry. Its encoding can wait until it is read, because followers send no answers. */
 public final class LazyOutcome {
     /** No outcome whose encoding is deferred may be longer than this. */
     public static final int DEFERRED_BYTES_MAX = 8 << 10;

@@ -86,7 +86,7 @@ final class SessionTable {
         }
     }
 
-    /** Replicas have encoded different outcomes, so only the exact lengths may decide which answers are dropped. */
+    /** The upper bound differs between replicas, so only the exact lengths may decide which answers are dropped. */
     private void countExactly() {
         if (countsExactly) {
             return;
