@@ -29,7 +29,7 @@ final class ClerkTarget implements FuzzTarget {
                         "max 1 47 200",
                         "#2 47, 48 buy",
                         "17 Anna",
-                        "closes 21:30",
+                        "closes tomorrow 21:30",
                         "extend 1 5m",
                         "withdraw 3 because it broke",
                         "close 1-3",

@@ -100,8 +100,10 @@ class HelpTest {
     /** The example's auction or guest may be unknown to this cluster, but the command must get as far as asking. */
     private void run(String arguments) throws IOException {
         List<String> words = new ArrayList<>();
+        // Today's closing time may have passed when the test runs.
+        String typed = arguments.replaceFirst("--closes (\\d+:\\d+)", "--closes 'tomorrow $1'");
         for (String quoted :
-                WORD.matcher(arguments).results().map(MatchResult::group).toList()) {
+                WORD.matcher(typed).results().map(MatchResult::group).toList()) {
             String word = quoted.replaceAll("^[\"']|[\"']$", "");
             words.add(
                     FILE.matcher(word).matches()
