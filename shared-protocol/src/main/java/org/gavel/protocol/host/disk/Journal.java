@@ -19,6 +19,9 @@ final class Journal implements AutoCloseable {
      */
     static final int PREALLOCATED_BYTES = 512 << 10;
 
+    /** A larger write preallocates nothing, because writing its space twice would cost more than growing the file. */
+    static final int SMALL_WRITE_BYTES_MAX = 32 << 10;
+
     private static final int BUFFER_BYTES = 64 << 10;
     /** This many bytes are read back to detect an overwritten file. Every file and every write is at least as long. */
     private static final int TAIL_BYTES = JournalHeader.BYTES;
@@ -108,7 +111,7 @@ final class Journal implements AutoCloseable {
             at += channel.write(buffer, at);
         }
         boolean grows = end + length > allocated;
-        if (grows) {
+        if (grows && length <= SMALL_WRITE_BYTES_MAX) {
             preallocateFrom(end + length);
         }
         disk.force(written, channel, grows);

@@ -3,8 +3,8 @@
  * (protocol.md section 7).
  *
  * <p>A store's directory has one {@code group-N.log} for each replicated group, and {@code node.log} for data that
- * belongs to no group. A file consists of a {@code JournalHeader} and a sequence of {@code Change} records, which are
- * written over preallocated zeroes. Each record is prefixed with its length and a checksum that is chained to the
+ * belongs to no group. A file consists of a {@code JournalHeader} and a sequence of {@code Change} records, which small
+ * writes put over preallocated zeroes. Each record is prefixed with its length and a checksum that is chained to the
  * previous one.
  *
  * <p>One thread writes and fsyncs. Writes that queue up in the meantime share the next fsync (group commit), so many

@@ -120,10 +120,11 @@ class FileStoreTest {
         }
     }
 
-    @Test
-    void shouldGrowAFileInSmallStepsWithOneFsyncForEachWrite() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {30 << 10, 100 << 10})
+    void shouldGrowAFileInSmallStepsWithOneFsyncForEachWrite(int entryBytes) throws Exception {
         List<Boolean> withLengths = new ArrayList<>();
-        JournalChange entry = JournalChange.entries(1, List.of(new byte[100 << 10]));
+        JournalChange entry = JournalChange.entries(1, List.of(new byte[entryBytes]));
         try (Journal journal = Journal.create(groupFile(), 1, (path, channel, length) -> withLengths.add(length))) {
             for (int i = 0; i < 30; i++) {
                 long before = Files.size(groupFile());
@@ -135,6 +136,20 @@ class FileStoreTest {
             }
         }
         assertThat(read(groupFile()).end()).isEqualTo(JournalReader.End.WHOLE);
+    }
+
+    @Test
+    void shouldPreallocateOnlyBehindASmallWrite() throws Exception {
+        byte[] large = new byte[2 * Journal.PREALLOCATED_BYTES];
+        try (Journal journal = Journal.create(groupFile(), 1, Fsync.SYSTEM)) {
+            journal.append(List.of(JournalChange.entries(1, List.of(large))));
+            assertThat(groupFile()).hasSize(journal.length());
+            assertThat(read(groupFile()).end()).isEqualTo(JournalReader.End.WHOLE);
+
+            journal.append(List.of(JournalChange.entries(2, List.of(bytes("small")))));
+            assertThat(groupFile()).hasSize(journal.length() + Journal.PREALLOCATED_BYTES);
+            assertThat(read(groupFile()).offset()).isEqualTo(journal.length());
+        }
     }
 
     @Test
