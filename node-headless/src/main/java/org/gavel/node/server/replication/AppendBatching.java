@@ -12,7 +12,7 @@ import org.gavel.protocol.wire.Acceptor;
  */
 final class AppendBatching {
     /** The most entries that are held back. A larger batch would delay the receiver's handling of the next entries. */
-    static final int DEFERRED_ENTRIES_MAX = 64;
+    static final int DEFERRED_ENTRIES_MAX = 256;
 
     private final Leadership leadership;
     private final Replica replica;
