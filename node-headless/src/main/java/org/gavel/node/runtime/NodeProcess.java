@@ -16,6 +16,7 @@ import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.postgres.PostgresStore;
 import org.gavel.node.runtime.identity.NodeIdentity;
+import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.metrics.NodeMetrics;
 import org.gavel.node.runtime.storage.DataFolderException;
 import org.gavel.node.runtime.storage.FolderLocation;
@@ -64,6 +65,7 @@ public final class NodeProcess {
     private final NodeConfig config;
     private final NodeOutput output;
     private final ClusterSecurity security;
+    private final boolean warmsUpFirst = JvmFlags.optimises();
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** Is confined to the host's thread. */
     private final NodeStatusPrinter status = new NodeStatusPrinter();
@@ -141,6 +143,9 @@ public final class NodeProcess {
 
     /** The directory is null if the node stores nothing. */
     private Exit run(List<Item> items, NodeIdentity identity, NodeDataDirectory directory) {
+        if (warmsUpFirst) {
+            WarmUp.playNow(); // The port is still closed, so peers do not wait for this node meanwhile.
+        }
         try (UdpHost host = openHost(directory);
                 NodeMetrics metrics = openMetrics();
                 StoreWorkers database = openDatabase(host);
@@ -432,9 +437,9 @@ public final class NodeProcess {
         /** Warms up the failover code. Nobody can bid during a failover, and Java runs cold code many times slower. */
         @Override
         public void onReplicaAssigned() {
-            if (!warmUpStarted) {
+            if (!warmsUpFirst && !warmUpStarted) {
                 warmUpStarted = true;
-                Thread thread = new Thread(WarmUp::play, "node-warm-up");
+                Thread thread = new Thread(WarmUp::playWhenIdle, "node-warm-up");
                 thread.setDaemon(true);
                 thread.start();
             }

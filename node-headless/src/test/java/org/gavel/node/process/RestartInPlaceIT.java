@@ -3,6 +3,7 @@ package org.gavel.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a node as the manual does, with {@code java -jar} and no options for Java. */
 @EnabledOnOs(
@@ -48,6 +51,21 @@ class RestartInPlaceIT {
             assertThat(node.info().arguments().orElseThrow()).doesNotContainAnyElementsOf(JvmFlags.NODE);
         } finally {
             node.destroyForcibly();
+        }
+    }
+
+    /** This node has no auction, so only the warm-up loads an auctioneer's code. */
+    @ParameterizedTest
+    @CsvSource({"-XX:-UsePerfData, true", "-XX:TieredStopAtLevel=1, false"})
+    void shouldWarmUpBeforeItIsReadyUnlessItHasOnlyTheQuickCompiler(String flag, boolean warmsUp) throws Exception {
+        Path classes = folder.resolve("classes.log");
+        Process node = start(flag, "-Xlog:class+load:file=" + classes);
+        try {
+            assertThat(node.inputReader().readLine()).startsWith("ready ");
+            assertThat(Files.readString(classes).contains(".auction.Auctioneer "))
+                    .isEqualTo(warmsUp);
+        } finally {
+            node.destroyForcibly().waitFor();
         }
     }
 

@@ -3,6 +3,7 @@ package org.gavel.protocol.auction;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 
 /**
  * Writes and scans JSON values directly in a byte array, eight bytes at a time, because every bid pays for this work. A
@@ -59,17 +60,9 @@ final class JsonBytes {
         return tens << 8 | quarters - 10 * tens;
     }
 
-    /** Compares a short prefix. This is a plain loop, because nodes run without the optimising compiler. */
     static boolean startsWith(byte[] bytes, int offset, byte[] prefix) {
-        if (bytes.length - offset < prefix.length) {
-            return false;
-        }
-        for (int i = 0; i < prefix.length; i++) {
-            if (bytes[offset + i] != prefix[i]) {
-                return false;
-            }
-        }
-        return true;
+        return bytes.length - offset >= prefix.length
+                && Arrays.equals(bytes, offset, offset + prefix.length, prefix, 0, prefix.length);
     }
 
     /** Writes sixteen hex digits and returns the offset after them. */

@@ -22,10 +22,18 @@ public final class JvmFlags {
             .toList();
 
     /**
-     * These options select the quick compiler (C1) alone. The optimising one (C2) would compile the event loop again
-     * after each change of load or role, just when a failover needs the processor.
+     * These options keep the optimising compiler (C2), without which encryption is several times slower. They let it
+     * inline little and speculate on nothing. Otherwise it would compile the event loop again after each change of load
+     * or role, just when a failover needs the processor. A JVM that has no such compiler ignores them.
      */
-    private static final List<String> QUICK = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    static final List<String> STEADY = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:+IgnoreUnrecognizedVMOptions",
+            "-XX:MaxInlineLevel=4",
+            "-XX:FreqInlineSize=80",
+            "-XX:InlineSmallCode=800",
+            "-XX:PerMethodTrapLimit=0",
+            "-XX:PerBytecodeTrapLimit=0");
 
     /**
      * For the nodes of the commands {@code node} and {@code bench}. Java's defaults let a node's memory grow with the
@@ -33,7 +41,7 @@ public final class JvmFlags {
      * does.
      */
     public static final List<String> NODE = Stream.concat(
-                    QUICK.stream(), Stream.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:MetaspaceSize=96m"))
+                    STEADY.stream(), Stream.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:MetaspaceSize=96m"))
             .toList();
 
     /**
@@ -85,7 +93,8 @@ public final class JvmFlags {
 
     private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp\\S*";
     private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
-    private static final String COMPILERS = "-Xint|-XX:[+-]?(Tiered|CompilerDirectivesFile|CompilationMode).*";
+    private static final String COMPILERS =
+            "-Xint|-XX:[+-]?(Tiered|CompilerDirectivesFile|CompilationMode|\\w*Inline|\\w*TrapLimit).*";
     private static final String TUNING =
             "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
     private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", "-XX:TieredStopAtLevel=.*");
@@ -120,7 +129,13 @@ public final class JvmFlags {
 
     /** Returns the options that a node adds to the user's. A user who chooses the compilers gets none. */
     public static List<String> forNode(List<String> given) {
-        return has(given, COMPILERS) ? List.of() : beside(given, isTuned(given) ? QUICK : NODE);
+        return has(given, COMPILERS) ? List.of() : beside(given, isTuned(given) ? STEADY : NODE);
+    }
+
+    /** Returns whether this JVM uses the optimising compiler. Asking for {@link #given} would slow the start. */
+    public static boolean optimises() {
+        String mode = System.getProperty("java.vm.info", "");
+        return !mode.contains("emulated-client") && !mode.contains("interpreted");
     }
 
     public static boolean limitsHeap(List<String> given) {

@@ -48,11 +48,16 @@ public final class WarmUp {
         network.afterStep(betweenSteps);
     }
 
+    /** Runs the whole simulation on the caller's thread, without a pause. */
+    public static void playNow() {
+        new WarmUp(() -> {}).playAll();
+    }
+
     /**
      * Runs the whole simulation on the caller's thread, once the process is idle. It sleeps between steps so that real
      * bids take priority.
      */
-    public static void play() {
+    public static void playWhenIdle() {
         awaitIdle(WarmUp::processCpuMs, () -> LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1)));
         long[] since = {System.nanoTime()};
         new WarmUp(() -> {
@@ -64,7 +69,7 @@ public final class WarmUp {
 
     /**
      * Returns after a second in which the process did almost nothing, which may be never. The warm-up takes processor
-     * time and makes Java discard compiled code, which would delay the bids and a failover of a busy node.
+     * time, which would delay the bids and a failover of a busy node.
      */
     static void awaitIdle(LongSupplier cpuMs, Runnable waitASecond) {
         long beforeMs;

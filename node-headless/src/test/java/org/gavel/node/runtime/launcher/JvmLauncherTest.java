@@ -77,12 +77,25 @@ class JvmLauncherTest {
         assertThat(JvmFlags.forNode(List.of("-Dx=y", "--enable-native-access=ALL-UNNAMED")))
                 .isEqualTo(JvmFlags.NODE);
         for (String heap : List.of("-Xmx48m", "-XX:MaxRAMPercentage=5")) {
-            assertThat(JvmFlags.forNode(List.of(heap))).containsExactly("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+            assertThat(JvmFlags.forNode(List.of(heap))).isEqualTo(JvmFlags.STEADY);
         }
-        assertThat(JvmFlags.forNode(List.of("-XX:+UseZGC"))).containsExactly("-XX:TieredStopAtLevel=1");
-        for (String compilers : List.of("-XX:+TieredCompilation", "-XX:TieredStopAtLevel=4", "-Xint")) {
+        assertThat(JvmFlags.forNode(List.of("-XX:+UseZGC")))
+                .containsExactlyElementsOf(JvmFlags.STEADY.stream()
+                        .filter(flag -> !flag.endsWith("GC"))
+                        .toList());
+        for (String compilers : List.of(
+                "-XX:+TieredCompilation",
+                "-XX:TieredStopAtLevel=4",
+                "-Xint",
+                "-XX:MaxInlineLevel=9",
+                "-XX:PerMethodTrapLimit=5")) {
             assertThat(JvmFlags.forNode(List.of(compilers))).isEmpty();
         }
+    }
+
+    @Test
+    void shouldNotRepeatTheOptionsThatANodeInheritsFromItsSupervisor() {
+        assertThat(JvmFlags.forNode(JvmFlags.NODE)).isEmpty();
     }
 
     @Test

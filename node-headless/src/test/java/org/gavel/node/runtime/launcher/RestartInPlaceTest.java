@@ -17,7 +17,12 @@ class RestartInPlaceTest {
                 .containsExactly(
                         "java",
                         "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:MaxInlineLevel=4",
+                        "-XX:FreqInlineSize=80",
+                        "-XX:InlineSmallCode=800",
+                        "-XX:PerMethodTrapLimit=0",
+                        "-XX:PerBytecodeTrapLimit=0",
                         "-Dgavel.restarted=true",
                         "-Xmx1g",
                         "-jar",
