@@ -531,6 +531,10 @@ public final class FileStore implements Store, AutoCloseable {
         if (!stored.isEmpty()) {
             runCallbacks(stored);
         }
+        // This comes last, because the disk is idle while the acknowledgements travel.
+        for (long group : added.keySet()) {
+            journal(group).preallocate();
+        }
     }
 
     private void runCallbacks(List<Runnable> stored) {

@@ -15,13 +15,13 @@ import java.util.Objects;
 final class Journal implements AutoCloseable {
     /**
      * This much zero-filled space is preallocated at a time, because an fsync costs half as much if the file does not
-     * grow. One write waits for the zeroes, so a larger step would show in the latency of the slowest bids.
+     * grow. The next write may wait for the zeroes, so a larger step would show in the latency of the slowest bids.
      */
-    static final int PREALLOCATED_BYTES = 512 << 10;
+    static final int PREALLOCATED_BYTES = 256 << 10;
+    /** Nothing is preallocated for larger writes, because writing their space twice would cost more than it saves. */
+    static final int SMALL_WRITE_BYTES_MAX = 64 << 10;
 
-    /** A larger write preallocates nothing, because writing its space twice would cost more than growing the file. */
-    static final int SMALL_WRITE_BYTES_MAX = 32 << 10;
-
+    private static final ByteBuffer ZEROES = ByteBuffer.allocateDirect(PREALLOCATED_BYTES);
     private static final int BUFFER_BYTES = 64 << 10;
     /** This many bytes are read back to detect an overwritten file. Every file and every write is at least as long. */
     private static final int TAIL_BYTES = JournalHeader.BYTES;
@@ -36,6 +36,7 @@ final class Journal implements AutoCloseable {
     private ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private long end;
     private long allocated;
+    private int lastWriteBytes;
     private int checksum;
     /** Identifies the open file. It is null on systems that have no such key. */
     private Object fileKey;
@@ -111,11 +112,9 @@ final class Journal implements AutoCloseable {
             at += channel.write(buffer, at);
         }
         boolean grows = end + length > allocated;
-        if (grows && length <= SMALL_WRITE_BYTES_MAX) {
-            preallocateFrom(end + length);
-        }
         disk.force(written, channel, grows);
         end += length;
+        lastWriteBytes = length;
         buffer.get(length - TAIL_BYTES, tail.array());
     }
 
@@ -132,12 +131,16 @@ final class Journal implements AutoCloseable {
         buffer.putInt(start + 4, checksum);
     }
 
-    /** Writes zeroes after the last record. They share that record's fsync. */
-    private void preallocateFrom(long offset) throws IOException {
-        ByteBuffer zeroes = ByteBuffer.allocate(BUFFER_BYTES);
-        for (allocated = offset; allocated < offset + PREALLOCATED_BYTES; ) {
-            allocated += channel.write(zeroes.clear(), allocated);
+    /** Writes zeroes ahead if the last write was small, and the next small one might not fit. */
+    void preallocate() throws IOException {
+        if (lastWriteBytes > SMALL_WRITE_BYTES_MAX || allocated - end >= SMALL_WRITE_BYTES_MAX) {
+            return;
         }
+        allocated = Math.max(allocated, end);
+        for (ByteBuffer zeroes = ZEROES.duplicate(); zeroes.hasRemaining(); ) {
+            allocated += channel.write(zeroes, allocated);
+        }
+        disk.force(written, channel, true);
     }
 
     /** Atomically replaces the file's content with these changes. A crash leaves either the old or the new content. */

@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.zip.CRC32C;
 import org.gavel.protocol.host.Store.Recovered;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -133,6 +134,8 @@ class FileStoreTest {
                 long growth = Files.size(groupFile()) - before;
                 assertThat(growth).isLessThan(2L * Journal.PREALLOCATED_BYTES);
                 assertThat(withLengths).containsExactly(growth > 0);
+                journal.preallocate();
+                assertThat(Files.size(groupFile()) - journal.length()).isLessThan(2L * Journal.PREALLOCATED_BYTES);
             }
         }
         assertThat(read(groupFile()).end()).isEqualTo(JournalReader.End.WHOLE);
@@ -143,13 +146,30 @@ class FileStoreTest {
         byte[] large = new byte[2 * Journal.PREALLOCATED_BYTES];
         try (Journal journal = Journal.create(groupFile(), 1, Fsync.SYSTEM)) {
             journal.append(List.of(JournalChange.entries(1, List.of(large))));
+            journal.preallocate();
             assertThat(groupFile()).hasSize(journal.length());
             assertThat(read(groupFile()).end()).isEqualTo(JournalReader.End.WHOLE);
 
             journal.append(List.of(JournalChange.entries(2, List.of(bytes("small")))));
+            journal.preallocate();
+            journal.preallocate();
             assertThat(groupFile()).hasSize(journal.length() + Journal.PREALLOCATED_BYTES);
             assertThat(read(groupFile()).offset()).isEqualTo(journal.length());
         }
+    }
+
+    @Test
+    void shouldAcknowledgeAWriteBeforeItPreallocates() throws Exception {
+        List<Long> sizes = new ArrayList<>();
+        try (FileStore store = FileStore.open(directory, Runnable::run, damages::add, Assertions::fail)) {
+            store.storeEntries(
+                    GROUP,
+                    1,
+                    List.of(bytes("one")),
+                    () -> sizes.add(groupFile().toFile().length()));
+        }
+        assertThat(sizes).containsExactly(read(groupFile()).offset());
+        assertThat(groupFile()).hasSize(sizes.get(0) + Journal.PREALLOCATED_BYTES);
     }
 
     @Test
