@@ -12,7 +12,11 @@ import org.gavel.protocol.wire.Acceptor;
  */
 final class AppendBatching {
     /** The most entries that are held back. A larger batch would delay the receiver's handling of the next entries. */
-    static final int DEFERRED_ENTRIES_MAX = 256;
+    static final int DEFERRED_ENTRIES_MAX = 512;
+    /** A group that appends this many entries between two sends to all replicas is under heavy load. */
+    static final int BUSY_ENTRIES = 32;
+    /** Under heavy load, entries are held back this many times longer, which leaves the other replicas fewer fsyncs. */
+    static final int BUSY_FACTOR = 5;
 
     private final Leadership leadership;
     private final Replica replica;
@@ -26,14 +30,21 @@ final class AppendBatching {
         this.cursors = cursors;
     }
 
-    /** Sends to all replicas and flushes the leader's own. Returns true if the log has grown since the last call. */
-    boolean toAll() {
+    /**
+     * Sends to all replicas and flushes the leader's own.
+     *
+     * @return the time for which the next entries go only to a quorum, which is 0 if the log has not grown
+     */
+    long toAll(long spareMs) {
         long before = sentToAllIndex;
         sentToAllIndex = replica.lastIndex();
         cursors.values().forEach(cursor -> cursor.spare = false);
         replica.flushAsLeader();
         leadership.sendAppends();
-        return sentToAllIndex != before;
+        if (sentToAllIndex == before) {
+            return 0;
+        }
+        return before > 0 && sentToAllIndex - before >= BUSY_ENTRIES ? BUSY_FACTOR * spareMs : spareMs;
     }
 
     /** Sends to the most up-to-date acceptors that form a quorum. */

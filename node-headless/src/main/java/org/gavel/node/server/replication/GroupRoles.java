@@ -304,8 +304,11 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
             boolean paced = settings.isPaced() && role == GroupStatus.Role.SERVING && !reconfiguration.isBlocking();
             if (paced && timers.isRunning(TimerKey.SPARE)) {
                 leadership.pace().toQuorum();
-            } else if (leadership.pace().toAll() && paced) {
-                timers.set(TimerKey.SPARE, settings.spareMs());
+            } else {
+                long holdMs = leadership.pace().toAll(paced ? settings.spareMs() : 0);
+                if (holdMs > 0) {
+                    timers.set(TimerKey.SPARE, holdMs);
+                }
             }
             if (!timers.isRunning(TimerKey.COMMIT) && leadership.hasUntoldCommit()) {
                 timers.set(TimerKey.COMMIT, settings.commitDelayMs());

@@ -71,6 +71,22 @@ class AppendBatchingTest {
     }
 
     @Test
+    void shouldDeferForLongerUnderHeavyLoad() {
+        leader.host.execute(() -> {
+            for (int i = 0; i < AppendBatching.BUSY_ENTRIES; i++) {
+                leader.group.submit(TestCluster.command(100, ++sequence), 0);
+            }
+        });
+        cluster.run(1);
+        commitWithin(1);
+        cluster.run(2 * SETTINGS.spareMs());
+        assertThat(upToDateReplicas()).isEqualTo(3);
+
+        cluster.run(AppendBatching.BUSY_FACTOR * SETTINGS.spareMs());
+        assertThat(upToDateReplicas()).isEqualTo(4);
+    }
+
+    @Test
     void shouldDelayCommitsOnlyOnceWhenAQuorumMemberStopsResponding() {
         commitWithin(1);
         commitWithin(1);
