@@ -380,9 +380,9 @@
               </transformers>
               <filters>
                 <filter>
-                  <!-- JNA is used only on Windows and Linux. -->
+                  <!-- JNA is used only on Windows. -->
                   <artifact>net.java.dev.jna:jna</artifact>
-                  <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include><include>com/sun/jna/linux-x86-64/**</include><include>com/sun/jna/linux-aarch64/**</include></includes>
+                  <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>
                 </filter>
                 <filter>
                   <artifact>org.gavel:node-headless</artifact>

@@ -29,7 +29,6 @@ import org.gavel.node.event.EventException;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.runtime.launcher.QuickStart;
-import org.gavel.node.runtime.launcher.RestartInPlace;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.ClientException;
@@ -66,9 +65,6 @@ public final class GavelNode {
 
     public static void main(String[] args) {
         QuickStart.configure();
-        if (isNode(args)) {
-            RestartInPlace.withNodeFlags();
-        }
         if (isBrief(args) || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
             StandardStream.install();
             CommandContext context = Surroundings.ofProcess();

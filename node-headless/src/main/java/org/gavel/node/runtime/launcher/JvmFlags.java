@@ -22,27 +22,12 @@ public final class JvmFlags {
             .toList();
 
     /**
-     * These options keep the optimising compiler (C2), without which encryption is several times slower. They let it
-     * inline little and speculate on nothing. Otherwise it would compile the event loop again after each change of load
-     * or role, just when a failover needs the processor. A JVM that has no such compiler ignores them.
-     */
-    static final List<String> STEADY = List.of(
-            "-XX:+UseSerialGC",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:MaxInlineLevel=4",
-            "-XX:FreqInlineSize=80",
-            "-XX:InlineSmallCode=800",
-            "-XX:PerMethodTrapLimit=0",
-            "-XX:PerBytecodeTrapLimit=0");
-
-    /**
-     * For the nodes of the commands {@code node} and {@code bench}. Java's defaults let a node's memory grow with the
+     * For the nodes of {@code node --nodes} and {@code bench}. Java's defaults let a node's memory grow with the
      * machine's, to over 300 MB on one with 24 GB. This heap has no limit either, but it grows only when its live data
-     * does.
+     * does. The node keeps the optimising compiler, without which encryption is several times slower.
      */
-    public static final List<String> NODE = Stream.concat(
-                    STEADY.stream(), Stream.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:MetaspaceSize=96m"))
-            .toList();
+    public static final List<String> NODE =
+            List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=96m");
 
     /**
      * For an event's background service. It does little, and nobody waits for it during a collection. It calls Windows
@@ -93,8 +78,6 @@ public final class JvmFlags {
 
     private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp\\S*";
     private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
-    private static final String COMPILERS =
-            "-Xint|-XX:[+-]?(Tiered|CompilerDirectivesFile|CompilationMode|\\w*Inline|\\w*TrapLimit).*";
     private static final String TUNING =
             "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
     private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", "-XX:TieredStopAtLevel=.*");
@@ -127,9 +110,9 @@ public final class JvmFlags {
         VARIABLES.forEach(name -> environment.computeIfPresent(name, (same, flags) -> flags.replaceAll(DEBUGGER, "")));
     }
 
-    /** Returns the options that a node adds to the user's. A user who chooses the compilers gets none. */
+    /** Returns the options that a node adds to the user's. A user who has tuned Java gets none. */
     public static List<String> forNode(List<String> given) {
-        return has(given, COMPILERS) ? List.of() : beside(given, isTuned(given) ? STEADY : NODE);
+        return isTuned(given) ? List.of() : NODE;
     }
 
     /** Returns whether this JVM uses the optimising compiler. Asking for {@link #given} would slow the start. */
@@ -156,7 +139,7 @@ public final class JvmFlags {
                 .toList();
     }
 
-    static boolean has(List<String> flags, String pattern) {
+    private static boolean has(List<String> flags, String pattern) {
         return flags.stream().anyMatch(Pattern.compile(pattern).asMatchPredicate());
     }
 }

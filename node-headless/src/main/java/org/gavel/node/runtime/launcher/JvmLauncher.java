@@ -24,7 +24,7 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
     public static final String MAIN_CLASS = "org.gavel.node.cli.GavelNode";
 
     /** This property says that a launcher has encoded the arguments. */
-    static final String ENCODED = "gavel.encodedArguments";
+    private static final String ENCODED = "gavel.encodedArguments";
     /** This property holds the {@link #flags} of {@link #current}, one on each line, encoded. */
     private static final String NODE_FLAGS = "gavel.nodeFlags";
     /** Java loses non-ASCII arguments without a locale. On Windows it drops quotation marks and expands wildcards. */

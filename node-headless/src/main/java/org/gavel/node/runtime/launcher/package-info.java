@@ -1,7 +1,6 @@
 /**
  * Starts Gavel's JVMs. {@link org.gavel.node.runtime.launcher.JvmLauncher} builds the command line of each new process,
- * and {@link org.gavel.node.runtime.launcher.JvmFlags} has the options of each kind of process. {@code RestartInPlace}
- * adds them to a node that the user started directly.
+ * and {@link org.gavel.node.runtime.launcher.JvmFlags} has the options of each kind of process.
  *
  * <p>{@link org.gavel.node.runtime.launcher.ProgramInMemory} reads the jar once at start-up, so that a new version can
  * be copied over the file at any time. A jar with 65,535 entries or more, or of 2 GB or more, runs from its file, and

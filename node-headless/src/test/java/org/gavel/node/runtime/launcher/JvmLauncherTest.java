@@ -73,29 +73,12 @@ class JvmLauncherTest {
     }
 
     @Test
-    void shouldGiveANodeOnlyTheOptionsThatTheUserHasLeftOpen() {
+    void shouldGiveANodeItsOptionsUnlessTheUserHasTunedJava() {
         assertThat(JvmFlags.forNode(List.of("-Dx=y", "--enable-native-access=ALL-UNNAMED")))
                 .isEqualTo(JvmFlags.NODE);
-        for (String heap : List.of("-Xmx48m", "-XX:MaxRAMPercentage=5")) {
-            assertThat(JvmFlags.forNode(List.of(heap))).isEqualTo(JvmFlags.STEADY);
+        for (String flag : List.of("-Xmx48m", "-XX:MaxRAMPercentage=5", "-XX:+UseZGC", "-XX:TieredStopAtLevel=1")) {
+            assertThat(JvmFlags.forNode(List.of(flag))).as(flag).isEmpty();
         }
-        assertThat(JvmFlags.forNode(List.of("-XX:+UseZGC")))
-                .containsExactlyElementsOf(JvmFlags.STEADY.stream()
-                        .filter(flag -> !flag.endsWith("GC"))
-                        .toList());
-        for (String compilers : List.of(
-                "-XX:+TieredCompilation",
-                "-XX:TieredStopAtLevel=4",
-                "-Xint",
-                "-XX:MaxInlineLevel=9",
-                "-XX:PerMethodTrapLimit=5")) {
-            assertThat(JvmFlags.forNode(List.of(compilers))).isEmpty();
-        }
-    }
-
-    @Test
-    void shouldNotRepeatTheOptionsThatANodeInheritsFromItsSupervisor() {
-        assertThat(JvmFlags.forNode(JvmFlags.NODE)).isEmpty();
     }
 
     @Test

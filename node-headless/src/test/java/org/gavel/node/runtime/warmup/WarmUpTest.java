@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
-    /** A broken warm-up would kill a thread of a running node with an obscure error, and warm up nothing. */
+    /** A broken warm-up would stop a node from starting, with an obscure error. */
     @Test
     void shouldCompleteItsFailovers() {
         AtomicLong steps = new AtomicLong();

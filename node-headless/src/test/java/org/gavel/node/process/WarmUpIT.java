@@ -1,0 +1,38 @@
+package org.gavel.node.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Starts a node that has no auction, so that only the warm-up loads an auctioneer's code. */
+class WarmUpIT {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"-XX:TieredStopAtLevel=4, true", "-XX:TieredStopAtLevel=1, false"})
+    void shouldWarmUpBeforeItIsReadyUnlessItHasOnlyTheQuickCompiler(String flag, boolean warmsUp) throws Exception {
+        String port = String.valueOf(NodeProcesses.freePort());
+        Process node = JvmLauncher.of(System.getProperty("gavel.nodeJar"))
+                .detached(
+                        List.of(flag, "-Xlog:class+load:file=classes.log"),
+                        List.of("node", "--exit-with-parent", "--listen", "0", "--port", port),
+                        folder)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try {
+            assertThat(node.inputReader().readLine()).startsWith("ready ");
+            String classes = Files.readString(folder.resolve("classes.log"));
+            assertThat(classes.contains(".auction.Auctioneer ")).isEqualTo(warmsUp);
+        } finally {
+            node.destroyForcibly().waitFor();
+        }
+    }
+}
