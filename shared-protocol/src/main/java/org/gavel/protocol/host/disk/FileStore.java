@@ -499,6 +499,7 @@ public final class FileStore implements Store, AutoCloseable {
             changes.add(checkpointFact());
             journal(FACTS).append(changes);
             checkpoint.advance(number, checkpointCount);
+            journal(FACTS).preallocate(meter);
         }
     }
 
@@ -533,7 +534,7 @@ public final class FileStore implements Store, AutoCloseable {
         }
         // This comes last, because the disk is idle while the acknowledgements travel.
         for (long group : added.keySet()) {
-            journal(group).preallocate();
+            journal(group).preallocate(meter);
         }
     }
 

@@ -132,15 +132,17 @@ final class Journal implements AutoCloseable {
     }
 
     /** Writes zeroes ahead if the last write was small, and the next small one might not fit. */
-    void preallocate() throws IOException {
+    void preallocate(DiskMeter meter) throws IOException {
         if (lastWriteBytes > SMALL_WRITE_BYTES_MAX || allocated - end >= SMALL_WRITE_BYTES_MAX) {
             return;
         }
+        meter.onWriteStarted();
         allocated = Math.max(allocated, end);
         for (ByteBuffer zeroes = ZEROES.duplicate(); zeroes.hasRemaining(); ) {
             allocated += channel.write(zeroes, allocated);
         }
         disk.force(written, channel, true);
+        meter.onFsynced();
     }
 
     /** Atomically replaces the file's content with these changes. A crash leaves either the old or the new content. */

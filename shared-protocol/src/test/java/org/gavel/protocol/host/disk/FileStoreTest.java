@@ -134,7 +134,7 @@ class FileStoreTest {
                 long growth = Files.size(groupFile()) - before;
                 assertThat(growth).isLessThan(2L * Journal.PREALLOCATED_BYTES);
                 assertThat(withLengths).containsExactly(growth > 0);
-                journal.preallocate();
+                journal.preallocate(DiskMeter.NONE);
                 assertThat(Files.size(groupFile()) - journal.length()).isLessThan(2L * Journal.PREALLOCATED_BYTES);
             }
         }
@@ -146,13 +146,13 @@ class FileStoreTest {
         byte[] large = new byte[2 * Journal.PREALLOCATED_BYTES];
         try (Journal journal = Journal.create(groupFile(), 1, Fsync.SYSTEM)) {
             journal.append(List.of(JournalChange.entries(1, List.of(large))));
-            journal.preallocate();
+            journal.preallocate(DiskMeter.NONE);
             assertThat(groupFile()).hasSize(journal.length());
             assertThat(read(groupFile()).end()).isEqualTo(JournalReader.End.WHOLE);
 
             journal.append(List.of(JournalChange.entries(2, List.of(bytes("small")))));
-            journal.preallocate();
-            journal.preallocate();
+            journal.preallocate(DiskMeter.NONE);
+            journal.preallocate(DiskMeter.NONE);
             assertThat(groupFile()).hasSize(journal.length() + Journal.PREALLOCATED_BYTES);
             assertThat(read(groupFile()).offset()).isEqualTo(journal.length());
         }
@@ -170,6 +170,27 @@ class FileStoreTest {
         }
         assertThat(sizes).containsExactly(read(groupFile()).offset());
         assertThat(groupFile()).hasSize(sizes.get(0) + Journal.PREALLOCATED_BYTES);
+    }
+
+    /** The readiness check learns of a hanging disk from the meter. */
+    @Test
+    void shouldReportAPreallocationToTheMeter() throws Exception {
+        long[] meteredGrowth = {0};
+        try (FileStore store = FileStore.open(directory, Runnable::run, damages::add, Assertions::fail)) {
+            store.measure(new DiskMeter() {
+                @Override
+                public void onWriteStarted() {
+                    meteredGrowth[0] -= groupFile().toFile().length();
+                }
+
+                @Override
+                public void onFsynced() {
+                    meteredGrowth[0] += groupFile().toFile().length();
+                }
+            });
+            store.storeEntries(GROUP, 1, List.of(bytes("one")), () -> {});
+        }
+        assertThat(meteredGrowth[0]).isGreaterThan(Journal.PREALLOCATED_BYTES);
     }
 
     @Test
