@@ -7,6 +7,6 @@
  * start, so they warm up once they hold a replica and are idle.
  *
  * <p>The nodes and clients run on the simulated network and use no socket, file or real clock. The warm-up runs on the
- * caller's thread and takes well under a second of CPU time. {@code WarmUpTest} tests it.
+ * caller's thread and takes about a second of CPU time. {@code WarmUpTest} tests it.
  */
 package org.gavel.node.runtime.warmup;

@@ -7,7 +7,7 @@ import org.gavel.protocol.wire.DatagramCodec;
  *
  * @param takeOverTimeoutMs    a take-over without enough promises by then failed; each fetched piece sets it anew
  * @param commitDelayMs        a commit index that rides on no append goes by itself after this long
- * @param spareMs              while entries follow each other, copies that no commit waits for get them in one piece, this often; 0: all get each at once
+ * @param spareMs              while entries follow each other, copies that no commit waits for get them in one piece, this often (less often under heavy load, see AppendBatching); 0: all get each at once
  * @param stallMs              a follower that is behind and silent this long is probed again
  * @param queueTimeoutMs       longest wait of new commands for a newcomer that is nearly there
  * @param nearlyThereEntries   a learner at most this far behind counts as caught up and may be made an acceptor
