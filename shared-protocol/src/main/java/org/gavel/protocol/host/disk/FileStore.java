@@ -53,20 +53,23 @@ public final class FileStore implements Store, AutoCloseable {
         void run() throws IOException;
     }
 
-    /** A queued write, which may wait {@code delayMs} for others. If {@code changes} is null, the file is deleted. */
+    /** What a write does to its file. Each names a method of {@link Journal}. */
+    private enum Mode {
+        APPEND,
+        REWRITE,
+        RECYCLE,
+        DELETE
+    }
+
+    /** A queued write, which may wait {@code delayMs} for others. */
     private record Write(
-            long group,
-            boolean whole,
-            List<JournalChange> changes,
-            Runnable onStored,
-            long delayMs,
-            FollowUp followUp) {
-        Write(long group, boolean whole, List<JournalChange> changes, Runnable onStored, long delayMs) {
-            this(group, whole, changes, onStored, delayMs, FollowUp.NONE);
+            long group, Mode mode, List<JournalChange> changes, Runnable onStored, long delayMs, FollowUp followUp) {
+        Write(long group, Mode mode, List<JournalChange> changes, Runnable onStored, long delayMs) {
+            this(group, mode, changes, onStored, delayMs, FollowUp.NONE);
         }
 
-        Write(long group, boolean whole, List<JournalChange> changes, Runnable onStored) {
-            this(group, whole, changes, onStored, 0);
+        Write(long group, Mode mode, List<JournalChange> changes, Runnable onStored) {
+            this(group, mode, changes, onStored, 0);
         }
     }
 
@@ -153,6 +156,7 @@ public final class FileStore implements Store, AutoCloseable {
                     store.load(file, onDamage);
                 }
             }
+            LeftoverFiles.deleteTemporary(directory, disk);
             store.forceNames();
             store.takeCheckpoint();
         } catch (IOException e) {
@@ -324,7 +328,7 @@ public final class FileStore implements Store, AutoCloseable {
             return;
         }
         addedBytes.remove(group);
-        enqueue(new Write(group, true, whole(group), onStored));
+        enqueue(new Write(group, Mode.RECYCLE, whole(group), onStored));
     }
 
     /** Returns the records that reproduce a group's complete state. */
@@ -354,7 +358,7 @@ public final class FileStore implements Store, AutoCloseable {
             add(FACTS, JournalChange.fact(key, value), onStored);
         } else {
             addedBytes.remove(FACTS);
-            enqueue(new Write(FACTS, true, whole(FACTS), onStored));
+            enqueue(new Write(FACTS, Mode.REWRITE, whole(FACTS), onStored));
         }
     }
 
@@ -375,21 +379,21 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void storeCommitted(long group, long index) {
         memory.storeCommitted(group, index);
-        enqueue(new Write(group, false, List.of(JournalChange.committed(index)), null, COMMIT_INDEX_DELAY_MS));
+        enqueue(new Write(group, Mode.APPEND, List.of(JournalChange.committed(index)), null, COMMIT_INDEX_DELAY_MS));
     }
 
     @Override
     public void drop(long group, Runnable onStored) {
         memory.drop(group, () -> {});
         addedBytes.remove(group);
-        enqueue(new Write(group, true, null, onStored));
+        enqueue(new Write(group, Mode.DELETE, List.of(), onStored));
     }
 
     @Override
     public void setAside(long group, long lineage, Runnable onStored) {
         memory.recover(group).ifPresent(log -> {
             SetAsideLog id = SetAsideLog.of(group, lineage, log);
-            enqueue(new Write(group, true, whole(log), null, 0, () -> {
+            enqueue(new Write(group, Mode.REWRITE, whole(log), null, 0, () -> {
                 journals.remove(group).close();
                 LeftoverFiles.setAsideReplaced(fileOf(group), id, log.committedIndex(), disk);
             }));
@@ -399,7 +403,8 @@ public final class FileStore implements Store, AutoCloseable {
 
     @Override
     public void deleteSetAside() {
-        enqueue(new Write(FACTS, true, whole(FACTS), null, 0, () -> LeftoverFiles.deleteSetAside(directory, disk)));
+        enqueue(new Write(
+                FACTS, Mode.REWRITE, whole(FACTS), null, 0, () -> LeftoverFiles.deleteSetAside(directory, disk)));
     }
 
     /** Rewrites every file that is kept, and deletes the others. */
@@ -407,14 +412,13 @@ public final class FileStore implements Store, AutoCloseable {
     public void purge(Set<Long> keptGroups, Runnable onStored) {
         for (long group : mirror.groups()) {
             if (keptGroups.contains(group)) {
-                enqueue(new Write(group, true, whole(group), null));
+                enqueue(new Write(group, Mode.REWRITE, whole(group), null));
             } else {
                 drop(group, null);
             }
         }
         addedBytes.clear();
-        enqueue(new Write(
-                FACTS, true, whole(FACTS), onStored, 0, () -> LeftoverFiles.deleteInterrupted(directory, disk)));
+        enqueue(new Write(FACTS, Mode.REWRITE, whole(FACTS), onStored));
     }
 
     @Override
@@ -437,7 +441,7 @@ public final class FileStore implements Store, AutoCloseable {
 
     private void add(long group, JournalChange change, Runnable onStored, long delayMs) {
         addedBytes.merge(group, (long) change.length(), Long::sum);
-        enqueue(new Write(group, false, List.of(change), onStored, delayMs));
+        enqueue(new Write(group, Mode.APPEND, List.of(change), onStored, delayMs));
     }
 
     // ---------------------------------------------------------------- writer thread
@@ -510,7 +514,7 @@ public final class FileStore implements Store, AutoCloseable {
     private void write(List<Write> batch) throws IOException {
         Map<Long, List<JournalChange>> added = new LinkedHashMap<>();
         for (Write write : batch) {
-            if (write.whole) {
+            if (write.mode != Mode.APPEND) {
                 added.remove(write.group); // The rewrite or deletion supersedes earlier appends.
                 replace(write);
                 write.followUp.run();
@@ -558,7 +562,7 @@ public final class FileStore implements Store, AutoCloseable {
 
     private void replace(Write write) throws IOException {
         forgetLength(write.group);
-        if (write.changes != null) {
+        if (write.mode != Mode.DELETE) {
             List<JournalChange> changes = new ArrayList<>(write.changes);
             if (write.group == FACTS && checkpointCount > 0) {
                 changes.add(checkpointFact());
@@ -566,7 +570,11 @@ public final class FileStore implements Store, AutoCloseable {
             Journal journal = journal(write.group);
             journal.verify(); // A rewrite would hide that the file was replaced.
             meter.onWriteStarted();
-            journal.rewrite(changes);
+            if (write.mode == Mode.RECYCLE) {
+                journal.recycle(changes);
+            } else {
+                journal.rewrite(changes);
+            }
             meter.onFsynced();
             return;
         }
@@ -589,7 +597,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void close() throws IOException {
         closed = true;
-        enqueue(new Write(FACTS, false, List.of(), null));
+        enqueue(new Write(FACTS, Mode.APPEND, List.of(), null));
         boolean interrupted = Thread.interrupted(); // An earlier interrupt must not cut the last writes short.
         try {
             writer.join();

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Writes one file of the store. Only the writer thread uses it. */
 final class Journal implements AutoCloseable {
@@ -23,12 +24,14 @@ final class Journal implements AutoCloseable {
 
     private static final ByteBuffer ZEROES = ByteBuffer.allocateDirect(PREALLOCATED_BYTES);
     private static final int BUFFER_BYTES = 64 << 10;
+    private static final int PAGE_BYTES = 4 << 10;
     /** This many bytes are read back to detect an overwritten file. Every file and every write is at least as long. */
     private static final int TAIL_BYTES = JournalHeader.BYTES;
 
     private final Path file;
     private final JournalHeader header;
     private final Fsync disk;
+    private final SpareFile spare;
     /** The path that the channel writes to. During a rewrite it is a temporary file. */
     private Path written;
 
@@ -38,6 +41,8 @@ final class Journal implements AutoCloseable {
     private long allocated;
     private int lastWriteBytes;
     private int checksum;
+    /** The magic number of this file's fsync markers. A reused file gets a new one, which voids its old markers. */
+    private long mark;
     /** Identifies the open file. It is null on systems that have no such key. */
     private Object fileKey;
     /** The last bytes of the file as of the latest {@link #verify}, and the offset at which they end. */
@@ -50,6 +55,7 @@ final class Journal implements AutoCloseable {
     private Journal(Path file, long store, FileChannel channel, Fsync disk) {
         this.file = file;
         this.disk = disk;
+        spare = new SpareFile(file);
         written = file;
         header = JournalHeader.of(store);
         this.channel = channel;
@@ -71,6 +77,7 @@ final class Journal implements AutoCloseable {
         Journal journal = new Journal(file, read.store(), FileNames.open(file), disk);
         journal.end = read.offset();
         journal.checksum = read.checksum();
+        journal.mark = read.mark();
         journal.allocated = read.offset();
         try {
             journal.channel.truncate(read.offset());
@@ -97,17 +104,19 @@ final class Journal implements AutoCloseable {
 
     /** Appends the changes, and returns once they are fsynced. */
     void append(List<JournalChange> changes) throws IOException {
-        int length = JournalReader.PREFIX_BYTES + JournalChange.forced(end).length();
+        JournalChange marker = JournalChange.forced(end, mark);
+        int length = JournalReader.PREFIX_BYTES + marker.length();
         for (JournalChange change : changes) {
             length += JournalReader.PREFIX_BYTES + change.length();
         }
-        if (buffer.capacity() < length) {
-            buffer = ByteBuffer.allocateDirect(Math.max(length, 2 * buffer.capacity()));
+        int padding = paddingAfter(end + length);
+        if (buffer.capacity() < length + padding) {
+            buffer = ByteBuffer.allocateDirect(Math.max(length + padding, 2 * buffer.capacity()));
         }
         buffer.clear();
-        put(JournalChange.forced(end));
+        put(marker);
         changes.forEach(this::put);
-        buffer.flip();
+        buffer.put(ZEROES.slice(0, padding)).flip();
         for (long at = end; buffer.hasRemaining(); ) {
             at += channel.write(buffer, at);
         }
@@ -116,6 +125,15 @@ final class Journal implements AutoCloseable {
         end += length;
         lastWriteBytes = length;
         buffer.get(length - TAIL_BYTES, tail.array());
+    }
+
+    /**
+     * Returns how many zeroes follow a write that ends at this offset. In a reused file they show where the log ends.
+     * They fill the page, so that the system need not read its old content.
+     */
+    private int paddingAfter(long offset) {
+        long pageEnd = (offset + JournalReader.PREFIX_BYTES + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+        return (int) Math.max(0, Math.min(pageEnd, allocated) - offset);
     }
 
     /** Returns the number of bytes that are fsynced, without the preallocated ones. */
@@ -145,19 +163,50 @@ final class Journal implements AutoCloseable {
         meter.onFsynced();
     }
 
-    /** Atomically replaces the file's content with these changes. A crash leaves either the old or the new content. */
+    /**
+     * Atomically replaces the file's content with these changes. A crash leaves either the old or the new content.
+     * Afterwards, neither the log nor its spare file holds any of the old content.
+     */
     void rewrite(List<JournalChange> changes) throws IOException {
-        written = file.resolveSibling(file.getFileName() + ".new");
+        spare.delete();
+        writeTemporary(changes, false);
+        install();
+    }
+
+    /**
+     * Replaces the content like {@link #rewrite}, but overwrites the {@link SpareFile}, which the replaced file then
+     * becomes.
+     */
+    void recycle(List<JournalChange> changes) throws IOException {
+        writeTemporary(changes, spare.moveTo(temporary(), disk));
+        spare.keep();
+        install();
+    }
+
+    private Path temporary() {
+        return file.resolveSibling(file.getFileName() + ".new");
+    }
+
+    private void writeTemporary(List<JournalChange> changes, boolean reused) throws IOException {
+        written = temporary();
         FileChannel before = channel;
-        channel = FileChannel.open(
-                written, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+        channel = reused ? FileNames.open(written) : openEmpty(written);
         if (before != null) {
             before.close();
         }
+        mark = reused ? ThreadLocalRandom.current().nextLong() : JournalChange.FORCED_MARK;
         end = channel.write(header.bytes(), 0);
-        allocated = end;
+        allocated = channel.size();
         checksum = header.checksum();
         append(changes);
+    }
+
+    private static FileChannel openEmpty(Path path) throws IOException {
+        return FileChannel.open(
+                path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
+    }
+
+    private void install() throws IOException {
         move();
         FileNames.force(file, disk);
     }
@@ -214,6 +263,7 @@ final class Journal implements AutoCloseable {
 
     void delete() throws IOException {
         channel.close();
+        spare.delete();
         FileNames.delete(file);
         FileNames.forceDirectory(file.getParent(), disk);
     }

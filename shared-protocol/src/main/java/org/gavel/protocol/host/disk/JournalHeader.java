@@ -16,16 +16,12 @@ record JournalHeader(int format, long store, int checksum) {
     static final int BYTES = 8 + 4 + 8 + 4;
     /**
      * The version of the files and of everything in them: records, facts, log entries and snapshots. Increase it with
-     * any change that this version could not read, and keep reading all earlier formats. Format 2 added multi-lot
-     * sales, format 3 names that are bound to keys, format 4 operator commands, format 5 reason codes and the closing
-     * of lots by a clerk, format 6 the ledger, event-wide paddles and the clerk's corrections, format 7 the web
-     * directory, relayed bids, maximum bids and buy now, format 8 the version of a sale's rules, format 9 the profile
-     * of a hosted event, format 10 fixed prices, closing times, contact details, short codes, merged bills and
-     * cancelled sales, format 11 the ledger's amendments in a sale's log, format 12 a seller's early end, and format 13
-     * nodes that serve several auctions, and restored backups.
+     * any change that this version could not read, and keep reading all earlier formats. They are listed in
+     * storage-formats.md.
      */
-    static final int FORMAT = 14;
+    static final int FORMAT = 15;
 
+    private static final int FIRST_REUSABLE_FORMAT = 15;
     private static final long MAGIC = 0x676176656C6C6F67L;
 
     static JournalHeader of(long store) {
@@ -40,6 +36,11 @@ record JournalHeader(int format, long store, int checksum) {
         CRC32C crc = new CRC32C();
         crc.update(header.duplicate().position(0).limit(BYTES - 4));
         return (int) crc.getValue();
+    }
+
+    /** Returns whether the file may be a reused one. Its first record then holds the magic number of its markers. */
+    boolean allowsReuse() {
+        return format >= FIRST_REUSABLE_FORMAT;
     }
 
     ByteBuffer bytes() {

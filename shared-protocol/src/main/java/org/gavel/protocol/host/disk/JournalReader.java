@@ -34,6 +34,7 @@ public final class JournalReader implements AutoCloseable {
     private long windowAt;
     private long offset;
     private int checksum;
+    private long mark;
     private End end = End.WHOLE;
 
     private JournalReader(Path file, FileChannel channel) throws IOException {
@@ -45,7 +46,14 @@ public final class JournalReader implements AutoCloseable {
         } else {
             offset = JournalHeader.BYTES;
             checksum = header.checksum();
+            mark = readMark();
         }
+    }
+
+    private long readMark() throws IOException {
+        return header.allowsReuse() && load(JournalHeader.BYTES, MARKED_BYTES)
+                ? window.getLong((int) (JournalHeader.BYTES - windowAt) + BEFORE_MARK)
+                : JournalChange.FORCED_MARK;
     }
 
     /**
@@ -77,6 +85,10 @@ public final class JournalReader implements AutoCloseable {
             window.limit(0);
             change = read(); // The writer may have completed this record and later ones since the first read.
             end = change == null ? End.DAMAGED : End.WHOLE;
+        }
+        window.limit(0);
+        if (readMark() != mark) {
+            throw new IOException("the node rewrote the file while it was being read; try again");
         }
         return change;
     }
@@ -135,15 +147,19 @@ public final class JournalReader implements AutoCloseable {
 
     /**
      * Classifies the rest of the file. An fsync marker there proves that the unreadable bytes before it were once on
-     * disk.
+     * disk. In a reused file, old content follows the zeroes at the log's end.
      */
     private End classifyTail() throws IOException {
+        if (header.allowsReuse() && offset == JournalHeader.BYTES) {
+            return End.DAMAGED; // A file gets its name only after its first record is fsynced.
+        }
+        long zeroesEnd = mark == JournalChange.FORCED_MARK ? Long.MAX_VALUE : offset + PREFIX_BYTES;
         boolean allZero = true;
         long at = offset;
         for (boolean more = true; more; at = windowAt + window.limit() - MARKED_BYTES + 1) {
             more = load(at, MARKED_BYTES);
             for (int i = (int) (at - windowAt); i < window.limit(); i++) {
-                allZero &= window.get(i) == 0;
+                allZero &= window.get(i) == 0 || windowAt + i >= zeroesEnd;
                 if (isMark(i)) {
                     return End.DAMAGED;
                 }
@@ -157,11 +173,11 @@ public final class JournalReader implements AutoCloseable {
      * readable record.
      */
     private boolean isMark(int i) {
-        int mark = i + BEFORE_MARK;
+        int markAt = i + BEFORE_MARK;
         return windowAt + i > offset
-                && mark + Long.BYTES <= window.limit()
-                && window.getLong(mark) == JournalChange.FORCED_MARK
-                && window.getLong(mark - Long.BYTES) == windowAt + i;
+                && markAt + Long.BYTES <= window.limit()
+                && window.getLong(markAt) == mark
+                && window.getLong(markAt - Long.BYTES) == windowAt + i;
     }
 
     /** Returns the offset after the last readable record, which is where any corruption starts. */
@@ -177,6 +193,11 @@ public final class JournalReader implements AutoCloseable {
     /** Returns the checksum of the last record, to which the next one is chained. */
     int checksum() {
         return checksum;
+    }
+
+    /** Returns the magic number of the file's fsync markers. */
+    long mark() {
+        return mark;
     }
 
     /** Returns the random ID of the store that wrote the file, or 0 if the header is corrupted. */

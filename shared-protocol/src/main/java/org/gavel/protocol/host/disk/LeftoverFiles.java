@@ -15,6 +15,7 @@ public final class LeftoverFiles {
     private static final Pattern REPLACED = Pattern.compile(LOG + "\\.replaced-([0-9a-f]{1,16})-([0-9]{1,18})");
     private static final Pattern DAMAGED = Pattern.compile(LOG + "\\.damaged-[0-9]+");
     private static final Pattern INTERRUPTED_REWRITE = Pattern.compile(LOG + "\\.new");
+    private static final Pattern SPARE = Pattern.compile(LOG + Pattern.quote(SpareFile.SUFFIX));
 
     private LeftoverFiles() {}
 
@@ -65,8 +66,9 @@ public final class LeftoverFiles {
         delete(directory, setAside(directory), disk);
     }
 
-    static void deleteInterrupted(Path directory, Fsync disk) throws IOException {
-        delete(directory, find(directory, INTERRUPTED_REWRITE), disk);
+    /** Deletes the spare files and the unfinished rewrites that an earlier process has left. */
+    static void deleteTemporary(Path directory, Fsync disk) throws IOException {
+        delete(directory, find(directory, INTERRUPTED_REWRITE, SPARE), disk);
     }
 
     private static void delete(Path directory, List<Path> files, Fsync disk) throws IOException {

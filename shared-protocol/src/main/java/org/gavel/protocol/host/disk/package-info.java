@@ -21,7 +21,11 @@
  * if they are not. A {@code Checkpoint} outside the directory detects logs that were restored from a backup. Each
  * checkpoint also records the {@code LogLengths}, by which a file that has lost its end is detected.
  *
- * <p>A snapshot rewrites a file once {@code FileStore.REWRITE_BYTES} have been appended to it. {@code FileStoreTest}
- * tests this package, and {@code StoreCampaignTest} tests it under power cuts.
+ * <p>A snapshot rewrites a file once {@code FileStore.REWRITE_BYTES} have been appended to it. Such rewrites alternate
+ * between two files ({@code SpareFile}), so old content may follow the end of a log. It never counts, because its
+ * markers have another magic number.
+ *
+ * <p>{@code FileStoreTest} tests this package, and {@code StoreCampaignTest} tests it under power cuts.
+ * {@code FileReuseTest} interrupts the reuse of files at every step.
  */
 package org.gavel.protocol.host.disk;
