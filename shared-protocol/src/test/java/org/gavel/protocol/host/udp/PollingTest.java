@@ -16,8 +16,8 @@ class PollingTest {
     }
 
     @Test
-    void shouldSleepAtAThousandDatagramsASecondAndThroughAShortBurst() {
-        waits(1_000, 1_000_000);
+    void shouldSleepAt800DatagramsASecondAndThroughAShortBurst() {
+        waits(1_000, 1_250_000);
         waits(Polling.SHORT_WAITS - 1, 50_000);
 
         assertThat(polling.shouldPoll(nowNs)).isFalse();
@@ -28,7 +28,7 @@ class PollingTest {
         waits(100, 50_000);
         assertThat(polling.shouldPoll(nowNs)).isTrue();
 
-        waits(1, 1_000_000);
+        waits(1, 1_250_000);
         assertThat(polling.shouldPoll(nowNs)).isFalse();
     }
 
