@@ -115,7 +115,10 @@ public final class JvmFlags {
         return isTuned(given) ? List.of() : NODE;
     }
 
-    /** Returns whether this JVM uses the optimising compiler. Asking for {@link #given} would slow the start. */
+    /**
+     * Returns whether this JVM uses the optimising compiler. HotSpot describes itself as "emulated-client" when it has
+     * only the quick one. Asking for {@link #given} would slow the start.
+     */
     public static boolean optimises() {
         String mode = System.getProperty("java.vm.info", "");
         return !mode.contains("emulated-client") && !mode.contains("interpreted");

@@ -14,7 +14,7 @@ final class AppendBatching {
     /** The most entries that are held back. A larger batch would delay the receiver's handling of the next entries. */
     static final int DEFERRED_ENTRIES_MAX = 512;
     /** A group that appends this many entries between two sends to all replicas is under heavy load. */
-    static final int BUSY_ENTRIES = 32;
+    static final int BUSY_ENTRIES = 8;
     /** Under heavy load, entries are held back this many times longer, which leaves the other replicas fewer fsyncs. */
     static final int BUSY_FACTOR = 5;
 
@@ -44,6 +44,7 @@ final class AppendBatching {
         if (sentToAllIndex == before) {
             return 0;
         }
+        // A new leader's first send covers the whole log, which says nothing about the load.
         return before > 0 && sentToAllIndex - before >= BUSY_ENTRIES ? BUSY_FACTOR * spareMs : spareMs;
     }
 
