@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -28,6 +29,31 @@ public final class MemoryStore implements Store {
         /** Those of which there is a log, in order. */
         public Set<Long> groups() {
             return new TreeSet<>(groups.keySet());
+        }
+
+        public Map<String, String> facts() {
+            return new TreeMap<>(facts);
+        }
+
+        /** Returns an independent disk with the same content. */
+        public Disk copy() {
+            Disk copy = new Disk();
+            copy.facts.putAll(facts);
+            groups.forEach((group, log) -> copy.put(group, log.recovered()));
+            return copy;
+        }
+
+        /** Replaces the log of a group. */
+        public void put(long group, Recovered log) {
+            GroupLog target = new GroupLog();
+            target.promisedEpoch = log.promisedEpoch();
+            target.logId = log.logId();
+            target.committedIndex = log.committedIndex();
+            target.snapshotIndex = log.snapshotIndex();
+            target.snapshot = log.snapshot();
+            target.firstIndex = log.firstIndex();
+            target.entries.addAll(log.entries());
+            groups.put(group, target);
         }
 
         public void loseFacts() {
@@ -140,6 +166,15 @@ public final class MemoryStore implements Store {
     @Override
     public void purge(Set<Long> keptGroups, Runnable onStored) {
         complete(onStored, () -> disk.groups.keySet().retainAll(keptGroups));
+    }
+
+    @Override
+    public void startOver(Consumer<Store> content, Runnable onStored) {
+        complete(onStored, () -> {
+            disk.groups.clear();
+            disk.facts.clear();
+            content.accept(new MemoryStore(disk, Runnable::run));
+        });
     }
 
     @Override

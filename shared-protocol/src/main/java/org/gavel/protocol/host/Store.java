@@ -3,6 +3,7 @@ package org.gavel.protocol.host;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The logs of one node, one per replicated group, and its facts. Whatever promises or acknowledges waits for {@code onStored}: it is called on the host's thread in
@@ -55,6 +56,19 @@ public interface Store {
         return 0;
     }
 
+    /** Reads what is readable of the logs that were set aside. It blocks, so it is only for a node that takes no bids. */
+    default List<KeptLog> readSetAside() {
+        return List.of();
+    }
+
+    /**
+     * Sets every log aside, forgets all facts, and puts this content in their place, as one atomic step. Only the next process finds the new content, so this one
+     * must exit when {@code onStored} runs. Writes after this call may be lost.
+     *
+     * @param content writes the new content into an empty store whose writes complete at once
+     */
+    void startOver(Consumer<Store> content, Runnable onStored);
+
     /** Deletes all logs that were set aside. That is durable once a later write is. */
     default void deleteSetAside() { }
 
@@ -69,4 +83,7 @@ public interface Store {
      * @param snapshot       null if none
      */
     record Recovered(long promisedEpoch, long logId, long committedIndex, long snapshotIndex, byte[] snapshot, long firstIndex, List<byte[]> entries) { }
+
+    /** The readable beginning of one group's log, wherever it is kept. */
+    record KeptLog(long group, Recovered log) { }
 }

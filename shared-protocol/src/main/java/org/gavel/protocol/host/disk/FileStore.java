@@ -402,6 +402,11 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     @Override
+    public void startOver(Consumer<Store> content, Runnable onStored) {
+        throw new UnsupportedOperationException("a store on disk cannot start over");
+    }
+
+    @Override
     public void deleteSetAside() {
         enqueue(new Write(
                 FACTS, Mode.REWRITE, whole(FACTS), null, 0, () -> LeftoverFiles.deleteSetAside(directory, disk)));

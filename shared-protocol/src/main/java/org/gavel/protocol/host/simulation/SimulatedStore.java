@@ -30,6 +30,7 @@ final class SimulatedStore implements Store {
         private final Map<Long, byte[]> torn = new HashMap<>();
 
         private final Map<SetAsideLog, Recovered> setAside = new LinkedHashMap<>();
+        private long lineages;
 
         /** The file of that group was found damaged, and set aside. */
         void loseLog(long group) {
@@ -40,6 +41,27 @@ final class SimulatedStore implements Store {
         /** The same of the file that belongs to no group. */
         void loseFacts() {
             whole.loseFacts();
+        }
+
+        /** Does what a node does when it finds that it has no facts: it sets every log aside. */
+        void setAllAside() {
+            whole.groups().forEach(group -> setAside(group, Integer.MAX_VALUE));
+            whole.loseFacts();
+        }
+
+        /** Sets a log aside with at most this many of its entries. It gets a lineage of its own, so it replaces no other. */
+        void setAside(long group, int entriesMax) {
+            new MemoryStore(whole, Runnable::run).recover(group).ifPresent(log -> {
+                Recovered readable = cut(log, entriesMax);
+                setAside.put(SetAsideLog.of(group, --lineages, readable), readable);
+            });
+            loseLog(group);
+        }
+
+        private static Recovered cut(Recovered log, int entriesMax) {
+            List<byte[]> entries = log.entries().subList(0, Math.min(entriesMax, log.entries().size()));
+            return new Recovered(log.promisedEpoch(), log.logId(), Math.min(log.committedIndex(), log.firstIndex() + entries.size() - 1), log.snapshotIndex(),
+                    log.snapshot(), log.firstIndex(), entries);
         }
 
         Set<Long> groups() {
@@ -144,6 +166,21 @@ final class SimulatedStore implements Store {
     @Override
     public long writeInProgress() {
         return underWay.isEmpty() ? 0 : completed + 1;
+    }
+
+    @Override
+    public List<KeptLog> readSetAside() {
+        return disk.setAside.entrySet().stream().map(aside -> new KeptLog(aside.getKey().group(), aside.getValue())).toList();
+    }
+
+    @Override
+    public void startOver(Consumer<Store> content, Runnable onStored) {
+        underWay.add(NOTHING_LEFT);
+        later.accept(() -> {
+            disk.setAllAside();
+            content.accept(new MemoryStore(disk.whole, Runnable::run));
+            onStored.run();
+        });
     }
 
     @Override
