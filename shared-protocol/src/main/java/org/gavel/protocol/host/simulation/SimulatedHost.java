@@ -147,6 +147,30 @@ public final class SimulatedHost implements Host, Executor {
         disk.loseFacts();
     }
 
+    /** Sets the log of an ended process aside, as its next start would on finding only this many entries readable. */
+    public void damageLog(long group, int readableEntries) {
+        disk.setAside(group, readableEntries);
+    }
+
+    /** Sets all logs of an ended process aside, as its next start would on finding its facts unreadable. */
+    public void damageFacts() {
+        disk.setAllAside();
+    }
+
+    public DiskImage copyDisk() {
+        return new DiskImage(disk);
+    }
+
+    /** Replaces the disk of a process that is not running. */
+    public void restoreDisk(DiskImage image) {
+        image.writeTo(disk);
+    }
+
+    /** Returns the disk as another program on the machine sees it. Its writes complete at once. */
+    public Store diskContents() {
+        return disk.direct();
+    }
+
     /** Groups of which its disk has a log, in order. */
     public Set<Long> storedGroups() {
         return disk.groups();

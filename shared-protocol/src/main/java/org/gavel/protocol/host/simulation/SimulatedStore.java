@@ -25,7 +25,7 @@ import org.gavel.protocol.host.Store;
 final class SimulatedStore implements Store {
     /** What is on a simulated disk. One store at a time writes to it. */
     static final class Disk {
-        private final MemoryStore.Disk whole = new MemoryStore.Disk();
+        private MemoryStore.Disk whole = new MemoryStore.Disk();
         /** By group: what a write that its process did not live to see left behind the last whole entry. */
         private final Map<Long, byte[]> torn = new HashMap<>();
 
@@ -62,6 +62,20 @@ final class SimulatedStore implements Store {
             List<byte[]> entries = log.entries().subList(0, Math.min(entriesMax, log.entries().size()));
             return new Recovered(log.promisedEpoch(), log.logId(), Math.min(log.committedIndex(), log.firstIndex() + entries.size() - 1), log.snapshotIndex(),
                     log.snapshot(), log.firstIndex(), entries);
+        }
+
+        void overwriteWith(Disk other) {
+            whole = other.whole.copy();
+            torn.clear();
+            torn.putAll(other.torn);
+            setAside.clear();
+            setAside.putAll(other.setAside);
+            lineages = other.lineages;
+        }
+
+        /** Returns a store whose writes complete at once. */
+        Store direct() {
+            return new SimulatedStore(this, Runnable::run);
         }
 
         Set<Long> groups() {
