@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
-import org.gavel.node.server.StoredEvent;
+import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalChange;

@@ -33,7 +33,7 @@ import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
-import org.gavel.node.server.RestorableEvent;
+import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionInfo;

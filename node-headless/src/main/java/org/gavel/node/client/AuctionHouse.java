@@ -10,8 +10,11 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.Census;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
@@ -305,6 +308,21 @@ public interface AuctionHouse extends AutoCloseable {
     /** Returns the best reachable replica of each auction or sale that has no quorum. */
     default CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
         return CompletableFuture.completedFuture(List.of());
+    }
+
+    /** Asks every node of a hosted event about its own copy. */
+    default CompletableFuture<Census> census() {
+        return status().thenApply(Census::of);
+    }
+
+    /** Asks what a hosted event would keep if it continued with these nodes alone, or has it do so. */
+    default CompletableFuture<Continuation> continueEvent(Continuation.Request request) {
+        return CompletableFuture.failedFuture(new RefusedException("this cluster is not a hosted event"));
+    }
+
+    /** Reads the state of a hosted event that has its quorums. */
+    default CompletableFuture<EventSnapshot> eventSnapshot() {
+        return CompletableFuture.failedFuture(new RefusedException("this cluster is not a hosted event"));
     }
 
     /** Continues an auction from this replica alone. Whatever only other replicas have is lost. */

@@ -18,8 +18,11 @@ import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.Census;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.Erasure;
+import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
@@ -293,6 +296,21 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
         return call(AuctionClient::survivingReplicas);
+    }
+
+    @Override
+    public CompletableFuture<Census> census() {
+        return call(AuctionClient::census);
+    }
+
+    @Override
+    public CompletableFuture<Continuation> continueEvent(Continuation.Request request) {
+        return call(c -> c.continueEvent(request));
+    }
+
+    @Override
+    public CompletableFuture<EventSnapshot> eventSnapshot() {
+        return call(AuctionClient::eventSnapshot);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.pictures.StoredPicture;
-import org.gavel.node.server.RestorableEvent;
+import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.StoredEvent;
+import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;

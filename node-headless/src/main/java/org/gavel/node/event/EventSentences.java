@@ -13,8 +13,7 @@ import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
 public final class EventSentences {
-    static final String STRANDED_ADVICE = "Run 'gavel-node recover' to continue"
-            + " the sale from a copy that is left, or 'gavel-node release' to abandon it.";
+    
 
     private EventSentences() {}
 
@@ -38,7 +37,8 @@ public final class EventSentences {
                         + (computers.size() == 1 ? "a second" : "another") + " failure would pause it";
 
             case BIDDING_PAUSED -> areOff(computers) + ": " + activity + " is paused";
-            case SALE_STRANDED -> "A sale is paused: too few computers have an intact copy of it";
+            case STRANDED -> "Too few computers have an intact copy: " + activity + " is paused";
+            case NO_COPY -> "This computer has no copy of the event, and reaches none that has";
             case RECONNECTING -> "The computers are reconnecting";
             case CUT_OFF -> "This computer reaches none of the others: " + activity + " is paused here";
             case SILENT -> "The event does not answer";
@@ -54,14 +54,15 @@ public final class EventSentences {
                 "Switch on " + names(protection.computers()) + ", and resume the event there. If it is running there,"
                         + " check the network, and that the firewalls there and here allow Gavel.";
             case PAGES_BLOCKED -> "Check that the firewall there allows Gavel.";
-            case SALE_STRANDED -> STRANDED_ADVICE;
+            case STRANDED -> "All computers are on, so the event can continue from the best copies that they have.";
+            case NO_COPY -> "Resume the event on its other computers. If none is left, open a backup.";
             case COPYING ->
                 protection.photos().isComplete() ? "This takes less than a minute." : "Leave all computers on.";
             case JOINING -> "This takes a few seconds while the event is running there.";
             case TWO_COMPUTERS -> "Add a third computer.";
             case ONLY_HERE, ONLY_THERE -> "That is enough to prepare. For the evening, add two more computers.";
             case HANDING_OVER -> "Leave it on until it is no longer listed. If it is off already, remove it again.";
-            case RECONNECTING -> "This takes a few seconds.";
+            case RECONNECTING -> "This takes up to half a minute.";
             case CUT_OFF ->
                 "Resume the event on "
                         + protection.computers().stream().map(Computer::name).collect(Collectors.joining(" or "))
@@ -71,6 +72,41 @@ public final class EventSentences {
                 "It needs half a minute to start, or to move to another network. If it stays silent, check that this computer's firewall allows Gavel.";
             case STOPPED -> "Resume it on the Overview. Nothing has been lost.";
         };
+    }
+
+    /** Returns the label of the button for a step, or an empty string if there is no step. */
+    public static String button(EventHealth health) {
+        List<Computer> off = health.protection().computers();
+        return switch (health.nextStep()) {
+            case NONE -> "";
+            case GIVE_UP -> (off.size() == 1 ? "It" : "They") + " will not come back…";
+            case REPLACE -> "This computer replaces " + names(off) + "…";
+            case CONTINUE -> "Continue with what is left…";
+        };
+    }
+
+    /** Names a computer's state in a few words. */
+    public static String of(ComputerState state) {
+        return switch (state) {
+            case CONNECTED -> "Connected";
+            case REFILLING -> "Waiting for its copy";
+            case NOT_STORING -> "Not storing";
+            case OTHER_VERSION -> "Another version";
+            case OFF -> "Not connected";
+        };
+    }
+
+    /** Says what to do about the computers that run, but do not take part. */
+    public static List<String> remedies(EventHealth health) {
+        return health.computers().stream()
+                .flatMap(row -> switch (row.state()) {
+                    case NOT_STORING -> Stream.of(row.computer().name()
+                            + " answers, but does not store the bids. Stop the event there, check its disk, and resume it.");
+                    case OTHER_VERSION -> Stream.of(row.computer().name()
+                            + " runs another version of Gavel, and is ignored. Install the same version on all computers.");
+                    case CONNECTED, REFILLING, OFF -> Stream.<String>empty();
+                })
+                .toList();
     }
 
     /** Returns the sentence, followed by the advice. */
@@ -129,10 +165,10 @@ public final class EventSentences {
         return list(computers.stream().map(Computer::name).toList());
     }
 
-    /** Joins one or more names. */
+    /** Joins any number of names. */
     public static String list(List<String> names) {
         int last = names.size() - 1;
-        return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
+        return last <= 0 ? String.join("", names) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
     private static String progress(PhotoCopies photos) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.StoredEvent;
+import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;

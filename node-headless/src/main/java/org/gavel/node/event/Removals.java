@@ -30,11 +30,17 @@ public final class Removals {
         return worded(ComputerRemoval.find(house, name));
     }
 
-    public static CompletableFuture<ComputerRemoval> plan(AuctionHouse house, Computer chosen) {
-        return worded(ComputerRemoval.plan(house, chosen, Removals::after));
+    /** Plans the removal of a computer, for the user of the computer with the ID {@code own}. */
+    public static CompletableFuture<ComputerRemoval> plan(AuctionHouse house, Computer chosen, Uid own) {
+        return worded(ComputerRemoval.plan(house, chosen, own));
     }
 
-    public static CompletableFuture<StrandedSales> run(AuctionHouse house, ComputerRemoval removal) {
+    /** Plans to continue a paused event with the computers that answer. */
+    public static CompletableFuture<ComputerRemoval> planContinuation(AuctionHouse house, Uid own) {
+        return worded(ComputerRemoval.planContinuation(house, own));
+    }
+
+    public static CompletableFuture<Void> run(AuctionHouse house, ComputerRemoval removal) {
         return worded(removal.run(house, Removals::after));
     }
 
@@ -53,41 +59,47 @@ public final class Removals {
                 names
                         + " stops counting among the event's computers. No bid or payment is lost. It keeps its copy, with the"
                         + " guests' names, until you delete the event there.";
-            case GIVE_UP ->
-                "The event continues without " + names
-                        + ". Do this only if nobody is using Gavel there, or the event splits in two."
-                        + " The latest bids and payments may exist only there, and would be lost. If you can, reconnect "
-                        + names + " instead, or save the results first."
-                        + describe(removal.sales(), "will continue", "may be")
-                        + (removal.alsoOff().isEmpty()
-                                ? ""
-                                : "\n\nLater bids may also be on " + EventSentences.names(removal.alsoOff())
-                                        + ". If you can, resume the event there first.");
+            case GIVE_UP -> (removal.computers().isEmpty()
+                            ? "The event continues from the most complete copies that its computers can read."
+                            : "The event continues without " + names + ". Do this only if nobody is using Gavel there,"
+                                    + " or the event splits in two. The latest bids and payments may exist only there."
+                                    + " If you can, resume the event there instead. If it returns later, it shows you"
+                                    + " what is missing.")
+                    + describe(removal, "will continue");
         };
     }
 
+    /** Returns the question that the user confirms. */
+    public static String question(ComputerRemoval removal) {
+        String names = EventSentences.names(removal.computers());
+        return removal.kind() != ComputerRemoval.Kind.GIVE_UP
+                ? "Remove " + names + " permanently?"
+                : names.isEmpty() ? "Continue with what is left?" : "Continue without " + names + "?";
+    }
+
     /** Says what the removal has done. */
-    public static String outcome(ComputerRemoval removal, StrandedSales sales) {
+    public static String outcome(ComputerRemoval removal) {
         if (removal.kind() == ComputerRemoval.Kind.HAND_OVER) {
             return consequences(removal);
         }
-        return EventSentences.names(removal.computers()) + (removal.computers().size() == 1 ? " was" : " were")
-                + " removed. The event continues." + describe(sales, "continues", "is");
+        int count = removal.computers().size();
+        return (count == 0 ? "" : EventSentences.names(removal.computers()) + (count == 1 ? " was" : " were") + " removed. ")
+                + "The event continues." + describe(removal, "continues")
+                + (removal.kind() == ComputerRemoval.Kind.GIVE_UP ? "\n\nSave a backup now, because fewer copies are left." : "");
     }
 
-    /** Gives each sale a paragraph of its own. */
-    private static String describe(StrandedSales sales, String continues, String is) {
-        Stream<String> survivors = sales.survivors().stream()
-                .map(replica -> "'" + replica.title() + "' " + continues + ". " + replica.describe());
-        Stream<String> lost = sales.lost().stream()
-                .map(sale -> "'" + sale.title() + "' cannot continue, because no computer that is on has a copy of it."
-                        + " Its bids are lost.");
-        Stream<String> unlisted = sales.unlisted().stream()
-                .map(replica -> "'" + replica.title() + "' " + is
-                        + " lost with its bids, because the remaining list of sales is older than it.");
-        return Stream.concat(Stream.concat(survivors, lost), unlisted)
-                .map(text -> "\n\n" + PlainText.line(text))
-                .collect(Collectors.joining());
+    /** Gives each sale, and the ledger, a paragraph of its own. */
+    private static String describe(ComputerRemoval removal, String continues) {
+        List<String> paragraphs = new ArrayList<>();
+        removal.continuation().map(ComputerRemoval.Plan::outcome).ifPresent(kept -> {
+            kept.sales().forEach(sale -> paragraphs.add("'" + sale.title() + "' " + continues + ". " + sale.describe()));
+            kept.lost()
+                    .forEach(sale -> paragraphs.add("'" + sale.title()
+                            + "' cannot continue, because no computer that is on has a copy of it. Its bids are lost."));
+            paragraphs.add("The history of guests, charges and payments has " + kept.ledgerEntries()
+                    + (kept.ledgerEntries() == 1 ? " entry." : " entries."));
+        });
+        return paragraphs.stream().map(text -> "\n\n" + PlainText.line(text)).collect(Collectors.joining());
     }
 
     private static <T> CompletableFuture<T> worded(CompletableFuture<T> step) {
@@ -116,13 +128,12 @@ public final class Removals {
             case OTHER_LEAVING ->
                 names + " is still handing over. Wait until it is no longer listed, or remove it if it is off.";
             case PAUSED -> "Too few computers would be left. Switch on or remove " + names + " first.";
-            case SALE_STRANDED ->
-                "A sale is paused, because too few computers have an intact copy of it. "
-                        + EventSentences.STRANDED_ADVICE;
+            case STRANDED -> "Too few computers have an intact copy of the event. Continue with what is left first.";
+            case RUNNING -> "The event is not paused, so there is nothing to continue.";
+            case CHANGED -> "Nothing was changed, because a computer has come or gone since you were asked. Look again.";
             case RECONNECTING -> "The computers are reconnecting. Try again in a few seconds.";
             case UNFINISHED ->
-                "The event has not confirmed the removal of " + names
-                        + ". Check that the other computers are on and connected, and try again.";
+                "The event has not confirmed " + (names.isEmpty() ? "that it continues" : "the removal of " + names) + ". Nothing is lost. Check that the other computers are on and connected, and try again.";
         };
     }
 }

@@ -11,7 +11,7 @@ import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.runtime.identity.NodeIdentity;
 import org.gavel.node.runtime.storage.DataFolderException;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.RestorableEvent;
+import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.host.Store;

@@ -3,12 +3,19 @@ package org.gavel.node.server;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.gavel.node.server.api.LookupHandler;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.api.RingHealth;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.context.Restarts;
 import org.gavel.node.server.manager.ManagerRole;
+import org.gavel.node.server.recovery.Continuations;
+import org.gavel.node.server.recovery.OwnCopy;
+import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -43,8 +50,14 @@ final class MessageDispatcher {
     private final FailureDetector detector;
     private final LookupHandler lookups;
     private final RingHealth health;
+    private final OwnCopy own;
+    private final Restarts restarts;
+    private final Continuations continuations;
 
-    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api) {
+    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api, NodeContext context, OwnCopy own) {
+        this.own = own;
+        restarts = context.restarts();
+        continuations = new Continuations(context, participant, auctions, own);
         this.participant = participant;
         this.auctions = auctions;
         this.detector = detector;
@@ -116,6 +129,12 @@ final class MessageDispatcher {
 
     void dispatch(PeerId from, Address address, long group, Message message) {
         NodeRef sender = sender(from, address);
+        if (restarts.isEnding() || isOfContinuation(sender, group, message) || !restarts.isRunning()) {
+            return;
+        }
+        if (message instanceof Message.Heartbeat heartbeat) {
+            replicaOf(group).ifPresent(log -> own.onHeartbeat(log, heartbeat));
+        }
         BiConsumer<Origin, Message> handler = handlers.get(message.type());
         if (handler != null) {
             handler.accept(new Origin(sender, address, group), message);
@@ -129,6 +148,31 @@ final class MessageDispatcher {
         } else if (!(message instanceof Message.Attach && lookups.answerAttachWithResult(sender, group))) {
             auctions.onMessage(from, sender, group, message);
         }
+    }
+
+    /** Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more. */
+    private boolean isOfContinuation(NodeRef sender, long group, Message message) {
+        switch (message.type()) {
+            case REQUEST -> {
+                return continuations.onRequest(sender, (Message.Request) message);
+            }
+            case REPLY -> continuations.onReply((Message.Reply) message);
+            case ANNOUNCE -> continuations.onViewHeard(((Message.Announce) message).view());
+            case HELLO_REPLY -> continuations.onViewHeard(((Message.HelloReply) message).view());
+            case OVER -> {
+                if (group == Links.RING_GROUP) {
+                    continuations.onViewHeard(((Message.Over) message).view());
+                }
+            }
+            default -> {}
+        }
+        return false;
+    }
+
+    private Optional<ReplicatedGroup> replicaOf(long group) {
+        return participant.isRingGroup(group)
+                ? Optional.of(participant.ring().group())
+                : Optional.ofNullable(auctions.byNumber(group)).map(AuctionGroup::group);
     }
 
     /** Returns the sender as the view lists it, or a nameless reference if it is not a member. */

@@ -9,6 +9,7 @@ import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
@@ -187,5 +188,10 @@ public final class NodeInspection {
     /** Returns the catalogue that this member uses while it is the manager. */
     public Catalogue catalogue() {
         return node.desk().catalogue();
+    }
+
+    /** Returns what this node would say of its copy in a census. */
+    public CopyStatus.State copyState() {
+        return node.ownCopy().state();
     }
 }

@@ -239,11 +239,6 @@ final class RingParticipant implements CurrentRing {
                 Links.RING_GROUP,
                 member.uid(),
                 "an operator declared " + member + " permanently dead");
-        // An uncommitted view may name a later incarnation, which an operator cannot tell from this one.
-        session.ring().awaitedJoiners().stream()
-                .filter(joiner ->
-                        joiner.uid().equals(member.uid()) && !joiner.sameStart(member) && context.hasFixedVoters())
-                .forEach(session.ring()::forget);
         session.ring().forget(member);
     }
 
@@ -299,11 +294,13 @@ final class RingParticipant implements CurrentRing {
     private final class MembershipListener implements Membership.Listener {
         @Override
         public void onJoining(long logId, long instanceId) {
+            context.doubt().onRefilled(logId);
             openSession(new PersistentState.Ring(instanceId, logId), null);
         }
 
         @Override
         public void onFound(long logId, long instanceId) {
+            context.doubt().onRefilled(logId);
             Configuration initial = new Configuration(0, 0, List.of(new Acceptor(context.self(), logId)), "");
             openSession(new PersistentState.Ring(instanceId, logId), initial);
             session.ring().group().takeOver(1);

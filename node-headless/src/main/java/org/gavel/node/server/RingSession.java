@@ -154,6 +154,10 @@ final class RingSession implements RingGroup.Listener {
 
     @Override
     public void onOverruled() {
+        if (context.hasFixedVoters()) {
+            context.restarts().startOver("the event has continued without this node's copy");
+            return;
+        }
         context.host().atEndOfPass(() -> leave("an operator's command restarted the ring without this node's log"));
     }
 

@@ -16,7 +16,9 @@ import org.gavel.node.server.manager.AuctionDesk;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.replication.CommandMeter;
+import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.server.state.CatalogueItem;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
@@ -56,6 +58,7 @@ public final class ServerNode {
     private final Auctions auctions;
     private final RingParticipant participant;
     private final NodeApi api;
+    private final OwnCopy ownCopy;
     private final MessageDispatcher dispatcher;
     private final NodeControl control;
 
@@ -79,12 +82,13 @@ public final class ServerNode {
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
-        context = new NodeContext(settings, self, host, links, detector, database);
+        context = new NodeContext(settings, self, host, links, detector, database, control);
         auctions = new Auctions(context, new AuctionsListener());
         participant = new RingParticipant(context, auctions, items, control, this::onStatusChanged);
         api = NodeApi.create(context, participant, auctions, links, control);
         gate = new InboundGate(links, api.health()::listing, context);
-        dispatcher = new MessageDispatcher(participant, auctions, detector, api);
+        ownCopy = new OwnCopy(context, participant, auctions, control.computer());
+        dispatcher = new MessageDispatcher(participant, auctions, detector, api, context, ownCopy);
     }
 
     public DatagramReceiver receiver() {
@@ -214,6 +218,10 @@ public final class ServerNode {
         return api;
     }
 
+    OwnCopy ownCopy() {
+        return ownCopy;
+    }
+
     boolean isManager() {
         return participant.isManager();
     }
@@ -225,7 +233,12 @@ public final class ServerNode {
         public void onMessage(PeerId from, Address address, long group, Message message) {
             detector.heard(from);
 
-            dispatcher.dispatch(from, address, group, message);
+            try {
+                dispatcher.dispatch(from, address, group, message);
+            } catch (InvariantViolation contradiction) {
+                control.onTwoHistories(contradiction);
+                startOverInSameRing(contradiction.getMessage());
+            }
         }
 
         @Override
@@ -278,6 +291,12 @@ public final class ServerNode {
         }
     }
 
+    /** The node stays bound to its ring, so that it does not bootstrap another one if it is started alone. */
+    private void startOverInSameRing(String reason) {
+        long boundTo = new PersistentState(context.host().store()).boundTo();
+        context.restarts().startOver(reason, store -> new PersistentState(store).bindTo(boundTo));
+    }
+
     /** Drops the state kept for a client or a joining node that has stopped responding. */
     private void dropNonMember(PeerId peer) {
         api.watchers().remove(peer);
@@ -324,6 +343,7 @@ public final class ServerNode {
 
         @Override
         public void onAlive(NodeRef node) {
+            ownCopy.onPeerReturned();
             participant.onAlive(node);
             auctions.onAlive(node);
             onStatusChanged();
@@ -335,6 +355,7 @@ public final class ServerNode {
             participant.beat();
             api.audit().beat();
             auctions.beat();
+            ownCopy.beat();
             api.replicas().beat();
             api.lostMachines().beat();
             api.eraser().beat();

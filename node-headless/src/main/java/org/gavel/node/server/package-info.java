@@ -5,7 +5,7 @@
  * {@code RingParticipant} finds a ring and keeps a {@code RingSession} while the node belongs to it. {@code RingBorder}
  * handles messages from outside the ring, and {@code RingWatch} sends heartbeats and decides which peers to monitor.
  *
- * <p>Imports run one way: {@code api}, {@code manager}, {@code auction}, {@code membership}, {@code state}, {@code
+ * <p>Imports run one way: {@code recovery}, {@code api}, {@code manager}, {@code auction}, {@code membership}, {@code state}, {@code
  * replication}, {@code context}. Each may use only those that follow it.
  *
  * <p>A node's role is derived from the ring's log and the groups' leaders, and is not stored a second time. See

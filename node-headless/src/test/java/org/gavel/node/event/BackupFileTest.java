@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.RestorableEvent;
+import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.disk.FileStore;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.StoredEvent;
+import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.replication.SnapshotImage;

@@ -16,7 +16,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.event.SimulatedEvent.Laptop;
-import org.gavel.node.server.RestorableEvent;
+import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;

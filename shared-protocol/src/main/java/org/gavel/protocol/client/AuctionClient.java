@@ -14,6 +14,8 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.requests.BackupCalls;
+import org.gavel.protocol.client.requests.CensusCalls;
+import org.gavel.protocol.client.requests.DirectCalls;
 import org.gavel.protocol.client.requests.ErasureCalls;
 import org.gavel.protocol.client.requests.FaultCalls;
 import org.gavel.protocol.client.requests.LedgerReader;
@@ -69,7 +71,9 @@ public final class AuctionClient {
     private final ErasureCalls erasures;
     private final NodePolls polls;
     private final RecoveryCalls recoveries;
+    private final DirectCalls direct;
     private final BackupCalls backups;
+    private final CensusCalls censuses;
     private final WebDirectoryReader webDirectory;
     private final WebCalls web;
     private final Map<String, AuctionSession> sessions = new LinkedHashMap<>();
@@ -89,7 +93,9 @@ public final class AuctionClient {
         webDirectory = new WebDirectoryReader(calls, host.joinCode());
         polls = new NodePolls(host, links, settings.bidder());
         recoveries = new RecoveryCalls(calls, polls);
-        backups = new BackupCalls(host, links, settings.bidder(), this::status);
+        direct = new DirectCalls(host, links, settings.bidder());
+        backups = new BackupCalls(host, direct, this::status);
+        censuses = new CensusCalls(host, links, settings.bidder(), this::status);
         ReplicaCalls replicas = new ReplicaCalls(host, polls, settings.bidder(), this::status);
         ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
@@ -329,6 +335,18 @@ public final class AuctionClient {
         return backups.read();
     }
 
+    /** Asks every node of a hosted event about its own copy. */
+    public CompletableFuture<Census> census() {
+        return censuses.take();
+    }
+
+    /** Asks what a hosted event would keep if it continued with these nodes alone, or has it do so. */
+    public CompletableFuture<Continuation> continueEvent(Continuation.Request request) {
+        NodeInfo writer = request.copies().get(0).node();
+        return direct.ask(writer.ref(), Continuation.KIND, new Gson().toJson(request), Continuation.REPLY_WAIT_MS)
+                .thenApply(body -> ReplyJson.parse(body, in -> Continuation.fromJson(in, writer)));
+    }
+
     public boolean isClosed() {
         return closed;
     }
@@ -341,7 +359,8 @@ public final class AuctionClient {
         faults.close();
         erasures.close();
         polls.close();
-        backups.close();
+        direct.close();
+        censuses.close();
         eachSession(AuctionSession::close);
     }
 
@@ -400,10 +419,14 @@ public final class AuctionClient {
                     calls.onReply(from, (Message.Reply) message);
                     erasures.onReply(from, (Message.Reply) message);
                     polls.onReply(from, (Message.Reply) message);
-                    backups.onReply((Message.Reply) message);
+                    direct.onReply((Message.Reply) message);
+                    censuses.onReply((Message.Reply) message);
                 }
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
-                case REFUSED -> calls.onRefused((Message.Refused) message);
+                case REFUSED -> {
+                    censuses.onOtherVersion(address);
+                    calls.onRefused((Message.Refused) message);
+                }
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);
                 case ATTACHED -> onAttached(from, group, (Message.Attached) message);
                 case DETACHED -> onDetached(from, (Message.Detached) message);

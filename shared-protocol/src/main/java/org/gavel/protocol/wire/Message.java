@@ -174,9 +174,13 @@ public sealed interface Message {
      * Promise, stored before it is sent. {@code bytes}: the config entries behind the known-committed index, as log entries one after
      * the other (empty if none). {@code timeMs}: how late it is, as that member was told while it followed: nobody else may have heard it.
      */
-    record Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, byte[] bytes)
+    record Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, boolean doubtful, boolean confirmed, byte[] bytes)
             implements Carrier {
-        @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, b); }
+        public Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, byte[] bytes) {
+            this(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, false, false, bytes);
+        }
+        public Trust trust() { return !doubtful ? Trust.TRUSTED : confirmed ? Trust.CONFIRMED : Trust.DOUBTFUL; }
+        @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, doubtful, confirmed, b); }
     }
 
     /** No: a higher epoch is promised, or the asked one no longer accepts. {@code bytes}: the newest committed config entry known, or empty. */
@@ -214,6 +218,9 @@ public sealed interface Message {
 
     /** To a fenced leader or candidate: your epoch is over, this one is promised here. */
     record Fenced(long epoch, long promisedEpoch) implements Message { }
+
+    /** Tells a leader that the sender's replica is doubtful, and follows only an epoch for which it has been asked. */
+    record Doubtful(long epoch, long logId) implements Message { }
 
     // ---------------------------------------------------------------- ring
 

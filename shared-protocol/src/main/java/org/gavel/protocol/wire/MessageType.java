@@ -32,6 +32,7 @@ public enum MessageType {
     MISMATCH(26, Message.Mismatch.class),
     SNAPSHOT_PIECE(27, Message.SnapshotPiece.class),
     FENCED(28, Message.Fenced.class),
+    DOUBTFUL(72, Message.Doubtful.class),
     JOIN_REQUEST(29, Message.JoinRequest.class),
     OVER(30, Message.Over.class),
     ASSIGN(31, Message.Assign.class),

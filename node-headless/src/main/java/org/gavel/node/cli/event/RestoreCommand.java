@@ -6,7 +6,7 @@ import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.RestoredBackup;
-import org.gavel.node.server.RestorableEvent;
+import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

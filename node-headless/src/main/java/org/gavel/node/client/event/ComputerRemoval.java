@@ -1,84 +1,85 @@
 package org.gavel.node.client.event;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.LongFunction;
-import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.event.RemovalException.Obstacle;
-import org.gavel.protocol.text.Names;
-import org.gavel.protocol.web.Computer;
-
 /**
  * A plan to remove computers from an event permanently, for the user to confirm.
  *
- * @param computers the chosen computer, and any others without which the event cannot continue either
- * @param sales the sales that have no quorum without them
- * @param alsoOff the computers that stay although they are off, and that may have better replicas of those sales
+ * @param computers the chosen computer; or, if the event has no quorum, all that do not answer, which may be none
+ * @param continuation what the event keeps if it has no quorum
  * @param forgets whether a computer that hands over then forgets the event, instead of remaining a desk
  */
-public record ComputerRemoval(
-        Kind kind, List<Computer> computers, StrandedSales sales, List<Computer> alsoOff, boolean forgets) {
+public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan> continuation, boolean forgets) {
+
     /** How the computers leave. */
     public enum Kind {
         /** The computer is running, and hands its replicas over by itself. */
         HAND_OVER,
         /** The computer is off, and the event has continued without it. */
         UNLIST,
-        /**
-         * The event is waiting for the computers. Sales continue from the replicas that are left, and the rest is lost.
-         */
+        /** The event has no quorum. It continues from what the computers that answer can read. */
         GIVE_UP
     }
 
+    /** The nodes that would continue the event, and what they have. */
+    public record Plan(Continuation.Request request, Continuation outcome) {}
+
     private ComputerRemoval(Kind kind, Computer computer) {
-        this(kind, List.of(computer), StrandedSales.NONE, List.of(), false);
+        this(kind, List.of(computer), Optional.empty(), false);
     }
 
     /** Returns the same plan with another choice for a computer that hands over. */
     public ComputerRemoval forgetting(boolean wanted) {
-        return new ComputerRemoval(kind, computers, sales, alsoOff, wanted);
+        return new ComputerRemoval(kind, computers, continuation, wanted);
     }
 
     /** Finds a computer by the name that {@link EventHealth} gives it, whatever the letter case. */
     public static CompletableFuture<Optional<Computer>> find(AuctionHouse house, String name) {
-        return house.currentWebDirectory()
-                .thenCompose(directory ->
-                        house.status().thenApply(status -> new Presence(status).computers(directory.event())))
-                .thenApply(all -> all.stream()
+        return withComputers(
+                house,
+                (presence, all) -> completedFuture(all.stream()
                         .filter(one -> Names.isSame(one.name(), name))
-                        .findFirst());
+                        .findFirst()));
+    }
+
+    private static <T> CompletableFuture<T> withComputers(
+            AuctionHouse house, BiFunction<Presence, List<Computer>, CompletableFuture<T>> then) {
+        return house.census().thenApply(Presence::new).thenCompose(presence -> (presence.census().status().isEmpty()
+                        ? completedFuture(presence.lastProfile())
+                        : house.currentWebDirectory().thenApply(WebDirectory::event))
+                .thenCompose(profile -> then.apply(presence, presence.computers(profile))));
     }
 
     /**
      * Plans the removal of a computer. It fails with a {@link RemovalException} if the removal must wait.
      *
-     * @param timer returns a future that completes after the given number of ms
+     * @param own the ID of the user's computer
      */
-    public static CompletableFuture<ComputerRemoval> plan(
-            AuctionHouse house, Computer chosen, LongFunction<CompletableFuture<Void>> timer) {
-        return house.currentWebDirectory()
-                .thenCompose(directory -> house.status().thenCompose(status -> {
-                    Presence presence = new Presence(status);
-                    List<Computer> all = presence.computers(directory.event());
-                    if (all.stream().filter(presence::isUp).allMatch(one -> one.id()
-                            .equals(chosen.id()))) {
-                        throw new RemovalException(Obstacle.ONLY_COMPUTER, List.of(chosen));
-                    }
-                    if (presence.hasMajority() && !presence.isAnySalePaused()) {
-                        return CompletableFuture.completedFuture(planWhileRunning(presence, all, chosen));
-                    }
-                    List<Computer> off =
-                            all.stream().filter(one -> !presence.isUp(one)).toList();
-                    if (presence.isUp(chosen)) {
-                        throw off.isEmpty()
-                                ? new RemovalException(
-                                        presence.isAnySaleStranded() ? Obstacle.SALE_STRANDED : Obstacle.RECONNECTING,
-                                        List.of(chosen))
-                                : new RemovalException(Obstacle.PAUSED, off);
-                    }
-                    return StrandedSales.find(house, timer).thenApply(sales -> giveUp(presence, off, chosen, sales));
-                }));
+    public static CompletableFuture<ComputerRemoval> plan(AuctionHouse house, Computer chosen, Uid own) {
+        return withComputers(house, (presence, all) -> {
+            Predicate<Computer> answers = one -> presence.isUp(one) || presence.copyOf(one).isPresent();
+            if (answers.test(chosen) && all.stream().filter(answers).allMatch(one -> one.id().equals(chosen.id()))) {
+                throw new RemovalException(Obstacle.ONLY_COMPUTER, List.of(chosen));
+            }
+            if (!presence.lacksQuorum()) {
+                return completedFuture(planWhileRunning(presence, all, chosen));
+            }
+            if (answers.test(chosen)) {
+                List<Computer> off = all.stream().filter(answers.negate()).toList();
+                throw off.isEmpty()
+                        ? new RemovalException(presence.isStuck() ? Obstacle.STRANDED : Obstacle.RECONNECTING, List.of(chosen))
+                        : new RemovalException(Obstacle.PAUSED, off);
+            }
+            return giveUp(house, presence, all, own);
+        });
+    }
+
+    /** Plans to continue a paused event with the computers that answer. It fails like {@link #plan}. */
+    public static CompletableFuture<ComputerRemoval> planContinuation(AuctionHouse house, Uid own) {
+        return withComputers(house, (presence, all) -> {
+            if (!presence.lacksQuorum()) {
+                throw new RemovalException(presence.isPaused() ? Obstacle.RECONNECTING : Obstacle.RUNNING, List.of());
+            }
+            return giveUp(house, presence, all, own);
+        });
     }
 
     private static ComputerRemoval planWhileRunning(Presence presence, List<Computer> all, Computer chosen) {
@@ -95,31 +96,50 @@ public record ComputerRemoval(
             throw new RemovalException(Obstacle.OTHER_LEAVING, leaving);
         }
         List<Computer> voters = others.stream().filter(presence::isMember).toList();
-        List<Computer> off = voters.stream().filter(one -> !presence.isUp(one)).toList();
+        List<Computer> off = voters.stream()
+                .filter(one -> presence.state(one) != ComputerState.CONNECTED)
+                .toList();
         if (2 * off.size() >= voters.size()) {
             throw new RemovalException(Obstacle.PAUSED, off);
         }
         return new ComputerRemoval(Kind.HAND_OVER, chosen);
     }
 
-    /** A computer without a vote can stay. It may even be on, and waiting for the ring to admit it. */
-    private static ComputerRemoval giveUp(Presence presence, List<Computer> off, Computer chosen, StrandedSales sales) {
-        List<Computer> awaited = off.stream()
-                .filter(one ->
-                        one.id().equals(chosen.id()) || !presence.missing(one).isEmpty())
-                .toList();
-        List<Computer> alsoOff = off.stream()
-                .filter(one -> !sales.isEmpty() && !awaited.contains(one))
-                .toList();
-        return new ComputerRemoval(Kind.GIVE_UP, awaited.isEmpty() ? List.of(chosen) : awaited, sales, alsoOff, false);
+    private static CompletableFuture<ComputerRemoval> giveUp(
+            AuctionHouse house, Presence presence, List<Computer> all, Uid own) {
+        if (presence.census().copies().isEmpty()
+                || all.stream().anyMatch(one -> presence.isUp(one) && presence.copyOf(one).isEmpty())) {
+            throw new RemovalException(Obstacle.RECONNECTING, List.of());
+        }
+        // The writer is the event's only voter for a moment, so it should be one that stays and has a sound disk.
+        Comparator<CopyStatus> writerFirst = Comparator.<CopyStatus, Boolean>comparing(
+                        copy -> all.stream().noneMatch(one -> one.votesWith(copy.nodeId())))
+                .thenComparing(copy -> copy.computer().isEmpty())
+                .thenComparing(CopyStatus::state);
+        Continuation.Request request = new Continuation.Request(
+                presence.census().copies().stream().sorted(writerFirst).toList(), own.toString(), false);
+        return house.continueEvent(request).thenApply(outcome -> {
+            // The best log may already have unlisted a computer whose vote the event was waiting for.
+            Stream<Computer> awaited = all.stream()
+                    .filter(one -> presence.copyOf(one).isEmpty())
+                    .filter(one -> outcome.givenUp().stream()
+                            .noneMatch(known -> known.id().equals(one.id())
+                                    || !Collections.disjoint(known.nodes(), one.nodes())));
+            return new ComputerRemoval(
+                    Kind.GIVE_UP,
+                    Stream.concat(outcome.givenUp().stream(), awaited).toList(),
+                    Optional.of(new Plan(request, outcome)),
+                    false);
+        });
     }
 
     /**
-     * Carries the plan out. It fails with a {@link RemovalException} if the event has not done so after a minute.
+     * Carries the plan out. It fails with a {@link RemovalException} if the event has not done so after a minute, or if
+     * other computers answer by now.
      *
-     * @return the replicas from which sales have continued, and the sales that could not
+     * @param timer returns a future that completes after the given number of ms
      */
-    public CompletableFuture<StrandedSales> run(AuctionHouse house, LongFunction<CompletableFuture<Void>> timer) {
+    public CompletableFuture<Void> run(AuctionHouse house, LongFunction<CompletableFuture<Void>> timer) {
         return new RemovalAttempts(this, house, timer).run();
     }
 }

@@ -155,9 +155,14 @@ public final class Enrolment {
 
     /** Updates the title and the currency that this computer shows while the event is stopped. */
     private CompletableFuture<Void> copyDescription(AuctionHouse house, EventProfile profile) {
-        currency = profile.get(EventField.CURRENCY);
-        return house.title()
-                .thenAccept(latest -> title = ClusterListing.asTitle(latest).orElse(title));
+        return house.title().thenCompose(latest -> {
+            if (latest.isEmpty()) {
+                return describe(house); // The event has continued without any log of its ring.
+            }
+            currency = profile.get(EventField.CURRENCY);
+            title = ClusterListing.asTitle(latest).orElse(title);
+            return completedFuture(null);
+        });
     }
 
     /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */

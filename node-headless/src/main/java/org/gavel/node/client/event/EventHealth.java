@@ -14,13 +14,26 @@ import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
 
 /** How an event's computers are doing, as one of them sees it. */
-public record EventHealth(Protection protection, List<Row> computers, List<EventProblem> problems) {
+public record EventHealth(Protection protection, List<Row> computers, List<EventProblem> problems, NextStep nextStep) {
+
+    /** Describes an event that offers no step. */
+    public EventHealth(Protection protection, List<Row> computers, List<EventProblem> problems) {
+        this(protection, computers, problems, NextStep.NONE);
+    }
     /**
      * One computer.
      *
      * @param own whether it is this computer
      */
-    public record Row(Computer computer, boolean own, boolean connected) {}
+    public record Row(Computer computer, boolean own, ComputerState state) {
+        public Row(Computer computer, boolean own, boolean connected) {
+            this(computer, own, connected ? ComputerState.CONNECTED : ComputerState.OFF);
+        }
+
+        public boolean connected() {
+            return state == ComputerState.CONNECTED;
+        }
+    }
 
     /**
      * Describes an event that does not answer.
@@ -37,10 +50,12 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
         return new EventHealth(Protection.of(kind, others), rows, List.of());
     }
 
-    /** Asks the event and its page servers. It fails if the event does not answer. */
+    /** Asks the event and its page servers. It fails if no node of the event answers. */
     public static CompletableFuture<EventHealth> read(AuctionHouse house, Uid own, PageServers pages) {
-        return house.webDirectory().thenCompose(directory -> pages.storedPictures(directory)
-                .thenCompose(answers -> house.status().thenApply(status -> of(status, directory, answers, own))));
+        return house.census().thenCompose(census -> census.status().isEmpty()
+                ? completedFuture(of(census, WebDirectory.EMPTY, Map.of(), own))
+                : house.webDirectory().thenCompose(directory -> pages.storedPictures(directory)
+                        .thenApply(answers -> of(census, directory, answers, own))));
     }
 
     /**
@@ -50,14 +65,15 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
      * @param own this computer's ID
      */
     public static EventHealth of(
-            ClusterStatus status, WebDirectory directory, Map<String, Set<String>> answers, Uid own) {
-        Presence presence = new Presence(status);
-        List<Computer> computers = presence.computers(directory.event());
+            Census census, WebDirectory directory, Map<String, Set<String>> answers, Uid own) {
+        Presence presence = new Presence(census);
+        List<Computer> computers =
+                presence.computers(census.status().isPresent() ? directory.event() : presence.lastProfile());
         List<Row> rows = computers.stream()
-                .map(one -> new Row(one, one.id().equals(own), presence.isUp(one)))
+                .map(one -> new Row(one, one.id().equals(own), presence.state(one)))
                 .toList();
         List<EventProblem> problems = new ArrayList<>();
-        if (status.quorums().split()) {
+        if (presence.status().quorums().split()) {
             problems.add(new EventProblem.Split());
         }
         for (Row row : rows) {
@@ -80,8 +96,22 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
                         && PhotoCopies.answeringUrl(directory, one, answers).isEmpty())
                 .toList();
         PhotoCopies photos = PhotoCopies.count(
-                directory, computers.stream().filter(presence::isUp).toList(), answers);
-        return new EventHealth(
-                Protection.judge(presence, computers, withoutPage, photos, own), rows, List.copyOf(problems));
+                directory, rows.stream().filter(Row::connected).map(Row::computer).toList(), answers);
+        Protection protection = Protection.judge(presence, computers, withoutPage, photos, own);
+        return new EventHealth(protection, rows, List.copyOf(problems), nextStep(protection, census, rows, own));
+    }
+
+    private static NextStep nextStep(Protection protection, Census census, List<Row> rows, Uid own) {
+        boolean isNewcomer = rows.stream().noneMatch(Row::own)
+                && census.copies().stream().anyMatch(copy -> copy.computer().equals(own.toString()));
+        return switch (protection.kind()) {
+            case STRANDED -> NextStep.CONTINUE;
+            case BIDDING_PAUSED, CUT_OFF -> rows.stream()
+                            .filter(row -> protection.computers().contains(row.computer()))
+                            .allMatch(row -> row.state() == ComputerState.NOT_STORING)
+                    ? NextStep.CONTINUE
+                    : isNewcomer && protection.computers().size() == 1 ? NextStep.REPLACE : NextStep.GIVE_UP;
+            default -> NextStep.NONE;
+        };
     }
 }

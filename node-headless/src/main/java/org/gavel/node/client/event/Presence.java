@@ -1,21 +1,19 @@
 package org.gavel.node.client.event;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionStatus;
-import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.identity.Address;
-import org.gavel.protocol.identity.MachineId;
-import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.web.Computer;
-import org.gavel.protocol.web.EventProfile;
+/** Reads from a census which nodes, computers and sales of an event are working. */
+record Presence(ClusterStatus status, Census census) {
+    /** An election may fail twice before a third one succeeds. A pause that lasts longer will not end by itself. */
+    private static final long STUCK_MS = 20_000;
 
-/** Reads from a cluster's status which nodes, computers and sales of an event are working. */
-record Presence(ClusterStatus status) {
+    private static final ClusterStatus NO_RING = new ClusterStatus("", "", null, List.of(), List.of(), null);
+
+    Presence(Census census) {
+        this(census.status().orElse(NO_RING), census);
+    }
+
+    Presence(ClusterStatus status) {
+        this(Census.of(status));
+    }
 
     boolean isWritable() {
         return status.quorums().writable();
@@ -28,12 +26,49 @@ record Presence(ClusterStatus status) {
                         && 2 * missing().size() < status.nodes().size();
     }
 
+    /** Returns true if the ring or a sale has been paused for long, with the same nodes running. */
+    boolean isStuck() {
+        return census.copies().stream().allMatch(copy -> copy.upMs() >= STUCK_MS)
+                && census.copies().stream()
+                        .filter(copy -> !isWritable() || copy.state() != CopyStatus.State.NO_MEMBER)
+                        .anyMatch(copy -> copy.pausedMs() >= STUCK_MS);
+    }
+
     boolean isUp(Uid node) {
         return status.nodes().stream().anyMatch(member -> id(member).equals(node) && !member.isMissing());
     }
 
     boolean isUp(Computer computer) {
         return computer.nodes().stream().anyMatch(this::isUp);
+    }
+
+    /** Returns the answer of a computer's node. An older event may still have further ones, which come later. */
+    Optional<CopyStatus> copyOf(Computer computer) {
+        return census.copies().stream()
+                .filter(copy -> copy.isOf(computer))
+                .min(Comparator.comparing(copy -> !computer.votesWith(copy.nodeId())));
+    }
+
+    /** A node that is too slow for the census is judged by the ring's account alone. */
+    ComputerState state(Computer computer) {
+        CopyStatus.State own = copyOf(computer).map(CopyStatus::state).orElse(null);
+        if (own == CopyStatus.State.NOT_STORING) {
+            return ComputerState.NOT_STORING;
+        }
+        if (own == CopyStatus.State.DOUBTFUL || own == CopyStatus.State.NO_MEMBER) {
+            return ComputerState.REFILLING;
+        }
+        if (isUp(computer)) {
+            return ComputerState.CONNECTED;
+        }
+        if (own != null && !isMember(computer)) {
+            return ComputerState.REFILLING; // The ring has yet to admit it, or to take back what it remembers.
+        }
+        boolean refuses = missing(computer).stream().map(Presence::machine).anyMatch(machine -> census.otherVersions()
+                .stream()
+                .map(MachineId::of)
+                .anyMatch(machine::equals));
+        return own == null && refuses ? ComputerState.OTHER_VERSION : ComputerState.OFF;
     }
 
     boolean isMember(Uid node) {
@@ -46,12 +81,12 @@ record Presence(ClusterStatus status) {
     }
 
     /** Returns the members of the ring that are not reachable. */
-    List<NodeInfo> missing() {
+    private List<NodeInfo> missing() {
         return status.nodes().stream().filter(NodeInfo::isMissing).toList();
     }
 
     /** Returns the computer's nodes that the ring still counts, although they are not reachable. */
-    List<NodeInfo> missing(Computer computer) {
+    private List<NodeInfo> missing(Computer computer) {
         return missing().stream()
                 .filter(node -> computer.nodes().contains(id(node)))
                 .toList();
@@ -66,6 +101,14 @@ record Presence(ClusterStatus status) {
                 .toList();
     }
 
+    /** Returns the fullest profile that a node without a ring has set aside. */
+    EventProfile lastProfile() {
+        return census.copies().stream()
+                .map(CopyStatus::lastProfile)
+                .max(Comparator.comparing(profile -> profile.computers().size()))
+                .orElse(EventProfile.NONE);
+    }
+
     /**
      * Returns the listed computers, followed by any others that a paused event is waiting for. A removed computer loses
      * its vote only a moment after it is unlisted.
@@ -74,7 +117,8 @@ record Presence(ClusterStatus status) {
         List<Computer> all = new ArrayList<>(profile.computers());
         Map<MachineId, List<Uid>> unlisted = new LinkedHashMap<>();
         for (NodeInfo node : hasMajority() && !isAnySalePaused() ? List.<NodeInfo>of() : missing()) {
-            if (all.stream().noneMatch(computer -> computer.nodes().contains(id(node)))) {
+            if (all.stream().noneMatch(computer -> computer.nodes().contains(id(node)))
+                    && census.copies().stream().noneMatch(copy -> copy.nodeId().equals(id(node)))) {
                 unlisted.computeIfAbsent(machine(node), machine -> new ArrayList<>())
                         .add(id(node));
             }
@@ -101,36 +145,23 @@ record Presence(ClusterStatus status) {
         return !status.auctions().isEmpty() && sales().isEmpty();
     }
 
-    boolean hasEnded(AuctionInfo sale) {
-        return sales().stream().noneMatch(other -> other.auctionId().equals(sale.auctionId()));
-    }
-
     boolean isAnySalePaused() {
-        return sales().stream().anyMatch(Presence::isPaused);
+        return sales().stream().anyMatch(sale -> sale.standsStill() || sale.status() == AuctionStatus.PAUSED);
     }
 
-    static boolean isPaused(AuctionInfo sale) {
-        return sale.standsStill() || sale.status() == AuctionStatus.PAUSED;
+    /** Returns true if the ring or a sale takes no changes. */
+    boolean isPaused() {
+        return !isWritable() || isAnySalePaused() || isStuck() && !sales().stream().allMatch(this::hasQuorum);
     }
 
-    /** Returns true if none of the sale's acceptors is reachable. */
-    static boolean hasNoAcceptor(AuctionInfo sale) {
-        return sale.standsStill() && sale.copies().here() == 0;
+    /** Returns true if the event is paused, and is not merely electing a leader. */
+    boolean lacksQuorum() {
+        return isPaused() && (!hasMajority() || isAnySalePaused() || isStuck());
     }
 
     /** Returns true if the sale is known to have a quorum. */
     boolean hasQuorum(AuctionInfo sale) {
         return !status.quorums().acceptorsOf(sale).isEmpty();
-    }
-
-    /** Returns true if a sale is paused, and has no acceptor left or waits only for nodes outside the ring. */
-    boolean isAnySaleStranded() {
-        return sales().stream()
-                .filter(AuctionInfo::standsStill)
-                .anyMatch(sale -> hasNoAcceptor(sale)
-                        || status.nodes().stream()
-                                .map(NodeInfo::name)
-                                .noneMatch(sale.copies().missing()::contains));
     }
 
     /** Returns true if every group has all members as its voters, and keeps its quorum without any one machine. */

@@ -57,8 +57,10 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
 
         /** The computers are off, and nobody can bid. */
         BIDDING_PAUSED(Level.PAUSED),
-        /** All computers are on, but too few of them have a sale's log. */
-        SALE_STRANDED(Level.PAUSED),
+        /** All computers are on, but too few of them have a trusted copy. */
+        STRANDED(Level.PAUSED),
+        /** No computer that answers has a usable copy, or knows of another that has. */
+        NO_COPY(Level.PAUSED),
         /** Enough computers are on, and they are electing their leaders. */
         RECONNECTING(Level.PAUSED),
         /** This computer reaches none of the others, and cannot tell whether they are off. */
@@ -108,12 +110,11 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
 
     private static Protection classify(
             Presence presence, List<Computer> computers, List<Computer> withoutPage, PhotoCopies photos, Uid own) {
-        List<Computer> on = computers.stream().filter(presence::isUp).toList();
-        List<Computer> off = computers.stream()
-                .filter(one -> !on.contains(one) && !one.nodes().isEmpty())
-                .toList();
-        if (!presence.isWritable() || presence.isAnySalePaused()) {
-            return paused(presence, on, off, own);
+        List<Computer> on = having(presence, computers, state -> state == ComputerState.CONNECTED);
+        List<Computer> refilling = having(presence, computers, state -> state == ComputerState.REFILLING);
+        List<Computer> off = having(presence, computers, ComputerState::needsHelp);
+        if (presence.isPaused()) {
+            return paused(presence, on, refilling, off, own);
         }
         List<Computer> failed = off.stream().filter(presence::isMember).toList();
         List<Computer> leaving = computers.stream().filter(Computer::leaving).toList();
@@ -121,7 +122,9 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
             return of(Kind.HANDING_OVER, leaving);
         }
         int machines = Math.min(presence.machines().size(), on.size());
-        if (machines >= COMPUTERS_MIN && presence.canSpareAnyMachine()) {
+        // The ring's own account counts every voter that answers, even one that stores nothing.
+        boolean isOverrated = computers.stream().anyMatch(one -> presence.isUp(one) && !on.contains(one));
+        if (machines >= COMPUTERS_MIN && presence.canSpareAnyMachine() && !isOverrated) {
             List<Computer> blocked = on.stream().filter(withoutPage::contains).toList();
             if (!blocked.isEmpty() && on.size() - blocked.size() < PAGES_MIN) {
                 return of(Kind.PAGES_BLOCKED, blocked);
@@ -134,7 +137,17 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
         if (!failed.isEmpty()) {
             return of(Kind.VULNERABLE, failed);
         }
-        return off.isEmpty() ? unprotected(machines, on, own) : of(Kind.JOINING, off);
+        List<Computer> awaited = computers.stream()
+                .filter(one -> refilling.contains(one) || off.contains(one))
+                .toList();
+        return awaited.isEmpty() ? unprotected(machines, on, own) : of(Kind.JOINING, awaited);
+    }
+
+    /** A computer that has handed over has no node left, and counts for nothing. */
+    private static List<Computer> having(Presence presence, List<Computer> computers, Predicate<ComputerState> wanted) {
+        return computers.stream()
+                .filter(one -> !one.nodes().isEmpty() && wanted.test(presence.state(one)))
+                .toList();
     }
 
     private static Protection unprotected(int machines, List<Computer> on, Uid own) {
@@ -146,15 +159,22 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
                 : of(Kind.ONLY_THERE, on);
     }
 
-    private static Protection paused(Presence presence, List<Computer> on, List<Computer> off, Uid own) {
-        if (off.isEmpty() && presence.isWritable() && presence.isAnySaleStranded()) {
-            return of(Kind.SALE_STRANDED);
+    private static Protection paused(
+            Presence presence, List<Computer> on, List<Computer> refilling, List<Computer> off, Uid own) {
+        if (on.isEmpty() && refilling.isEmpty() && off.isEmpty() && presence.isStuck()) {
+            return of(Kind.NO_COPY);
         }
-        if (off.isEmpty() || !presence.isWritable() && presence.hasMajority()) {
+        if (off.isEmpty() && presence.isStuck()) {
+            return of(Kind.STRANDED, refilling);
+        }
+        if (off.isEmpty() || !presence.lacksQuorum()) {
             return of(Kind.RECONNECTING);
         }
         // One silent computer may simply be off, unless this one has no network at all.
-        boolean isAlone = on.size() == 1 && on.get(0).id().equals(own);
+        boolean isAlone = refilling.isEmpty()
+                && on.size() == 1
+                && on.get(0).id().equals(own)
+                && off.stream().allMatch(one -> presence.state(one) == ComputerState.OFF);
         if (isAlone && (off.size() > 1 || presence.machines().stream().allMatch(MachineId::isLocal))) {
             return of(Kind.CUT_OFF, off);
         }

@@ -17,8 +17,12 @@ public final class RemovalException extends RuntimeException {
         PAUSED,
         /** The event is electing a leader, so it is not known yet what the removal would cost. */
         RECONNECTING,
-        /** A sale has lost its quorum permanently, so a running one cannot hand over. */
-        SALE_STRANDED,
+        /** Too few computers have a trusted copy, so a running one cannot hand over. */
+        STRANDED,
+        /** The event is not paused, so there is nothing to continue. */
+        RUNNING,
+        /** Other computers answer than when the user was asked. */
+        CHANGED,
         /** The removal was confirmed, but the event did not complete it in time. */
         UNFINISHED
     }

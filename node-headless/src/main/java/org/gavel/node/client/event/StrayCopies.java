@@ -1,12 +1,10 @@
 package org.gavel.node.client.event;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
-import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 
@@ -32,18 +30,6 @@ public record StrayCopies(List<Computer> unreached, List<String> removed) {
     /** Returns the names of the computers that were removed while they were off. */
     public static List<String> removed(EventProfile profile) {
         return profile.get(EventField.REMOVED_WHILE_OFF).lines().toList();
-    }
-
-    /** Returns the change that records more such computers. The earliest give way if the names do not fit. */
-    static EventChange adding(EventProfile profile, List<Computer> computers) {
-        List<String> names = new ArrayList<>(
-                Stream.concat(removed(profile).stream(), computers.stream().map(Computer::name))
-                        .distinct()
-                        .toList());
-        while (String.join("\n", names).length() > EventField.REMOVED_WHILE_OFF.charsMax()) {
-            names.remove(0);
-        }
-        return new EventChange.SetField(EventField.REMOVED_WHILE_OFF, String.join("\n", names));
     }
 
     public boolean isEmpty() {

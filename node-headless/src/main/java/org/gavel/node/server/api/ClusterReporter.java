@@ -7,7 +7,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.catalogue.ItemPage;
@@ -70,9 +69,7 @@ final class ClusterReporter {
         List<NodeInfo> nodes = new ArrayList<>();
         Iterator<String> names = names(view.nodes()).iterator();
         for (NodeRef member : view.nodes()) {
-            Optional<NodeRef> successor = health.awaitingRefill(member);
-            nodes.add(
-                    describe(successor.orElse(member), names.next(), successor.isEmpty() && !health.isPresent(member)));
+            nodes.add(describe(member, names.next(), !health.isPresent(member)));
         }
         current.ring().awaitedJoiners().stream()
                 .filter(joiner ->

@@ -3,7 +3,6 @@ package org.gavel.node.server.api;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.MissingNodes;
 import org.gavel.protocol.heartbeat.PeerTable;
@@ -29,11 +28,6 @@ public final class RingHealth {
 
     /** When each voter of an event last named its view in a heartbeat. */
     private final Map<Uid, Long> heartbeatAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
-
-    private record Greeting(NodeRef node, long atMs) {}
-
-    /** The last {@code Hello} of each node. */
-    private final Map<Uid, Greeting> greetings = BoundedCollections.map(RingView.MEMBERS_MAX);
 
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
@@ -78,18 +72,6 @@ public final class RingHealth {
 
     /** Notes a node with an earlier view, which will learn that from this node's reply and leave clients to others. */
     public void onHello(Message.Hello hello) {
-        greetings.put(
-                hello.node().uid(), new Greeting(hello.node(), context.host().nowMs()));
-        if (current.view() != null) {
-            current.view()
-                    .member(hello.node().uid())
-                    .map(member -> hello.node())
-                    .filter(node -> context.hasFixedVoters()
-                            && !isManagerWithQuorum()
-                            && hello.view().isNone()
-                            && !context.isSelf(node))
-                    .ifPresent(context.detector()::check);
-        }
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())
                 && !hello.node().uid().equals(context.self().uid())) {
@@ -139,15 +121,6 @@ public final class RingHealth {
                 && watched.lastHeardAgoMs(member.uid())
                         < context.settings().timeouts().silenceMs();
         return isReachable(member) || context.hasFixedVoters() && stalls;
-    }
-
-    /** Returns the new incarnation of a voter that has lost all its data, while the ring has no quorum to admit it. */
-    Optional<NodeRef> awaitingRefill(NodeRef member) {
-        return Optional.ofNullable(greetings.get(member.uid()))
-                .filter(greeting -> context.hasFixedVoters() && !isManagerWithQuorum() && isRecent(greeting.atMs))
-                .map(Greeting::node)
-                .filter(node -> node.incarnation() > member.incarnation())
-                .filter(node -> !context.health().isDead(node));
     }
 
     /** Describes the cluster to a stranger. A node without a ring counts only itself. */
@@ -223,8 +196,7 @@ public final class RingHealth {
             return current.ring().isPaused() ? notice + " (" + current.ring().pausedSentence() + ")" : notice;
         }
         String needed = nodesToSwitchOn();
-        return notice
-                + (needed == null
+        return notice + (needed == null
                         ? "; waiting for "
                                 + MissingNodes.all(missing, current.ring().state())
                         : "; switch on " + needed);
@@ -274,8 +246,7 @@ public final class RingHealth {
 
     /** Returns true if the ring has no working manager although a majority of its members is reachable. */
     boolean isElecting() {
-        return !isManagerWithQuorum()
-                && 2 * missing(current.view()).size() < current.view().size();
+        return !isManagerWithQuorum() && current.ring().group().isQuorumReachable() && 2 * missing(current.view()).size() < current.view().size();
     }
 
     boolean isManagerWithQuorum() {

@@ -24,6 +24,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * One node's membership of one auction (protocol.md section 9). This class builds the parts, routes messages and log
@@ -460,6 +461,16 @@ public final class AuctionGroup {
         @Override
         public long graceMs() {
             return context.detector().graceMs();
+        }
+
+        @Override
+        public Trust trust() {
+            return context.doubt().of(logId());
+        }
+
+        @Override
+        public void onRefilled() {
+            context.doubt().onRefilled(logId());
         }
 
         @Override

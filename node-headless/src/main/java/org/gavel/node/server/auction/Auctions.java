@@ -176,6 +176,9 @@ public final class Auctions {
         AuctionTerms terms = terms(assign);
         long logId = assign.acceptors().stream().filter(a -> context.isSelf(a.node())).map(Acceptor::logId).findFirst().orElseGet(context::randomId);
         Configuration base = assign.acceptors().isEmpty() ? null : new Configuration(0, 0, assign.acceptors(), GroupMembers.payload(assign.ring()));
+        if (base == null) {
+            context.doubt().onRefilled(logId); // An earlier process may have used a log ID from the assignment, but not a new one.
+        }
         remembered.enter(foundation, number, logId, assign);
         AuctionGroup group = new AuctionGroup(context, listener, number, terms, assign.ring(), logId, base, assign.acceptors().isEmpty());
         open(group);

@@ -16,7 +16,12 @@ import org.gavel.protocol.monitor.TraceKind;
  *
  * @param database the way to the external catalogue, or null if the node has none
  */
-public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database) {
+public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, StoredDoubt doubt,
+                          Restarts restarts) {
+
+    public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, NodeControl control) {
+        this(settings, self, host, links, detector, database, new StoredDoubt(host.store()), new Restarts(host, control));
+    }
     public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
             host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));

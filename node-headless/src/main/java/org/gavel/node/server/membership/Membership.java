@@ -122,7 +122,13 @@ public final class Membership {
         return phase;
     }
 
-    /** The phase for people. A searching node that keeps a copy is 'bound': it waits for that copy's ring, and may do so for ever (docs/internals/decisions/0006). */
+    /** Returns the last view that this process was a member of. */
+    public ViewId lastView() {
+        return lastView;
+    }
+
+    /**
+     * The phase for people. A searching node that keeps a copy is 'bound': it waits for that copy's ring, and may do so for ever (docs/internals/decisions/0006). */
     public String phaseWord() {
         return phase == Phase.SEARCHING && listener.boundTo() != 0 ? "bound" : phase.name().toLowerCase(Locale.ROOT);
     }
@@ -340,11 +346,14 @@ public final class Membership {
 
     public void onRefused(NodeRef refuser, Message.Refused refused) {
         boolean isTwin = phase != Phase.MEMBER && refused.code().equals("uid-taken");
-        if (isTwin && listener.keepsAuction()) {
+        if (isTwin && context.hasFixedVoters() && listener.boundTo() != 0) {
+            // Its data may have been rolled back to an earlier incarnation. A new one is refused only if the other node runs.
+            context.restarts().startOver("the event counts another incarnation of this node");
+        } else if (isTwin && listener.keepsAuction()) {
             replaced = true; // the older start, which slept: its copy may be needed, so it ends only once it has been let go
             listener.onReplaced(refuser);
         } else if (isTwin) {
-            control.onRefused(refused.sentence());
+            control.onTwin(refused.sentence());
         } else if (refused.code().equals(Message.Refused.NAME_TAKEN) && phase != Phase.MEMBER) {
             control.onRefused(refused.sentence());
         } else if (refused.code().equals("version")) {
@@ -354,7 +363,7 @@ public final class Membership {
 
     private void onOtherVersion(String mismatch) {
         String sentence = mismatch + ": stop all nodes, upgrade them and start them again; no stored data is lost";
-        if (phase != Phase.MEMBER) {
+        if (phase != Phase.MEMBER && !context.hasFixedVoters()) {
             control.onRefused(sentence);
         } else if (!otherVersionHeard) {
             otherVersionHeard = true;

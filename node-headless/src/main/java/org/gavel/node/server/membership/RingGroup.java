@@ -25,6 +25,7 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * The ring as one of its members sees it (protocol.md sections 6 and 8): the replicated group of all members, its state (views, catalogue,
@@ -280,6 +281,16 @@ public final class RingGroup {
         @Override
         public long graceMs() {
             return context.detector().graceMs();
+        }
+
+        @Override
+        public Trust trust() {
+            return context.doubt().of(logId);
+        }
+
+        @Override
+        public void onRefilled() {
+            context.doubt().onRefilled(logId);
         }
 
         @Override

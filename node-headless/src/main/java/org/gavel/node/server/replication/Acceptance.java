@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * The side of a replica that answers: promises to candidates, gives its log to the one it promised to, holds what a leader appends (protocol.md section 7).
@@ -42,6 +43,7 @@ final class Acceptance {
     private final GroupListener listener;
     private final GroupSettings settings;
     private final Roles roles;
+    private final Refill refill;
     /** To the candidate promised to, while its window is full. */
     private SnapshotSender sender;
     private final SnapshotAssembly assembly;
@@ -55,7 +57,8 @@ final class Acceptance {
     /** Given to the store, which has not completed them. */
     private int promisesUnderWay;
 
-    Acceptance(Replica replica, GroupLinks links, Host host, GroupListener listener, GroupSettings settings, Roles roles) {
+    Acceptance(Replica replica, GroupLinks links, Host host, GroupListener listener, GroupSettings settings, Roles roles, Refill refill) {
+        this.refill = refill;
         this.replica = replica;
         this.links = links;
         this.host = host;
@@ -68,6 +71,7 @@ final class Acceptance {
     // ---------------------------------------------------------------- promises
 
     void onPrepare(PeerId from, Message.Prepare m) {
+        refill.onAsked(m.epoch());
         if (!replica.knowsConfiguration() || m.epoch() < replica.promisedEpoch()
                 || m.epoch() == replica.promisedEpoch() && !replica.promisedTo().equals(from)) {
             refusePromise(from, m.epoch());
@@ -121,7 +125,8 @@ final class Acceptance {
     private void sendPromise(PeerId to, long epoch) {
         ReplicaLog log = replica.log();
         reply(to, new Message.Promise(epoch, replica.logId(), log.lastEpoch(), log.last(), replica.committedIndex(), log.base(),
-                listener.groupTimeMs(), EntryBytes.ofConfigurations(replica.configurations().all())));
+                listener.groupTimeMs(),
+                listener.trust() != Trust.TRUSTED, listener.trust() == Trust.CONFIRMED, EntryBytes.ofConfigurations(replica.configurations().all())));
     }
 
     /** The candidate that holds this node's promise asks for its log. */
@@ -236,6 +241,10 @@ final class Acceptance {
     private boolean isCurrent(PeerId from, long epoch) {
         if (epoch < replica.promisedEpoch()) {
             reply(from, new Message.Fenced(epoch, replica.promisedEpoch()));
+            return false;
+        }
+        if (!refill.mayFollow(epoch)) {
+            reply(from, new Message.Doubtful(epoch, replica.logId()));
             return false;
         }
         return roles.follow(epoch, from);

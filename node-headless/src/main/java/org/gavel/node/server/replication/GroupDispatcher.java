@@ -95,6 +95,7 @@ final class GroupDispatcher {
             case HELD -> onHeld(from, (Message.Held) message);
             case MISMATCH -> onMismatch(from, (Message.Mismatch) message);
             case FENCED -> onFenced(from, (Message.Fenced) message);
+            case DOUBTFUL -> onDoubtful(from, (Message.Doubtful) message);
             default -> roles.trace(TraceKind.UNEXPECTED, from.uid(), message.type() + " is not a replication message");
         }
     }
@@ -158,6 +159,13 @@ final class GroupDispatcher {
         // eviction.
         if (m.epoch() == roles.ownEpoch() && roles.isParty(from)) {
             roles.outdatedBy(m.promisedEpoch());
+        }
+    }
+
+    private void onDoubtful(PeerId from, Message.Doubtful m) {
+        NodeRef node = links.sender(from);
+        if (node != null) {
+            roles.onDoubtful(node, m);
         }
     }
 }

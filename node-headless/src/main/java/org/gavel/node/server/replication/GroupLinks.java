@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /** The group's way out: who is known under which address, and whose copies are lost. */
 final class GroupLinks {
@@ -26,6 +27,8 @@ final class GroupLinks {
     private final Set<Long> forgottenLogs = new HashSet<>();
     /** Copies that their nodes have given up, though these may live. */
     private final Set<Long> droppedLogs = BoundedCollections.set(KNOWN_MAX);
+    /** The replicas whose last promise was doubtful, by log ID. */
+    private final Map<Long, Trust> doubts = BoundedCollections.map(KNOWN_MAX);
 
     GroupLinks(Links links, long group, MessageTrace trace, GroupListener listener) {
         this.listener = listener;
@@ -122,5 +125,19 @@ final class GroupLinks {
     /** Log ids of the copies that count no more by the operator's word; live. */
     Set<Long> forgottenLogs() {
         return forgottenLogs;
+    }
+
+    void setTrust(long logId, Trust trust) {
+        doubts.put(logId, trust);
+    }
+
+    /** Returns the trust with which a replica has last promised. */
+    Trust trustOf(long logId) {
+        return doubts.getOrDefault(logId, Trust.TRUSTED);
+    }
+
+    /** A leader refills the doubtful replicas, so their earlier promises say nothing more. */
+    void clearDoubts() {
+        doubts.clear();
     }
 }

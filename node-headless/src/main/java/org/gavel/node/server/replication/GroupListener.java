@@ -4,6 +4,7 @@ import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.Trust;
 
 /** What a replicated group tells its node. All calls come on the host's thread, never from within a call into the group's own {@code takeOver}. */
 public interface GroupListener {
@@ -63,6 +64,14 @@ public interface GroupListener {
     default boolean survivesLostLog() {
         return false;
     }
+
+    /** Says whether this replica is known to have all that it has promised and acknowledged. */
+    default Trust trust() {
+        return Trust.TRUSTED;
+    }
+
+    /** A doubtful replica has stored everything that its group has committed, and is trusted from now on. */
+    default void onRefilled() { }
 
     /** Returns the table that says which peers are dead. */
     default PeerHealth health() {

@@ -12,6 +12,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.Message;
 
 /** Which role this node has in its group, the turns from one to the other, and the deadlines of each. */
 final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
@@ -26,6 +27,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private final Replica replica;
     private final Parties parties;
     private final Reachability reach;
+    private final Refill refill;
     private final Acceptance acceptance;
     private final CommandIntake intake;
     private final Timers<TimerKey> timers;
@@ -55,7 +57,8 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         this.parties = new Parties(replica);
         this.reach = new Reachability(self, replica, links, listener);
         this.intake = new CommandIntake(replica, settings);
-        this.acceptance = new Acceptance(replica, links, host, listener, settings, this);
+        this.refill = new Refill(replica, listener);
+        this.acceptance = new Acceptance(replica, links, host, listener, settings, this, refill);
     }
 
     /** Begins from what the store kept, else from the base configuration. */
@@ -146,6 +149,18 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         becomeCandidate(epoch);
     }
 
+    /** A doubtful acceptor follows only a new epoch. Any other replica is counted by no quorum yet, and is asked for the present one. */
+    void onDoubtful(NodeRef node, Message.Doubtful m) {
+        if (leadership == null || m.epoch() != leadership.epoch()) {
+            return;
+        }
+        if (replica.configurations().all().stream().anyMatch(c -> c.contains(node.uid(), m.logId()))) {
+            takeOver(highestEpoch + 1);
+        } else {
+            links.send(node, new Message.Prepare(m.epoch(), replica.logId(), replica.configurations().committed().index()));
+        }
+    }
+
     void continueAlone(long epoch, String payload) {
         becomeDeposed(epoch);
         acceptance.newLeader();
@@ -170,6 +185,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         highestEpoch = Math.max(highestEpoch, epoch);
         TakeOver attempt = new TakeOver(epoch, self, replica, links, new Quorum(links.ended(), leftOut, reach.lostLogIds()), listener, settings, this);
         takeOver = attempt;
+        refill.onAsked(epoch);
         trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, replica.committedIndex());
         awaitPromises();
         replica.promise(epoch, self.peer(), () -> {
@@ -194,6 +210,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
 
     private void becomeServing() {
         role = GroupStatus.Role.SERVING;
+        links.clearDoubts();
         intake.open(leadership.epoch());
         trace(TraceKind.SERVING, self.uid(), "serves as leader of epoch " + leadership.epoch(), leadership.epoch(), replica.committedIndex());
         Leadership now = leadership;
@@ -228,6 +245,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         }
         followedEpoch = epoch;
         followedLeader = leader;
+        links.clearDoubts();
         acceptance.newLeader();
         trace(TraceKind.FOLLOWS, leader.uid(), "follows the leader of epoch " + epoch, epoch, replica.committedIndex());
         listener.onLeader(epoch, leader.uid());
@@ -252,6 +270,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     // ---------------------------------------------------------------- a leader's progress
 
     private void onStored() {
+        refill.onProgress();
         acceptance.onStored();
         if (leadership != null) {
             progress();
@@ -287,6 +306,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         if (entry.kind() == LogEntry.Kind.CONFIG) {
             parties.onConfiguration();
         }
+        refill.onProgress();
         intake.onApplied(entry, outcome);
         listener.onApplied(entry, outcome);
     }
@@ -324,11 +344,7 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
 
     private void onTimer(TimerKey key) {
         switch (key) {
-            case TAKE_OVER -> {
-                if (!takeOver.skipRefills()) {
-                    becomeFailed("no majority within " + promisesTimeoutMs + " ms: " + takeOver.missing());
-                }
-            }
+            case TAKE_OVER -> becomeFailed("no majority within " + promisesTimeoutMs + " ms: " + takeOver.missing());
             case COMMIT -> leadership.tellCommit();
             case SPARE -> wake();
             case STALL -> {

@@ -4,11 +4,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * Which acceptors are enough, for promises as well as for holding, in one epoch (protocol.md sections 7 and 8).
@@ -56,6 +58,16 @@ final class Quorum {
     /** Returns true if these replicas were known to be lost before the epoch began. */
     boolean knowsLossOf(Set<Long> logs) {
         return lostBefore.containsAll(logs);
+    }
+
+    /**
+     * Returns true if the doubtful ones among these acceptors may be counted (protocol.md section 7, doubtful data). Half of the acceptors meet every majority, so
+     * if that many are trusted, one of them has each committed entry. Otherwise only the user can accept the best log that is left.
+     */
+    boolean countsDoubtful(List<Acceptor> acceptors, Predicate<Acceptor> isPresent, Function<Acceptor, Trust> trust) {
+        List<Acceptor> voters = acceptors.stream().filter(a -> !forgottenLogs.contains(a.logId())).toList();
+        return voters.stream().allMatch(isPresent) && (voters.stream().noneMatch(a -> trust.apply(a) == Trust.DOUBTFUL)
+                || 2 * voters.stream().filter(a -> trust.apply(a) == Trust.TRUSTED).count() >= voters.size());
     }
 
     /** True if the acceptors that answered are enough. */

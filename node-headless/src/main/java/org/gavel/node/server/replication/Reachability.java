@@ -3,11 +3,13 @@ package org.gavel.node.server.replication;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.Trust;
 
 /** Works out whether the reachable replicas form a quorum. */
 final class Reachability {
@@ -58,14 +60,19 @@ final class Reachability {
         return forgotten;
     }
 
-    /**
-     * Returns true if the reachable replicas form a quorum in every configuration when the given log IDs are not
-     * counted.
-     */
+    /** Returns true if the reachable replicas form a quorum in every configuration when the given log IDs are not counted. */
     boolean isQuorumReachable(Set<Long> without) {
         Quorum quorum = new Quorum(links.ended(), without, lostLogIds());
+        Predicate<Acceptor> isUp = a -> a.logId() == replica.logId() || links.isUp(a);
+        boolean countsDoubtful = replica.configurations().all().stream()
+                .allMatch(c -> quorum.countsDoubtful(c.acceptors(), isUp, this::trustOf));
         return replica.configurations().all().stream()
-                .allMatch(c -> quorum.reached(c.acceptors(), a -> a.logId() == replica.logId() || links.isUp(a)));
+                .allMatch(c ->
+                        quorum.reached(c.acceptors(), isUp.and(a -> countsDoubtful || trustOf(a) == Trust.TRUSTED)));
+    }
+
+    private Trust trustOf(Acceptor acceptor) {
+        return acceptor.logId() == replica.logId() ? listener.trust() : links.trustOf(acceptor.logId());
     }
 
     /**

@@ -18,13 +18,13 @@ import org.gavel.protocol.wire.MalformedException;
  * <p>Stored means that the host's store completed; entries of one pass go to it together.
  */
 final class Replica implements EntrySource {
-    private static final LazyOutcome EMPTY_OUTCOME = LazyOutcome.of("{\"type\":\"empty\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    static final LazyOutcome EMPTY_OUTCOME = LazyOutcome.of("{\"type\":\"empty\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8));
     private static final LazyOutcome NOTHING = LazyOutcome.of(new byte[0]);
     /**
      * A recovered log skips this many indexes. Clients may have seen entries that were lost, and so they find themselves behind, load a snapshot,
      * and turn away from an overruled leader.
      */
-    private static final long GENERATION_GAP = 1_000_000;
+    static final long GENERATION_GAP = 1_000_000;
 
     private final long group;
     private final Host host;

@@ -118,6 +118,11 @@ public final class ReplicatedGroup implements EntrySource {
         return roles.reach().isQuorumReachable(Set.of());
     }
 
+    /** Returns the highest index that is on this node's disk. */
+    public long storedIndex() {
+        return replica.storedIndex();
+    }
+
     // ---------------------------------------------------------------- commands
 
     /**

@@ -19,7 +19,7 @@ import org.gavel.protocol.wire.MalformedException;
 public record SnapshotImage(long index, long epoch, long checksum, long timeMs, Configuration configuration, byte[] machine, byte[] sessions) {
     private static final int FORMAT = 1;
 
-    byte[] encode() {
+    public byte[] encode() {
         byte[] body = configuration.body();
         ByteBuffer out = ByteBuffer.allocate(4 + 4 * 8 + 2 * 8 + 3 * 4 + body.length + machine.length + sessions.length + 8);
         out.putInt(FORMAT).putLong(index).putLong(epoch).putLong(checksum).putLong(timeMs);
@@ -56,7 +56,7 @@ public record SnapshotImage(long index, long epoch, long checksum, long timeMs, 
     }
 
     /** Bytes behind a four-byte length. */
-    static byte[] block(ByteBuffer in) throws MalformedException {
+    public static byte[] block(ByteBuffer in) throws MalformedException {
         int length = in.getInt();
         if (length < 0 || length > in.remaining()) {
             throw new MalformedException("a part of " + length + " bytes does not fit in the snapshot");

@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * One attempt to lead one epoch (protocol.md section 7, take-over): promises of a majority of the newest configuration known committed and of every later one
@@ -39,7 +39,7 @@ final class TakeOver {
     }
 
     /** What one acceptor promised with. {@code configurations}: its newest committed one and those behind. */
-    private record Reply(NodeRef node, long logId, long lastEpoch, long lastIndex, long commitIndex, Told told, List<Configuration> configurations) {
+    private record Reply(NodeRef node, long logId, long lastEpoch, long lastIndex, long commitIndex, Told told, Trust trust, List<Configuration> configurations) {
         boolean isBetterThan(Reply other) {
             return lastEpoch != other.lastEpoch ? lastEpoch > other.lastEpoch : lastIndex > other.lastIndex;
         }
@@ -60,7 +60,7 @@ final class TakeOver {
     private final Map<Uid, NodeRef> asked = new LinkedHashMap<>();
     private final Set<Uid> unsent = new LinkedHashSet<>();
     private final Set<Uid> refused = new HashSet<>();
-    private final Set<Uid> refilling = new HashSet<>();
+    
     private final GroupSettings settings;
     /** Whose log parts from what is known committed. */
     private final Set<Uid> foreign = new HashSet<>();
@@ -111,34 +111,11 @@ final class TakeOver {
             NodeRef node = links.newest(acceptor.node());
             // A change may name a later start of one whose former start was asked in vain.
             boolean due = !asked.containsKey(node.uid()) || asked.get(node.uid()).incarnation() < node.incarnation() && !replies.containsKey(node.uid());
-            if (!node.uid().equals(self.uid()) && due && (isRefilling(acceptor) || !quorum.leavesOut(Set.of(acceptor.logId())))) {
-                if (isRefilling(acceptor)) {
-                    refilling.add(node.uid());
-                }
+            if (!node.uid().equals(self.uid()) && due && !quorum.leavesOut(Set.of(acceptor.logId()))) {
                 asked.put(node.uid(), node);
                 prepare(node);
             }
         }
-    }
-
-    /** Returns true if an event gives up this acceptor's log while its node is running. That node's new log may have entries that no acceptor has. */
-    private boolean isRefilling(Acceptor acceptor) {
-        return listener.survivesLostLog() && quorum.leavesOut(Set.of(acceptor.logId())) && links.isDropped(acceptor.logId()) && links.isUp(acceptor.node());
-    }
-
-    /** Stops waiting for nodes that are being refilled, because one without any replica never answers. Returns false if none was awaited. */
-    boolean skipRefills() {
-        if (!awaitsRefill()) {
-            return false;
-        }
-        refilling.stream().filter(node -> !replies.containsKey(node)).forEach(refused::add);
-        outcome.fetchedMore();
-        decide();
-        return true;
-    }
-
-    private boolean awaitsRefill() {
-        return refilling.stream().anyMatch(node -> !replies.containsKey(node) && !refused.contains(node));
     }
 
     private void prepare(NodeRef node) {
@@ -171,7 +148,7 @@ final class TakeOver {
 
     private void replyMyself() {
         ReplicaLog log = replica.log();
-        replies.put(self.uid(), new Reply(self, replica.logId(), log.lastEpoch(), log.last(), replica.committedIndex(), toldMyself,
+        replies.put(self.uid(), new Reply(self, replica.logId(), log.lastEpoch(), log.last(), replica.committedIndex(), toldMyself, listener.trust(),
                 List.copyOf(replica.configurations().all())));
     }
 
@@ -180,14 +157,14 @@ final class TakeOver {
         if (m.epoch() != epoch || node == null || node.incarnation() != from.incarnation() || replies.containsKey(from.uid())) {
             return;
         }
-        boolean isAcceptor = replica.configurations().all().stream().anyMatch(c -> c.contains(from.uid(), m.logId()));
-        if (refilling.contains(from.uid()) && !isAcceptor && EpochGeneration.of(m.lastEpoch()) != EpochGeneration.of(replica.log().lastEpoch())) {
-            refused.add(from.uid()); // The committed entries of two generations may contradict each other.
+        if (m.lastEpoch() >= epoch) {
+            refused.add(from.uid()); // This epoch has had a leader: this node, before its data was rolled back.
             decide();
             return;
         }
+        links.setTrust(m.logId(), m.trust());
         try {
-            Reply reply = new Reply(node, m.logId(), m.lastEpoch(), m.lastIndex(), m.commitIndex(), new Told(m.lastEpoch(), m.timeMs()), EntryBytes.configurations(m.bytes()));
+            Reply reply = new Reply(node, m.logId(), m.lastEpoch(), m.lastIndex(), m.commitIndex(), new Told(m.lastEpoch(), m.timeMs()), m.trust(), EntryBytes.configurations(m.bytes()));
             replies.put(from.uid(), reply);
             refused.remove(from.uid());
             decide();
@@ -232,10 +209,6 @@ final class TakeOver {
             return;
         }
         Reply ahead = furthestCommitted();
-        if (refilling.contains(ahead.node().uid())) {
-            fetch(ahead, ahead.commitIndex(), true); // This needs no quorum, and may name further acceptors to forget.
-            return;
-        }
         findKnown();
         Reply best = best();
         boolean enough = quorum.reached(known.acceptors(), this::answered);
@@ -252,7 +225,7 @@ final class TakeOver {
                 before = later;
             }
         }
-        if (enough && !awaitsRefill()) {
+        if (enough) {
             if (ahead.commitIndex() > Math.max(replica.committedIndex(), best.commitIndex())) {
                 fetch(ahead, ahead.commitIndex(), true);
             } else {
@@ -316,7 +289,22 @@ final class TakeOver {
     /** A set of acceptors, not a number of answers: the log that was promised with must be the one that the configuration names. */
     private boolean answered(Acceptor acceptor) {
         Reply reply = replies.get(acceptor.node().uid());
+        return hasPromised(acceptor) && (reply.trust() == Trust.TRUSTED || countsDoubtful());
+    }
+
+    private boolean hasPromised(Acceptor acceptor) {
+        Reply reply = replies.get(acceptor.node().uid());
         return reply != null && reply.logId() == acceptor.logId();
+    }
+
+    /** A doubtful log may lack a change of acceptors, so every configuration that any promise names must be present. */
+    private boolean countsDoubtful() {
+        return configurations().allMatch(c -> quorum.countsDoubtful(c.acceptors(), this::hasPromised, a -> replies.get(a.node().uid()).trust()));
+    }
+
+    /** Returns the newest configuration that is known to be committed, and all later ones. */
+    private Stream<Configuration> configurations() {
+        return Stream.concat(Stream.of(known), replies.values().stream().flatMap(r -> r.configurations().stream()).filter(c -> c.index() > known.index()));
     }
 
     private boolean counts(Reply reply) {
@@ -417,11 +405,6 @@ final class TakeOver {
     }
 
     private void sourceLost(String reason) {
-        if (refilling.contains(source.node().uid())) {
-            over = true; // The next attempt asks again, because no other log may have those entries.
-            outcome.failed("the log of " + source.node() + " did not arrive: " + reason);
-            return;
-        }
         replies.remove(source.node().uid());
         refused.add(source.node().uid());
         String name = source.node().toString();
@@ -433,10 +416,12 @@ final class TakeOver {
 
     /** What is still wanted, in a sentence. */
     String missing() {
-        Stream<Configuration> later = replies.values().stream().flatMap(r -> r.configurations().stream()).filter(c -> c.index() > known.index());
-        List<Acceptor> wanted = Stream.concat(Stream.of(known), later).map(Configuration::acceptors).filter(c -> !quorum.reached(c, this::answered)).findFirst().orElse(known.acceptors());
-        return "epoch " + epoch + " has " + quorum.count(wanted, n -> replies.containsKey(n.uid())) + " of " + quorum.needed(wanted) + " promises; none from "
-                + String.join(", ", Quorum.names(wanted, a -> !answered(a)))
+        List<Acceptor> wanted = configurations().map(Configuration::acceptors).filter(c -> !quorum.reached(c, this::answered)).findFirst().orElse(known.acceptors());
+        Set<String> silent = Quorum.names(wanted, a -> !hasPromised(a));
+        Set<String> doubtful = Quorum.names(wanted, a -> hasPromised(a) && !answered(a));
+        return "epoch " + epoch + " has " + (quorum.count(wanted, n -> replies.containsKey(n.uid())) - doubtful.size()) + " of " + quorum.needed(wanted) + " promises"
+                + (silent.isEmpty() ? "" : "; none from " + String.join(", ", silent))
+                + (doubtful.isEmpty() ? "" : "; the data of " + String.join(", ", doubtful) + " is doubtful, and counts only if it was started with --moved and all nodes run")
                 + (source == null ? "" : "; the log of " + source.node() + " did not arrive");
     }
 }

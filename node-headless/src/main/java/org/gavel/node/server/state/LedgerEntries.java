@@ -39,6 +39,10 @@ public final class LedgerEntries {
         return entries.size();
     }
 
+    public List<LedgerEntry> all() {
+        return List.copyOf(entries);
+    }
+
     /** Returns the number of the entry that this request added, or 0 if it added none. */
     public int numberOf(String requestId) {
         return numbers.getOrDefault(requestId, 0);

@@ -3,7 +3,6 @@ package org.gavel.node.server.state;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.function.Function;
-import org.gavel.node.server.replication.InitialLog;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
@@ -13,31 +12,30 @@ import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
-/**
- * Moves the state in a backup to a new ring. Everything stays but the computers, and the nodes with their names and
- * addresses.
- */
+/** Moves a saved state to a ring of one node. Everything stays but the other nodes, with their names and addresses. */
 public final class RestoredRing {
     private RestoredRing() {}
 
     /**
      * Returns the state of the new ring.
      *
-     * @param view the new ring's first view
+     * @param view the ring's first view, which continues the saved ring or begins another
+     * @param profile the event's settings and computers from now on
      * @param acceptor gives each unfinished auction its only acceptor, which is also its auctioneer
      */
-    public static RingState of(RingState saved, RingView view, Function<DirectoryEntry, Acceptor> acceptor) {
+    public static RingState of(RingState saved, RingView view, EventProfile profile, Function<DirectoryEntry, Acceptor> acceptor) {
         JsonObject json = saved.toJson();
         json.add("view", view.toJson());
         json.remove("machines");
         json.add("auctions", Json.array(saved.auctions(), auction -> {
             DirectoryEntry staffed =
-                    auction.stage().isOver() ? auction.asFreed() : led(auction, acceptor.apply(auction));
+                    auction.stage().isOver() ? auction.asFreed() : led(auction, acceptor.apply(auction), view.id().epoch());
             return Json.add(staffed.toJson(), "group", groupNumber(auction, saved.view(), view));
         }));
-        if (json.has("web")) {
-            json.getAsJsonObject("web")
-                    .add("event", new EventProfile(saved.web().event().fields(), List.of()).toJson());
+        if (!profile.equals(saved.web().event())) {
+            JsonObject web = json.has("web") ? json.getAsJsonObject("web") : new JsonObject();
+            json.add("web", Json.add(web, "version", saved.web().version() + 1));
+            web.add("event", profile.toJson());
         }
         RingState restored = new RingState();
         try {
@@ -52,16 +50,19 @@ public final class RestoredRing {
         return restored;
     }
 
-    /** The numbers keep the order of the starts, and leave the generations of the earlier ring behind. */
+    /** In another ring, the numbers keep the order of the starts, and leave the generations of the earlier ring behind. */
     private static long groupNumber(DirectoryEntry auction, RingView before, RingView now) {
+        if (before.id().foundation() == now.id().foundation()) {
+            return auction.assignment().group();
+        }
         long offset = auction.assignment().group() - before.id().foundation();
         return now.id().foundation() + Math.floorMod(offset, 1L << RingState.GENERATION_SHIFT);
     }
 
-    private static DirectoryEntry led(DirectoryEntry auction, Acceptor only) {
+    private static DirectoryEntry led(DirectoryEntry auction, Acceptor only, long epoch) {
         NodeRef node = only.node();
         return auction.withStage(AuctionStage.RUNNING)
                 .withGroup(new DirectoryEntry.Group(
-                        List.of(node), List.of(only), List.of(), List.of(), node.uid(), InitialLog.EPOCH));
+                        List.of(node), List.of(only), List.of(), List.of(), node.uid(), epoch));
     }
 }

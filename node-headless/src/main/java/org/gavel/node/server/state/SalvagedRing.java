@@ -54,6 +54,15 @@ public final class SalvagedRing {
         }
     }
 
+    /** Returns true if the ring lists the auction of this group as unfinished, or is older than its start. */
+    public static boolean belongsTo(RingState ring, long group, AuctionTerms terms) {
+        return ring.auction(terms.auctionId())
+                .map(entry -> entry.assignment().group() == group && !entry.stage().isOver())
+                .orElseGet(() -> CatalogueItem.available(terms.item()).claimedBy(terms.auctionId()).auctionNumber()
+                                > ring.toJson().get("auctionsStarted").getAsLong()
+                        && ring.auctionsRunning().stream().noneMatch(entry -> entry.itemId().equals(terms.item().id())));
+    }
+
     /** Lists an auction whose start the ring has lost. It keeps its ID, and later auctions count on from there. */
     private static void relist(RingState ring, AuctionTerms terms) throws MalformedException {
         CatalogueItem item = CatalogueItem.available(terms.item()).claimedBy(terms.auctionId());
@@ -71,6 +80,9 @@ public final class SalvagedRing {
         DirectoryEntry.Group nobody =
                 new DirectoryEntry.Group(List.of(), List.of(), List.of(), List.of(), Uid.NOBODY, 0);
         JsonObject json = ring.toJson();
+        json.getAsJsonArray("items")
+                .asList()
+                .removeIf(known -> known.equals(ring.item(terms.item().id()).map(CatalogueItem::toJson).orElse(null)));
         json.getAsJsonArray("items").add(item.toJson());
         json.getAsJsonArray("auctions")
                 .add(new DirectoryEntry(assignment, nobody, AuctionStage.RUNNING, false, "", "").toJson());

@@ -4,9 +4,7 @@ import com.google.gson.Gson;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.protocol.client.AuctionInfo;
@@ -15,15 +13,12 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.requests.BackupStep.Action;
 import org.gavel.protocol.client.requests.BackupStep.Frozen;
 import org.gavel.protocol.client.requests.BackupStep.Outline;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Reads a consistent snapshot of an event while it keeps running (protocol.md section 8).
@@ -45,15 +40,13 @@ public final class BackupCalls {
     private record Copy(NodeRef node, long group, Frozen frozen) {}
 
     private final Host host;
-    private final Links links;
-    private final Uid bidder;
+    private final DirectCalls direct;
     private final Supplier<CompletableFuture<ClusterStatus>> status;
-    private final Map<Long, CompletableFuture<String>> awaited = new HashMap<>();
+    
 
-    public BackupCalls(Host host, Links links, Uid bidder, Supplier<CompletableFuture<ClusterStatus>> status) {
+    public BackupCalls(Host host, DirectCalls direct, Supplier<CompletableFuture<ClusterStatus>> status) {
         this.host = host;
-        this.links = links;
-        this.bidder = bidder;
+        this.direct = direct;
         this.status = status;
     }
 
@@ -149,31 +142,6 @@ public final class BackupCalls {
     }
 
     private CompletableFuture<String> ask(NodeRef node, BackupStep step) {
-        long id = host.random();
-        CompletableFuture<String> answer = new CompletableFuture<>();
-        awaited.put(id, answer);
-        Host.Cancellable timeout = host.schedule(
-                REPLY_WAIT_MS, () -> answer.completeExceptionally(new NoAnswerException(node + " does not answer")));
-        links.send(node, Links.NODE_GROUP, new Message.Request(id, bidder, "backup", GSON.toJson(step)));
-        return answer.whenComplete((body, failure) -> {
-            timeout.cancel();
-            awaited.remove(id);
-        });
-    }
-
-    public void onReply(Message.Reply reply) {
-        CompletableFuture<String> answer = awaited.get(reply.requestId());
-        if (answer != null) {
-            switch (reply.code()) {
-                case "ok" -> answer.complete(reply.body());
-                case "refused" -> answer.completeExceptionally(new RefusedException(reply.body()));
-                default -> answer.completeExceptionally(new NoAnswerException(reply.body()));
-            }
-        }
-    }
-
-    public void close() {
-        List.copyOf(awaited.values())
-                .forEach(answer -> answer.completeExceptionally(new RefusedException("this client is closed")));
+        return direct.ask(node, "backup", GSON.toJson(step), REPLY_WAIT_MS);
     }
 }

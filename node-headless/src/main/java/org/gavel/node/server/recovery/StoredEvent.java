@@ -1,4 +1,4 @@
-package org.gavel.node.server;
+package org.gavel.node.server.recovery;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,9 +14,8 @@ import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
-import org.gavel.node.server.state.SalvagedRing;
 import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.client.EventSnapshot;
+import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.link.Links;
@@ -142,28 +141,12 @@ public final class StoredEvent {
 
     /** Returns all that can be read. An auction of which nothing is left is cancelled. */
     public RestorableEvent salvage() throws MalformedException {
-        RingState salvaged = new RingState();
-        if (ringLog.isPresent()) {
-            salvaged.restore(ring.snapshot());
+        EventCopy copy = new EventCopy();
+        for (long group : contents.groups()) {
+            copy.add(
+                    new Store.KeptLog(group, contents.store().recover(group).orElseThrow()),
+                    contents.isWhole(group) ? servedTimesMs.getOrDefault(group, 0L) : 0);
         }
-        SalvagedRing.reconcile(
-                salvaged,
-                auctions.values().stream()
-                        .map(auction -> auction.machine().state())
-                        .toList());
-        List<EventSnapshot.Auction> states = new ArrayList<>();
-        auctions.forEach((group, auction) -> {
-            DirectoryEntry entry = salvaged.auction(
-                            auction.machine().state().terms().auctionId())
-                    .orElseThrow();
-            // A log that has lost its end goes back to that time, or its lots might close at once on outdated bids.
-            long clockMs = contents.isWhole(group) ? servedTimesMs.getOrDefault(group, 0L) : 0;
-            states.add(new EventSnapshot.Auction(
-                    entry.assignment().group(),
-                    auction.log().index(),
-                    Math.max(clockMs, auction.log().timeMs()),
-                    auction.machine().snapshot()));
-        });
-        return new RestorableEvent(new EventSnapshot(salvaged.snapshot(), states));
+        return copy.reconcile();
     }
 }

@@ -1,4 +1,4 @@
-package org.gavel.node.server;
+package org.gavel.node.server.recovery;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -28,18 +28,21 @@ import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.Store;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The checked state of an event, from which one node can continue it in a new ring (protocol.md section 8). That node
+ * The checked state of an event, from which one node can continue it (protocol.md section 8). That node
  * finds on its disk what it would have stored as the ring's only member and the only replica of every sale, so a
  * restore needs no protocol of its own.
  */
@@ -48,12 +51,21 @@ public final class RestorableEvent {
     public record OpenSale(String id, String title, boolean isSale, boolean paused) {}
 
     private final EventSnapshot snapshot;
+    
+    /** The logs from which the states were taken, by group. A backup has none. */
+    private final Map<Long, EventCopy.Log> sources;
+
     private final RingState saved = new RingState();
     private final Map<String, EventSnapshot.Auction> auctions = new HashMap<>();
     private final Map<String, AuctionSnapshot> states = new LinkedHashMap<>();
 
     /** Checks that every state can be read, and that each unfinished auction has one. */
     public RestorableEvent(EventSnapshot snapshot) throws MalformedException {
+        this(snapshot, Map.of());
+    }
+
+    RestorableEvent(EventSnapshot snapshot, Map<Long, EventCopy.Log> sources) throws MalformedException {
+        this.sources = sources;
         this.snapshot = snapshot;
         saved.restore(snapshot.ring());
         for (DirectoryEntry entry : saved.auctionsRunning()) {
@@ -127,7 +139,19 @@ public final class RestorableEvent {
         return true;
     }
 
-    private Optional<AuctionSnapshot> stateOf(String id) throws MalformedException {
+    RingState ring() {
+        return saved;
+    }
+
+    /** Returns the last bid of an unfinished auction, if its log has shown one. */
+    Optional<Outcome> lastBid(DirectoryEntry auction) {
+        return Optional.ofNullable(sources.get(auction.assignment().group()))
+                .map(EventCopy.Log::lastBid)
+                .filter(json -> !json.isEmpty())
+                .map(Outcome::of);
+    }
+
+    Optional<AuctionSnapshot> stateOf(String id) throws MalformedException {
         String record = saved.auction(id).map(DirectoryEntry::record).orElse("");
         return record.isEmpty()
                 ? Optional.ofNullable(states.get(id))
@@ -159,7 +183,7 @@ public final class RestorableEvent {
                         || priceCents >= earlier.standing().priceCents());
     }
 
-    private static List<LotState> lotsOf(AuctionSnapshot state) {
+    static List<LotState> lotsOf(AuctionSnapshot state) {
         return state.sale() == null ? List.of() : state.sale().lots();
     }
 
@@ -180,26 +204,51 @@ public final class RestorableEvent {
     }
 
     /**
-     * Writes the event into the empty store of a node that has not started yet.
+     * Writes the event as a new ring, into the empty store of a node that has not started yet.
      *
      * @param node that node, with the address that it will probably have
      * @param onStored runs once everything is durable
      */
     public void write(Store store, NodeRef node, LongSupplier random, Runnable onStored) {
         LongSupplier ids = () -> random.getAsLong() | 1;
-        long foundation = ids.getAsLong();
-        Member member = new Member(node, ids.getAsLong());
-        RingView view = RingView.founding(foundation, InitialLog.EPOCH, List.of(member), node.uid());
-        RingState ring = RestoredRing.of(saved, view, auction -> new Acceptor(node, ids.getAsLong()));
+        ViewId view = new ViewId(ids.getAsLong(), InitialLog.EPOCH, 1);
+        write(store, node, view, new EventProfile(saved.web().event().fields(), List.of()), ids, onStored);
+    }
 
+    /**
+     * Writes the event as a new generation of its ring, which supersedes all logs that the event had.
+     *
+     * @param highestEpoch the highest epoch that any of the event's nodes has seen
+     */
+    void writeGeneration(Store store, NodeRef node, EventProfile profile, long highestEpoch, LongSupplier random) {
+        LongSupplier ids = () -> random.getAsLong() | 1;
+        ViewId before = saved.view().id();
+        long logged = sources.values().stream().mapToLong(log -> log.end().epoch()).max().orElse(0);
+        ViewId view = new ViewId(
+                before.isNone() ? ids.getAsLong() : before.foundation(),
+                EpochGeneration.above(Math.max(highestEpoch, logged), random.getAsLong()),
+                before.number() + 1);
+        write(store, node, view, profile, ids, () -> {});
+    }
+
+    private void write(Store store, NodeRef node, ViewId id, EventProfile profile, LongSupplier ids, Runnable onStored) {
+        Member member = new Member(node, ids.getAsLong());
+        RingView view = new RingView(id, List.of(member), node.uid());
+        RingState ring = RestoredRing.of(saved, view, profile, auction -> new Acceptor(node, ids.getAsLong()));
         StoredAuctions served = new StoredAuctions(store);
         ring.auctionsRunning().forEach(auction -> writeAuction(store, served, view, auction));
-        new InitialLog(member.acceptor(), RingState.payload(view), 0, 0, ring.snapshot())
-                .write(store, Links.RING_GROUP);
+        beginLog(Links.RING_GROUP, 0, id, member.acceptor())
+                .write(store, Links.RING_GROUP, member.acceptor(), RingState.payload(view), 0, ring.snapshot());
         PersistentState facts = new PersistentState(store);
         facts.hasMoved(node.address()); // This records the address, so that the node notices if it gets another.
-        facts.enterRing(foundation, member.logId());
-        store.storePromise(Links.RING_GROUP, InitialLog.EPOCH, member.logId(), onStored);
+        facts.enterRing(id.foundation(), member.logId());
+        store.storePromise(Links.RING_GROUP, id.epoch(), member.logId(), onStored);
+    }
+
+    private InitialLog beginLog(long savedGroup, long index, ViewId view, Acceptor acceptor) {
+        return sources.containsKey(savedGroup)
+                ? InitialLog.after(sources.get(savedGroup).end(), view.epoch())
+                : InitialLog.ofNewGroup(index, view.epoch(), acceptor.logId());
     }
 
     private void writeAuction(Store store, StoredAuctions served, RingView view, DirectoryEntry entry) {
@@ -211,13 +260,14 @@ public final class RestorableEvent {
         Assignment terms = entry.assignment();
         Acceptor acceptor = entry.group().acceptors().get(0);
         List<NodeRef> members = entry.group().members();
-        new InitialLog(acceptor, GroupMembers.payload(members), auction.index(), auction.timeMs(), auction.state())
-                .write(store, terms.group());
+        long epoch = view.id().epoch();
+        beginLog(auction.group(), auction.index(), view.id(), acceptor)
+                .write(store, terms.group(), acceptor, GroupMembers.payload(members), auction.timeMs(), auction.state());
         served.enter(
                 view.id().foundation(),
                 terms.group(),
                 acceptor.logId(),
-                entry.toAssign(view.id(), InitialLog.EPOCH, members, List.of(acceptor)));
-        served.storeTime(terms.group(), acceptor.logId(), InitialLog.EPOCH, auction.timeMs(), () -> {});
+                entry.toAssign(view.id(), epoch, members, List.of(acceptor)));
+        served.storeTime(terms.group(), acceptor.logId(), epoch, auction.timeMs(), () -> {});
     }
 }

@@ -1,0 +1,162 @@
+package org.gavel.node.server.recovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.gavel.node.server.api.CurrentRing;
+import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.context.PersistentState;
+import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.client.requests.CensusCalls;
+import org.gavel.protocol.client.requests.ReplyJson;
+import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Continues an event without a majority (protocol.md section 8). The node that a client asks gathers the others' copies
+ * and writes the new state, and the others start over when they hear of it.
+ */
+public final class Continuations {
+    private final NodeContext context;
+    private final CurrentRing current;
+    private final Auctions auctions;
+    private final OwnCopy own;
+    private final Handover handover;
+
+    public Continuations(NodeContext context, CurrentRing current, Auctions auctions, OwnCopy own) {
+        this.context = context;
+        this.current = current;
+        this.auctions = auctions;
+        this.own = own;
+        handover = new Handover(context, own);
+    }
+
+    /** Handles a request that needs no ring, and returns false for any other. */
+    public boolean onRequest(NodeRef client, Message.Request request) {
+        if (!context.hasFixedVoters()) {
+            return false;
+        }
+        try {
+            switch (request.kind()) {
+                case CensusCalls.KIND -> own.onCensus(client, request);
+                case Handover.KIND -> reply(client, request, ReplyCode.OK, handover.answer(request));
+                case Continuation.KIND -> begin(client, request);
+                default -> {
+                    return false;
+                }
+            }
+        } catch (IllegalArgumentException | ClientException e) {
+            reply(client, request, ReplyCode.REFUSED, e.getMessage());
+        }
+        return true;
+    }
+
+    public void onReply(Message.Reply reply) {
+        handover.onReply(reply);
+    }
+
+    private void begin(NodeRef client, Message.Request message) {
+        Continuation.Request request = ReplyJson.read(message.argument(), Continuation.Request.class);
+        if (request.copies() == null
+                || request.copies().isEmpty()
+                || !context.isSelf(request.copies().get(0).node().ref())) {
+            throw new IllegalArgumentException("the request does not name this node as the writer");
+        }
+        handover.gather(request.copies().stream().map(copy -> copy.node().ref()).toList(), request.confirmed())
+                // A future would swallow an unexpected exception, which must end the node.
+                .whenComplete((copy, failure) -> context.host().atEndOfPass(() -> {
+                    if (failure != null) {
+                        reply(client, message, ReplyCode.REFUSED, failure.getCause().getMessage());
+                    } else {
+                        finish(client, message, request, copy);
+                    }
+                }));
+    }
+
+    private void finish(NodeRef client, Message.Request message, Continuation.Request request, EventCopy copy) {
+        try {
+            RestorableEvent event = copy.reconcile();
+            RemainingComputers computers = new RemainingComputers(event.ring().web().event(), request);
+            Continuation outcome = describe(copy.ring(), event, computers, request.copies().get(0).node());
+            reply(client, message, ReplyCode.OK, outcome.toJson().toString());
+            if (request.confirmed()) {
+                write(event, computers.profile(), request.copies());
+            }
+        } catch (MalformedException | IllegalArgumentException e) {
+            reply(client, message, ReplyCode.REFUSED, e.getMessage());
+        }
+    }
+
+    /** This node keeps its incarnation, because a new one would let a given-up computer count it as dead. */
+    private void write(RestorableEvent event, EventProfile profile, List<CopyStatus> copies) {
+        NodeRef self = context.links().current(context.self());
+        long highestEpoch = copies.stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
+        SplittableRandom random = new SplittableRandom(context.randomId());
+        context.restarts().startOver("this node continues the event in a new generation", store -> {
+            PersistentState.incarnation(store, self.incarnation());
+            event.writeGeneration(store, self, profile, highestEpoch, random::nextLong);
+        });
+    }
+
+    private static Continuation describe(
+            RingState before, RestorableEvent event, RemainingComputers computers, NodeInfo writer)
+            throws MalformedException {
+        List<SurvivingReplica> sales = new ArrayList<>();
+        for (DirectoryEntry sale : event.ring().auctionsRunning()) {
+            AuctionSnapshot state = event.stateOf(sale.auctionId()).orElseThrow();
+            Item item = state.terms().item();
+            sales.add(new SurvivingReplica(
+                    sale.auctionId(),
+                    item.title(),
+                    writer,
+                    sale.group().epoch(),
+                    state.standing().bids(),
+                    event.lastBid(sale),
+                    item.sale() == null ? "" : item.sale().currency()));
+        }
+        List<Continuation.LostSale> lost = before.auctionsRunning().stream()
+                .filter(sale -> sales.stream().noneMatch(kept -> kept.auctionId().equals(sale.auctionId())))
+                .map(sale -> new Continuation.LostSale(sale.auctionId(), sale.assignment().item().title()))
+                .toList();
+        return new Continuation(computers.givenUp(), sales, lost, event.ring().ledger().size());
+    }
+
+    /** Starts over if the event has continued in a generation that this node's logs do not belong to. */
+    public void onViewHeard(ViewId view) {
+        if (!context.hasFixedVoters() || view.isNone() || !EpochGeneration.isHigher(view.epoch(), highestEpoch())) {
+            return;
+        }
+        long boundTo = new PersistentState(context.host().store()).boundTo();
+        if (current.view() != null || auctions.current() != null || boundTo != 0 && boundTo != view.foundation()) {
+            context.restarts().startOver("the event has continued without this node's copy");
+        } else if (!context.restarts().isRunning()) {
+            context.restarts().restart("the event has continued");
+        }
+    }
+
+    /** Without a log of the ring, this is the epoch of the last view that the node was a member of, or 0. */
+    private long highestEpoch() {
+        return Math.max(
+                current.membership().lastView().epoch(),
+                current.ring() == null ? 0 : current.ring().group().highestEpoch());
+    }
+
+    private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {
+        context.links().send(client, Links.NODE_GROUP, code.reply(request.requestId(), body));
+    }
+}

@@ -1,0 +1,180 @@
+package org.gavel.node.server.recovery;
+
+/**
+ * The bids and the entries of the ledger that some logs have, and that the event lacks (protocol.md section 8). A log may
+ * end with some that were never confirmed, and those are listed too.
+ */
+public final class Difference {
+    /**
+     * A bid, a maximum or a purchase.
+     *
+     * @param lot the lot's number, or an empty string in a single auction
+     */
+    public record Bid(String auctionId, String title, String lot, String bidder, Kind kind, long cents, String currency) {
+        /** What the guest did. */
+        public enum Kind {
+            BID,
+            MAXIMUM,
+            PURCHASE
+        }
+    }
+
+    /**
+     * An entry of the ledger.
+     *
+     * @param ledger the ledger that it comes from, whose earlier entries name its guests
+     */
+    public record Entry(LedgerEntry entry, List<LedgerEntry> ledger) {}
+
+    private final RestorableEvent event;
+    private final Set<Bid> bids = new LinkedHashSet<>();
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+
+    /** Compares each log by itself, because two logs of one group may belong to different histories. */
+    public Difference(List<Store.KeptLog> logs, EventSnapshot snapshot) throws MalformedException {
+        event = new RestorableEvent(snapshot);
+        for (Store.KeptLog kept : logs) {
+            try {
+                if (kept.group() == Links.RING_GROUP) {
+                    compareRing(kept.log());
+                } else {
+                    compareAuction(kept.log());
+                }
+            } catch (MalformedException e) {
+                continue; // Not even the beginning of this log is readable.
+            }
+        }
+    }
+
+    public List<Bid> bids() {
+        return List.copyOf(bids);
+    }
+
+    public List<Entry> entries() {
+        return List.copyOf(entries.values());
+    }
+
+    public boolean isEmpty() {
+        return bids.isEmpty() && entries.isEmpty();
+    }
+
+    private void compareRing(Store.Recovered log) throws MalformedException {
+        RingState ring = new RingState();
+        ReplayedLog.replay(log, ring, (entry, outcome) -> {});
+        List<LedgerEntry> ledger = ring.ledger().all();
+        for (LedgerEntry entry : ledger) {
+            String request = ring.ledger().requestOf(entry.number());
+            if (event.ring().ledger().numberOf(request) == 0) {
+                entries.putIfAbsent(request, new Entry(entry, ledger));
+            }
+        }
+        for (DirectoryEntry finished : ring.auctions()) {
+            if (!finished.record().isEmpty()) {
+                compare(AuctionSnapshot.fromBytes(finished.record().getBytes(StandardCharsets.UTF_8)), List.of());
+            }
+        }
+    }
+
+    private void compareAuction(Store.Recovered log) throws MalformedException {
+        AuctionMachine machine = new AuctionMachine();
+        List<Outcome> accepted = new ArrayList<>();
+        ReplayedLog.replay(log, machine, (entry, json) -> {
+            Outcome outcome = Outcome.of(json.json());
+            if (EventCopy.isAcceptedBid(outcome)) {
+                accepted.add(outcome);
+            }
+        });
+        if (machine.state().terms() != null) {
+            compare(machine.state().snapshot(), accepted);
+        }
+    }
+
+    /** Compares a copy's state of one auction, and the accepted bids that its log still shows, with the event's. */
+    private void compare(AuctionSnapshot copy, List<Outcome> accepted) throws MalformedException {
+        String id = copy.terms().auctionId();
+        Optional<AuctionSnapshot> current = event.stateOf(id).filter(state -> isSameAuction(state, copy));
+        if (current.isEmpty() && copy.sale() == null && hasSingleResult(id, copy)) {
+            return;
+        }
+        Map<String, Long> lacking = new HashMap<>();
+        copy.participants().forEach(bidder -> lacking.put(bidder.uid().toString(), bidder.bids()));
+        current.stream()
+                .flatMap(state -> state.participants().stream())
+                .forEach(bidder -> lacking.merge(bidder.uid().toString(), -bidder.bids(), Long::sum));
+        Deque<Bid> latest = new ArrayDeque<>();
+        for (int i = accepted.size() - 1; i >= 0; i--) {
+            Outcome bid = accepted.get(i);
+            if (lacking.merge(bid.by(), -1L, Long::sum) >= 0 && !bid.isBuyNow()) {
+                latest.addFirst(bid(copy, bid.lot(), bid.name(), Bid.Kind.BID, bid.amountCents()));
+            }
+        }
+        bids.addAll(latest);
+        if (copy.sale() == null) {
+            compareStanding(copy, "", copy.standing(), current.map(AuctionSnapshot::standing));
+        }
+        for (LotState lot : RestorableEvent.lotsOf(copy)) {
+            compareLot(copy, lot, current.stream()
+                    .flatMap(state -> RestorableEvent.lotsOf(state).stream())
+                    .filter(same -> same.lot().number().equals(lot.lot().number()))
+                    .findFirst());
+        }
+    }
+
+    /** Two histories may have given one ID to different auctions. */
+    private static boolean isSameAuction(AuctionSnapshot one, AuctionSnapshot other) {
+        return one.terms().seller().equals(other.terms().seller());
+    }
+
+    /** The ring keeps only the result of a single auction that is over. */
+    private boolean hasSingleResult(String id, AuctionSnapshot copy) {
+        return event.ring()
+                .auction(id)
+                .filter(entry -> entry.stage() == AuctionStage.FINISHED)
+                .filter(entry -> Outcome.of(entry.result()).priceCents() >= copy.standing().priceCents())
+                .isPresent();
+    }
+
+    /** A snapshot has no single bids, and a guest may have bid as often since, but lower. */
+    private void compareStanding(AuctionSnapshot copy, String lot, Standing own, Optional<Standing> current) {
+        boolean isKept = current.filter(now -> now.bids() > 0)
+                .filter(now -> now.priceCents() > own.priceCents()
+                        || now.priceCents() == own.priceCents() && now.leader().equals(own.leader()))
+                .isPresent();
+        if (own.bids() > 0 && !isKept) {
+            bids.add(bid(copy, lot, own.leaderName(), Bid.Kind.BID, own.priceCents()));
+        }
+    }
+
+    private void compareLot(AuctionSnapshot copy, LotState own, Optional<LotState> current) {
+        String lot = own.lot().number();
+        if (own.purchases().isEmpty()) {
+            compareStanding(copy, lot, own.standing(), current.map(LotState::standing));
+        }
+        boolean hasMaximum = current.filter(now -> now.phase().isOver()
+                        || Math.max(now.standing().priceCents(), now.maximumCents()) >= own.maximumCents())
+                .isPresent();
+        if (own.maximumCents() > own.standing().priceCents() && !hasMaximum) {
+            bids.add(bid(copy, lot, own.standing().leaderName(), Bid.Kind.MAXIMUM, own.maximumCents()));
+        }
+        Map<Uid, Long> boughtCents = new LinkedHashMap<>();
+        own.purchases().orders().forEach(order -> boughtCents.merge(order.buyer(), order.totalCents(), Long::sum));
+        current.stream()
+                .flatMap(now -> now.purchases().orders().stream())
+                .forEach(order -> boughtCents.merge(order.buyer(), -order.totalCents(), Long::sum));
+        copy.participants().stream()
+                .filter(buyer -> boughtCents.getOrDefault(buyer.uid(), 0L) > 0)
+                .forEach(buyer -> bids.add(bid(copy, lot, buyer.name(), Bid.Kind.PURCHASE, boughtCents.get(buyer.uid()))));
+    }
+
+    private static Bid bid(AuctionSnapshot copy, String lot, String bidder, Bid.Kind kind, long cents) {
+        Item item = copy.terms().item();
+        return new Bid(
+                copy.terms().auctionId(),
+                item.title(),
+                lot,
+                bidder,
+                kind,
+                cents,
+                item.sale() == null ? "" : item.sale().currency());
+    }
+}

@@ -1,0 +1,161 @@
+package org.gavel.node.server.recovery;
+
+import com.google.gson.Gson;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.gavel.node.server.api.CurrentRing;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.membership.Membership;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
+
+/** Knows the state of this node's copy of an event, and answers a census with it. */
+public final class OwnCopy {
+    private static final Gson GSON = new Gson();
+
+    /** The length of a log that its leader has announced, and when it first and last announced at least that. */
+    private record Announced(long index, long sinceMs, long lastMs) {}
+
+    private final NodeContext context;
+    private final CurrentRing current;
+    private final Auctions auctions;
+    private final Uid computer;
+    private final long startedMs;
+
+    /** What this node has been told of and has not stored yet, by log ID. */
+    private final Map<Long, Announced> unstored = new HashMap<>();
+
+    private long workedMs;
+    private Optional<String> setAsideProfile;
+
+    public OwnCopy(NodeContext context, CurrentRing current, Auctions auctions, Uid computer) {
+        this.context = context;
+        this.current = current;
+        this.auctions = auctions;
+        this.computer = computer;
+        startedMs = context.host().nowMs();
+        workedMs = startedMs;
+    }
+
+    private boolean isMember() {
+        return current.membership().phase() == Membership.Phase.MEMBER;
+    }
+
+    private Stream<ReplicatedGroup> logs() {
+        return Stream.concat(
+                Stream.ofNullable(current.ring()).map(RingGroup::group),
+                auctions.all().stream().map(AuctionGroup::group));
+    }
+
+    /** Must follow the auctions' own heartbeat, which creates the replicas of sales that the node has missed. */
+    public void beat() {
+        if (context.doubt().trust() != Trust.TRUSTED
+                && isMember()
+                && logs().allMatch(log -> context.doubt().of(log.logId()) == Trust.TRUSTED)) {
+            context.doubt().lift();
+        }
+        if (isWorking()) {
+            workedMs = context.host().nowMs();
+        }
+        long oldestMs = context.host().nowMs() - context.settings().timeouts().silenceMs();
+        unstored.values().removeIf(announced -> announced.lastMs < oldestMs);
+    }
+
+    private boolean isWorking() {
+        return isMember()
+                && current.ring().isLed()
+                && current.ring().state().auctionsRunning().stream()
+                        .map(sale -> auctions.byNumber(sale.assignment().group()))
+                        .allMatch(sale -> sale != null && sale.auctioneer() != null && !sale.isPaused());
+    }
+
+    /** A node that returns may end the pause, so the groups get their time again. */
+    public void onPeerReturned() {
+        workedMs = context.host().nowMs();
+    }
+
+    /** Notes how long a leader's log is. */
+    public void onHeartbeat(ReplicatedGroup log, Message.Heartbeat heartbeat) {
+        if (heartbeat.members().isEmpty() || heartbeat.epoch() < log.epoch()) {
+            return;
+        }
+        long nowMs = context.host().nowMs();
+        unstored.compute(
+                log.logId(),
+                (id, known) -> known == null || log.storedIndex() >= known.index
+                        ? new Announced(heartbeat.lastIndex(), nowMs, nowMs)
+                        : new Announced(Math.min(known.index, heartbeat.lastIndex()), known.sinceMs, nowMs));
+    }
+
+    private boolean isBehind(ReplicatedGroup log) {
+        Announced announced = unstored.get(log.logId());
+        return announced != null
+                && log.storedIndex() < announced.index
+                && announced.lastMs - announced.sinceMs >= context.settings().timeouts().silenceMs();
+    }
+
+    public CopyStatus.State state() {
+        if (!isMember()) {
+            return CopyStatus.State.NO_MEMBER;
+        }
+        if (logs().anyMatch(log -> context.doubt().of(log.logId()) != Trust.TRUSTED)) {
+            return CopyStatus.State.DOUBTFUL;
+        }
+        return logs().anyMatch(this::isBehind) ? CopyStatus.State.NOT_STORING : CopyStatus.State.CURRENT;
+    }
+
+    public void onCensus(NodeRef client, Message.Request request) {
+        NodeRef self = context.links().current(context.self());
+        long nowMs = context.host().nowMs();
+        CopyStatus status = new CopyStatus(
+                new NodeInfo(self.uid().toString(), self.name(), self.address().toString(), "", null, self.incarnation(), 0, null),
+                computer.isNobody() ? "" : computer.toString(),
+                state(),
+                logs().mapToLong(ReplicatedGroup::highestEpoch).max().orElse(0),
+                isWorking() ? 0 : nowMs - workedMs,
+                nowMs - startedMs,
+                isMember() ? null : setAsideProfile().orElse(null));
+        context.links().send(client, Links.NODE_GROUP, ReplyCode.OK.reply(request.requestId(), GSON.toJson(status)));
+    }
+
+    /** The logs are read once, because the Overview asks every two seconds. */
+    private Optional<String> setAsideProfile() {
+        if (setAsideProfile == null) {
+            try {
+                setAsideProfile = Optional.ofNullable(read().ring().web().event().toJson())
+                        .map(event -> Json.object("event", event).toString());
+            } catch (MalformedException e) {
+                setAsideProfile = Optional.empty();
+            }
+        }
+        return setAsideProfile;
+    }
+
+    /** Reads all that this node has, including the logs that it has set aside. */
+    EventCopy read() {
+        Store store = context.host().store();
+        EventCopy copy = new EventCopy();
+        store.readSetAside().forEach(log -> copy.add(log, 0));
+        store.recover(Links.RING_GROUP).ifPresent(log -> copy.add(new Store.KeptLog(Links.RING_GROUP, log), 0));
+        for (AuctionGroup auction : auctions.all()) {
+            store.recover(auction.number())
+                    .ifPresent(log -> copy.add(new Store.KeptLog(auction.number(), log), auction.clock().nowMs()));
+        }
+        return copy;
+    }
+}

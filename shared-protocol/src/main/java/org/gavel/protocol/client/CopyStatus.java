@@ -1,0 +1,46 @@
+package org.gavel.protocol.client;
+
+import org.gavel.protocol.client.requests.ReplyJson;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventProfile;
+
+/**
+ * What one node of an event says about its own copy.
+ *
+ * @param computer the ID of its computer, or an empty string if it does not know that
+ * @param epoch the highest epoch that it has seen in the ring
+ * @param pausedMs for how long it has been unable to take part in the ring or in a sale, counted at most from its own
+ *     start and from the last return of another node
+ * @param upMs for how long its process has been running
+ * @param profile the event's profile in the logs that it has set aside, as JSON, while it has no ring; or else null
+ */
+public record CopyStatus(
+        NodeInfo node, String computer, State state, long epoch, long pausedMs, long upMs, String profile) {
+
+    /** The state of a copy. */
+    public enum State {
+        /** The node votes, and stores what it is sent. */
+        CURRENT,
+        /** The node is a member of the ring, but its data is doubtful. */
+        DOUBTFUL,
+        /** The node is no member of the ring. */
+        NO_MEMBER,
+        /** The node hears a leader, but has not stored that leader's entries. */
+        NOT_STORING
+    }
+
+    public Uid nodeId() {
+        return Uid.parseHex(node.uid());
+    }
+
+    /** Returns true if this is the node of that computer. */
+    public boolean isOf(Computer listed) {
+        return listed.nodes().contains(nodeId()) || listed.id().toString().equals(computer);
+    }
+
+    /** Returns the event's profile as this node has it from before it lost its ring. */
+    public EventProfile lastProfile() {
+        return profile == null ? EventProfile.NONE : ReplyJson.parse(profile, EventProfile::within);
+    }
+}
