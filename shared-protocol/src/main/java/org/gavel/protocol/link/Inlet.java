@@ -14,6 +14,7 @@ import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.protocol.wire.MessageType;
 import org.gavel.protocol.wire.Release;
 
 /** A datagram's way in: whose is it, what does it acknowledge, is it new, what does it say. */
@@ -113,6 +114,11 @@ final class Inlet {
 
     private void onOurs(Address from, DatagramHeader header, byte[] bytes, int length) {
         if (header.sender().equals(self)) {
+            if (isProcessCheck(header, bytes, length)) {
+                deliver(null, from, header, bytes, length);
+            } else {
+                layer.twins().onOwnIdentity(from, relay);
+            }
             return;
         }
         tally.received++;
@@ -123,6 +129,10 @@ final class Inlet {
         }
         Link link = layer.links().find(header.sender());
         if (link != null) {
+            if (!from.equals(link.heardAt) && !admits(link, from, header, bytes, length)) {
+                return;
+            }
+            link.isSilent = false;
             link.heardAt = from;
             link.heardKey = senderKey();
             link.touchedMs = host.nowMs();
@@ -138,6 +148,43 @@ final class Inlet {
         }
     }
 
+    /** Returns true if the link accepts a datagram from an address other than the established one. Otherwise it is handled here. */
+    private boolean admits(Link link, Address from, DatagramHeader header, byte[] bytes, int length) {
+        if (isProcessCheck(header, bytes, length)) {
+            deliver(null, from, header, bytes, length);
+            return false;
+        }
+        if (layer.guard().admits(link, from)) {
+            return true;
+        }
+        byte[] kept = Arrays.copyOf(bytes, length);
+        Address via = relay;
+        String key = senderKey();
+        layer.guard().hold(link, from, via, new AddressGuard.Held(header.link(), () -> onHeld(from, via, key, header, kept)));
+        return false;
+    }
+
+    private void onHeld(Address from, Address via, String key, DatagramHeader header, byte[] bytes) {
+        Address outerRelay = relay;
+        String outerKey = knownKey;
+        relay = via;
+        knownKey = key;
+        tally.received--; // It was counted when it arrived.
+        try {
+            onOurs(from, header, bytes, bytes.length);
+        } finally {
+            relay = outerRelay;
+            knownKey = outerKey;
+        }
+    }
+
+    /** Returns true if the datagram holds one {@link Message.ProcessCheck} and nothing else. */
+    private static boolean isProcessCheck(DatagramHeader header, byte[] bytes, int length) {
+        int frame = DatagramHeader.BYTES + 2;
+        return header.sequence() == 0 && !header.has(DatagramHeader.FRAGMENT) && length > frame
+                && frame + DatagramCodec.shortAt(bytes, DatagramHeader.BYTES) == length && MessageType.ofCode(bytes[frame]) == MessageType.PROCESS_CHECK;
+    }
+
     /** A recycled port gets what was meant for its former owner; a restarted party what was meant for its former start. */
     private boolean isForMe(PeerId receiver) {
         return receiver.uid().isNobody()
@@ -146,7 +193,12 @@ final class Inlet {
 
     private void onAcknowledgement(Link link, Address from, DatagramHeader header) {
         SendHalf send = link.send;
-        if (header.ackLink() == 0 || header.ackLink() != send.number) {
+        if (header.ackLink() == 0 || header.ackLink() < send.number) {
+            return;
+        }
+        if (header.ackLink() > send.number || header.acked() > send.highestSent()) {
+            // This process has not sent that, unless it has closed the number since. Then skipping it changes nothing.
+            layer.skipNumber(link, header.ackLink());
             return;
         }
         if (header.has(DatagramHeader.RESET)) {
@@ -211,6 +263,9 @@ final class Inlet {
             outlet.reset(from, header.sender(), header.link());
         } else {
             tally.stale++;
+            // The acknowledgement names the number that the sender has to skip.
+            link.receive.ackAtOnce = true;
+            layer.markDirty(link);
         }
     }
 
@@ -273,6 +328,10 @@ final class Inlet {
         } catch (MalformedException e) {
             tally.malformed++;
             traceDrop(from, e.getMessage());
+            return;
+        }
+        if (envelope.message() instanceof Message.ProcessCheck check) {
+            layer.onProcessCheck(sender, from, relay, check);
             return;
         }
         if (envelope.group() == Links.LINK_GROUP) {

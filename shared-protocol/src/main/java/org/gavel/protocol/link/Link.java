@@ -13,8 +13,16 @@ final class Link {
     final ReceiveHalf receive;
     /** As the layer above last named it; null while only the peer has sent. */
     NodeRef ref;
-    /** Where its last datagram came from. */
+    /** The established address: the source of the last datagram that {@link AddressGuard} has admitted. */
     Address heardAt;
+    /** Another address of the same process, or null. */
+    Address aliasAt;
+    /** The address before what looked like a restart on another port, or null. */
+    Address replacedAt;
+    /** The address of another living process with the peer's identity, or null. */
+    Address twinAt;
+    /** Is true if nothing has come from the established address since another address disputed it. */
+    boolean isSilent;
     /** By which key whoever sent that is known ({@link Host#senderKey}). */
     String heardKey = "";
     long touchedMs;

@@ -20,6 +20,8 @@ public final class LinkLayer implements Links, DatagramReceiver {
     public static final int UNNUMBERED_BYTES_MAX = 64 << 10;
     /** How often one that has moved shows itself to those who only know where it was. */
     private static final long GREETING_EVERY_MS = 1000;
+    /** No process counts this far, so a higher link number is nonsense, and skipping it could overflow the counter. */
+    private static final long LINK_NUMBER_MAX = Long.MAX_VALUE / 2;
     private static final byte[] NO_FRAME = new byte[0];
 
     private final Host host;
@@ -34,6 +36,8 @@ public final class LinkLayer implements Links, DatagramReceiver {
     private final MessageCodec codec = new MessageCodec();
     private final PeerAddresses whereabouts;
     private final CrashWatch crashWatch;
+    private final AddressGuard guard;
+    private final TwinDetector twins;
     private final OperatorAuthenticator operatorsWords;
 
     private final LinkTable links;
@@ -65,6 +69,8 @@ public final class LinkLayer implements Links, DatagramReceiver {
         whereabouts = new PeerAddresses(host, (at, peer, question) -> sendUnreliable(at, peer, LINK_GROUP, question));
         links = new LinkTable(host, settings, tally, whereabouts, this::onTimer);
         crashWatch = new CrashWatch(host, settings.linksMax());
+        guard = new AddressGuard(host, outlet, detours, this::onVerified);
+        twins = new TwinDetector(host, outlet, listener);
         operatorsWords = new OperatorAuthenticator(this, host, self.peer(), codec, listener);
         inlet = new Inlet(this, host, self.peer(), cluster, listener, settings, tally, outlet, detours);
     }
@@ -324,6 +330,16 @@ public final class LinkLayer implements Links, DatagramReceiver {
         }
     }
 
+    /** The peer has received this link number from another process with this identity, so this one continues above it. */
+    void skipNumber(Link link, long taken) {
+        if (taken <= LINK_NUMBER_MAX) {
+            linkNumbers = Math.max(linkNumbers, taken);
+            if (link.send.number != 0 && link.send.number <= taken) {
+                closeSending(link);
+            }
+        }
+    }
+
     @Override
     public long roundTripMicros(NodeRef peer) {
         Link link = links.find(peer.peer());
@@ -377,6 +393,34 @@ public final class LinkLayer implements Links, DatagramReceiver {
         return whereabouts;
     }
 
+    AddressGuard guard() {
+        return guard;
+    }
+
+    TwinDetector twins() {
+        return twins;
+    }
+
+    private void onVerified(PeerId peer, Address at) {
+        whereabouts.onVerified(peer, at);
+        crashWatch.moved(peer, at);
+    }
+
+    /** @param relay null if the check came directly */
+    void onProcessCheck(PeerId peer, Address from, Address relay, Message.ProcessCheck check) {
+        if (peer.equals(self.peer())) {
+            twins.onCheck(from, relay, check);
+        } else if (check.isAnswer()) {
+            guard.onAnswer(peer, check);
+        } else {
+            Link link = links.find(peer);
+            if (link != null && !twins.isOwn(check.knownAt())) {
+                skipNumber(link, check.knownLink());
+            }
+            outlet.along(from, relay, twins.answer(check));
+        }
+    }
+
     @Override
     public NodeRef current(NodeRef peer) {
         Address linked = linkedAt(peer.peer());
@@ -426,6 +470,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     /** Those who talk with this party hear at once where it is; the others need it when they are about to. */
     @Override
     public void onMoved() {
+        twins.onMoved();
         links.all().filter(link -> link.address() != null).forEach(outlet::ack);
         if (greeting == null) {
             greet();

@@ -39,6 +39,14 @@ public interface LinkListener {
      */
     default void onOperatorsWord(String operator, Message word) { }
 
+    /**
+     * Another living process has this endpoint's node ID and incarnation. Both processes get this call, once for each twin.
+     *
+     * @param at       the twin's address
+     * @param isSenior whether this process has run for longer than the twin; it is true for exactly one of the two
+     */
+    default void onTwin(Address at, boolean isSenior) { }
+
     /** A window that had been full has room again. */
     default void onRoom(NodeRef peer) { }
 }

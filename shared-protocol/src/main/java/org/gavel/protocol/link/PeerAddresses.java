@@ -93,9 +93,14 @@ final class PeerAddresses {
         if (probe == null || probe.nonce != reply.nonce() || !probe.at.equals(from)) {
             return false;
         }
-        pendingProbes.remove(peer);
-        put(moved, peer, from);
+        onVerified(peer, from);
         return true;
+    }
+
+    /** Records that the peer has answered a challenge at this address. */
+    void onVerified(PeerId peer, Address at) {
+        pendingProbes.remove(peer);
+        put(moved, peer, at);
     }
 
     private static <V> void put(Map<PeerId, V> map, PeerId peer, V value) {

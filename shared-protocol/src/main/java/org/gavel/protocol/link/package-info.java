@@ -13,8 +13,10 @@
  * acknowledged or reported undelivered (or still on its way); at most 64 consecutive numbers are in flight, the bits of an acknowledgement;
  * 'acknowledged' means received, never held.
  * <p>If a peer's datagrams come from a new address, {@code PeerAddresses} probes that address, and uses it once the peer has answered.
+ * {@code AddressGuard} keeps a link with the address at which its peer still answers, and {@code TwinDetector} reports another process with this
+ * endpoint's identity. Both ask with {@code ProcessCheck}. A sender skips a link number that such a process has used.
  * <p>Limits: {@link org.gavel.protocol.link.LinkSettings}: 1,024 messages and 4 MiB per peer, 64 datagrams in flight and as many early
  * ones kept (8 MiB of them on all links together), datagrams of 32 KiB within one machine (256 KiB of them in flight), 20,000 links (idle ones are forgotten to make room), 64 unfinished unnumbered messages of at most 64 KiB.
- * <p>Tested in {@code MovingTest} of the nodes, {@code LinkLayerTest}, {@code LinkFaultsTest}, {@code LinkPropertyTest}, {@code SendHalfTest}, {@code ReceiveHalfTest}, {@code RoundTripTest}.
+ * <p>Tested in {@code MovingTest} of the nodes, {@code LinkLayerTest}, {@code LinkFaultsTest}, {@code LinkPropertyTest}, {@code TwinsTest}, {@code SendHalfTest}, {@code ReceiveHalfTest}, {@code RoundTripTest}.
  */
 package org.gavel.protocol.link;

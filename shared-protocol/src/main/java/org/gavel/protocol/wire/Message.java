@@ -95,6 +95,16 @@ public sealed interface Message {
     /** Tests one path to a peer, direct or through a relay. The answer returns along the same path. */
     record PathCheck(boolean isAnswer) implements Message { }
 
+    /**
+     * Asks which process is at an address, because two processes may have the same node ID and incarnation. The answer repeats the nonce.
+     *
+     * @param processId identifies the sender's process; it is 0 in a question to a peer
+     * @param uptimeMs  in an answer to a twin, how long the sender had run when it first heard of that twin
+     * @param knownAt   the address at which the asker has known this identity, or NONE; an answer repeats it only if it was the sender's
+     * @param knownLink the link number that the asker has received from there, or 0
+     */
+    record ProcessCheck(long nonce, boolean isAnswer, long processId, long uptimeMs, Address knownAt, long knownLink) implements Message { }
+
     /** Asks a node to pass a datagram on to a peer that the sender cannot reach directly. */
     record Relay(Address target, byte[] bytes) implements Carrier {
         @Override public Relay withBytes(byte[] b) { return new Relay(target, b); }

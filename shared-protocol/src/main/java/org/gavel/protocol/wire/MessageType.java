@@ -70,7 +70,8 @@ public enum MessageType {
     FAULT_SURVEY(68, Message.FaultSurvey.class),
     FAULT_SURVEY_REPLY(69, Message.FaultSurveyReply.class),
     PRE_VOTE(70, Message.PreVote.class),
-    PRE_VOTE_REPLY(71, Message.PreVoteReply.class);
+    PRE_VOTE_REPLY(71, Message.PreVoteReply.class),
+    PROCESS_CHECK(120, Message.ProcessCheck.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];
     private static final ClassValue<MessageType> BY_RECORD = new ClassValue<>() {

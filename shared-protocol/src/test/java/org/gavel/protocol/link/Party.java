@@ -18,6 +18,10 @@ final class Party implements LinkListener, DatagramReceiver {
     /** One message as it was handed up. */
     record Got(PeerId from, long group, Message message) { }
 
+    /** One report of a twin. */
+    record Twin(Address at, boolean isSenior) { }
+
+    final List<Twin> twins = new ArrayList<>();
     final SimulatedHost host;
     final NodeRef ref;
     final LinkLayer links;
@@ -91,6 +95,11 @@ final class Party implements LinkListener, DatagramReceiver {
             numbersFrom.computeIfAbsent(from, key -> new ArrayList<>()).add(number);
         }
         onMessage.run();
+    }
+
+    @Override
+    public void onTwin(Address at, boolean isSenior) {
+        twins.add(new Twin(at, isSenior));
     }
 
     @Override
