@@ -60,7 +60,7 @@ public final class NameClaim {
 
     private void claim() {
         Host.Cancellable timeout = host.schedule(TIMEOUT_MS, () -> {
-            if (calls.hasHeard()) {
+            if (calls.hasHeard() && !calls.hasOnlyOtherVersions()) {
                 proceed();
             }
         });

@@ -42,6 +42,8 @@ public final class ServerCalls {
     public static final long OWN_RING_MS = 2_000;
     /** A node that has just turned this client away is not asked again for this long, or both would flood the network. */
     public static final long TURNED_AWAY_MS = 100;
+    /** After a refusal by another protocol version, a compatible node has this long to answer one of the first five lookups. */
+    static final long OTHER_VERSION_MS = 1_700;
     /** An error message names this many other clusters. */
     private static final int NAMED_MAX = 5;
     /** Requests that may safely go to a second ring. */
@@ -73,6 +75,9 @@ public final class ServerCalls {
     private long withoutQuorum;
     private boolean heard;
     private long heardAtMs;
+    /** When a node of this protocol version last answered a lookup or a request; -1 if none has. */
+    private long compatibleAtMs = -1;
+    private boolean refusedByOtherVersion;
     /** Named by the latest answer. */
     private List<NodeRef> servers = List.of();
 
@@ -107,6 +112,8 @@ public final class ServerCalls {
         long readOnlySinceMs = -1;
         /** What the ring is waiting for, if the latest reply said that it is forming; otherwise null. */
         String formingReason;
+        /** The refusal by a node of another protocol version, or null. */
+        String versionRefusal;
         Host.Cancellable repeat;
         Host.Cancellable discovery;
         Host.Cancellable deadline;
@@ -175,6 +182,11 @@ public final class ServerCalls {
         return heard;
     }
 
+    /** Returns true if nodes of another protocol version have answered, and no others. */
+    boolean hasOnlyOtherVersions() {
+        return refusedByOtherVersion && compatibleAtMs < 0;
+    }
+
     /**
      * Where two rings sell, whoever sees the list of one and starts or bids in the other does what nobody meant. So the one that was asked last is asked again,
      * as long as it answers.
@@ -212,6 +224,7 @@ public final class ServerCalls {
 
     /** Somebody answered where the cluster is. */
     public void onCluster(Message.LookupReply reply) {
+        compatibleAtMs = host.nowMs();
         preference.onReply(reply);
         warning.onReply(reply);
         boolean quorum = QuorumPreference.hasQuorum(reply) && !reply.view().isNone();
@@ -283,6 +296,7 @@ public final class ServerCalls {
     }
 
     public void onReply(PeerId from, Message.Reply reply) {
+        compatibleAtMs = host.nowMs();
         Call call = calls.get(reply.requestId());
         if (call == null) {
             return;
@@ -373,11 +387,25 @@ public final class ServerCalls {
         }
     }
 
-    /** The house turns this client away altogether: it speaks another version. */
+    /** Handles a refusal by a node of another protocol version. It fails a call only if no compatible node answers. */
     public void onRefused(Message.Refused refused) {
-        for (Call call : new ArrayList<>(calls.values())) {
-            finish(call, null, new RefusedException(refused.sentence()));
+        refusedByOtherVersion = true;
+        for (Call call : calls.values()) {
+            if (call.versionRefusal == null) {
+                call.versionRefusal = refused.sentence();
+                host.schedule(OTHER_VERSION_MS, () -> failIfOnlyRefused(call));
+            }
         }
+    }
+
+    /** Returns true if the call has failed now. Compatible nodes that answered a moment ago may only be electing a manager. */
+    private boolean failIfOnlyRefused(Call call) {
+        boolean hasCompatible = compatibleAtMs >= 0 && compatibleAtMs > call.sinceMs - QuorumPreference.ELECTION_MS;
+        boolean fails = call.versionRefusal != null && !hasCompatible && calls.get(call.id) == call;
+        if (fails) {
+            finish(call, null, new RefusedException(call.versionRefusal));
+        }
+        return fails;
     }
 
     public void onCrashHint(PeerId peer) {
@@ -421,6 +449,9 @@ public final class ServerCalls {
     }
 
     private void onDeadline(Call call) {
+        if (failIfOnlyRefused(call)) {
+            return;
+        }
         if (call.formingReason != null) {
             finish(call, null, new NoAnswerException(call.formingReason));
             return;
