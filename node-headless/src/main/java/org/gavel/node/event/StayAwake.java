@@ -1,12 +1,10 @@
 package org.gavel.node.event;
 
-import com.sun.jna.Function;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntPredicate;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -14,30 +12,24 @@ import org.gavel.protocol.web.Computer;
  * sleeps as soon as its display is off, so on Windows the display always stays on. The request ends with this process,
  * even if that is killed.
  *
- * <p>Windows ties the request to a thread, so one long-lived thread must make all calls.
+ * <p>Windows may tie the request to a thread, so one long-lived thread must make all calls.
  */
 public final class StayAwake implements AutoCloseable {
-    private static final int ES_CONTINUOUS = 0x8000_0000;
-    private static final int ES_SYSTEM_REQUIRED = 1;
-    private static final int ES_DISPLAY_REQUIRED = 2;
-
     private static final Path GNOME_INHIBIT = Path.of("/usr/bin/gnome-session-inhibit");
 
     private final Computer.Platform platform;
-    private final IntPredicate windows;
+    private final WindowsPowerRequest windows;
     /** The commands that hold the request on macOS and Linux. */
     private final List<Process> holders = new ArrayList<>();
 
     private boolean display;
-    private boolean grantedByWindows;
 
     /** Makes the request, which includes the display if {@code display} is true. */
     public StayAwake(boolean display) {
-        this(display, Computer.Platform.current(), StayAwake::setExecutionState);
+        this(display, Computer.Platform.current(), new WindowsPowerRequest());
     }
 
-    /** @param windows passes flags to Windows, and returns whether it has accepted them */
-    StayAwake(boolean display, Computer.Platform platform, IntPredicate windows) {
+    StayAwake(boolean display, Computer.Platform platform, WindowsPowerRequest windows) {
         this.platform = platform;
         this.windows = windows;
         request(display);
@@ -52,7 +44,7 @@ public final class StayAwake implements AutoCloseable {
     private void request(boolean withDisplay) {
         display = withDisplay;
         if (platform == Computer.Platform.WINDOWS) {
-            grantedByWindows = windows.test(ES_SYSTEM_REQUIRED | ES_DISPLAY_REQUIRED);
+            windows.acquire();
             return;
         }
         endHolders();
@@ -81,19 +73,9 @@ public final class StayAwake implements AutoCloseable {
                 : List.of(systemd);
     }
 
-    private static boolean setExecutionState(int flags) {
-        try {
-            return Function.getFunction("kernel32", "SetThreadExecutionState", Function.ALT_CONVENTION)
-                            .invokeInt(new Object[] {ES_CONTINUOUS | flags})
-                    != 0;
-        } catch (LinkageError e) {
-            return false; // A security policy may forbid the native library.
-        }
-    }
-
     /** Returns false if the system has refused the request, or has no way to take it. */
     boolean isWorking() {
-        return grantedByWindows || holders.stream().anyMatch(Process::isAlive);
+        return windows.isHeld() || holders.stream().anyMatch(Process::isAlive);
     }
 
     private void endHolders() {
@@ -103,10 +85,7 @@ public final class StayAwake implements AutoCloseable {
 
     @Override
     public void close() {
-        if (grantedByWindows) {
-            windows.test(0);
-            grantedByWindows = false;
-        }
+        windows.release();
         endHolders();
     }
 }

@@ -2,8 +2,10 @@ package org.gavel.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.jna.Pointer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -13,6 +15,8 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Checks when and how a computer's display is kept on. */
 class StayAwakeTest {
@@ -48,9 +52,69 @@ class StayAwakeTest {
     }
 
     @Test
-    void shouldAlwaysAskWindowsForTheDisplay() {
-        List<Integer> requests = new ArrayList<>();
-        new StayAwake(false, Computer.Platform.WINDOWS, requests::add).close();
-        assertThat(requests).as("1 holds the system, and 2 the display").containsExactly(1 | 2, 0);
+    void shouldMakeOnePowerRequestOnWindowsThatAlwaysIncludesTheDisplay() {
+        assertThat(callsOfWindows(call -> true))
+                .as("1 holds the system, 0 the display, and 3 this process")
+                .containsExactly(
+                        "PowerCreateRequest",
+                        "PowerSetRequest 1",
+                        "PowerSetRequest 0",
+                        "PowerSetRequest 3",
+                        "PowerClearRequest 1",
+                        "PowerClearRequest 0",
+                        "PowerClearRequest 3",
+                        "CloseHandle");
+    }
+
+    @Test
+    void shouldUseTheOlderCallIfWindowsCreatesNoPowerRequest() {
+        assertThat(callsOfWindows(call -> !call.equals("PowerCreateRequest")))
+                .containsExactly(
+                        "PowerCreateRequest", "SetThreadExecutionState 80000003", "SetThreadExecutionState 80000000");
+    }
+
+    @Test
+    void shouldAddTheOlderCallIfWindowsRefusesAPartOfThePowerRequest() {
+        assertThat(callsOfWindows(call -> !call.equals("PowerSetRequest 3")))
+                .endsWith(
+                        "SetThreadExecutionState 80000003",
+                        "PowerClearRequest 1",
+                        "PowerClearRequest 0",
+                        "CloseHandle",
+                        "SetThreadExecutionState 80000000");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldReportARefusalIfTheNativeLibraryIsMissing() {
+        try (StayAwake awake = new StayAwake(false, Computer.Platform.WINDOWS, new WindowsPowerRequest())) {
+            assertThat(awake.isWorking()).isFalse();
+        }
+    }
+
+    /** Returns the calls from the request to its end, each with its number in hexadecimal. */
+    private static List<String> callsOfWindows(Predicate<String> succeeds) {
+        List<String> calls = new ArrayList<>();
+        WindowsPowerRequest.Kernel kernel = new WindowsPowerRequest.Kernel() {
+            @Override
+            public Pointer createRequest(String reason) {
+                calls.add("PowerCreateRequest");
+                return succeeds.test("PowerCreateRequest") ? new Pointer(7) : null;
+            }
+
+            @Override
+            public boolean call(String function, Object... arguments) {
+                String call = arguments[arguments.length - 1] instanceof Integer number
+                        ? function + " " + Integer.toHexString(number)
+                        : function;
+                calls.add(call);
+                return succeeds.test(call);
+            }
+        };
+        try (StayAwake awake = new StayAwake(false, Computer.Platform.WINDOWS, new WindowsPowerRequest(kernel))) {
+            awake.keepDisplayOn(true);
+            assertThat(awake.isWorking()).isTrue();
+        }
+        return calls;
     }
 }
