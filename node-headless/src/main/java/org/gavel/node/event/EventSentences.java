@@ -124,6 +124,11 @@ public final class EventSentences {
                 + original(event.name()).map(" "::concat).orElse("");
     }
 
+    /** Introduces the passphrase, which is shown for the last time before an event is deleted. */
+    public static String keepPassphrase() {
+        return "The event's backups open only with its five words, so write them down first:";
+    }
+
     /** Lists computers, such as "Desk 1, Desk 2 and Stage". */
     public static String names(List<Computer> computers) {
         return list(computers.stream().map(Computer::name).toList());

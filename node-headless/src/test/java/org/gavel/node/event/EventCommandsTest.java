@@ -36,6 +36,20 @@ class EventCommandsTest {
     }
 
     @Test
+    void shouldShowTheFiveWordsBeforeDeletingButOnlyToAPerson() {
+        program.run("event", "delete", "Fair");
+        assertThat(program.err).noneMatch(line -> line.contains("amber kite"));
+
+        program.interactive = true;
+        program.input = "no\n";
+        program.run("event", "delete", "Fair");
+
+        assertThat(program.err)
+                .anyMatch(line -> line.contains("backups open only") && line.contains("amber kite lemon otter wire"));
+        assertThat(folder.passphraseFile()).exists();
+    }
+
+    @Test
     void shouldDeleteAnEventOnlyAfterAYes() {
         assertThat(program.run("event", "delete", "Fair")).isEqualTo(2);
         assertThat(program.err).anyMatch(line -> line.contains("may be the only one") && line.contains("--yes"));

@@ -20,6 +20,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
@@ -135,6 +136,7 @@ public final class EndingDialogs {
                                     ? saveButton(DELETE)
                                     : Labels.wrapping(hint, "small", "subtle"));
         }
+        controls.getChildren().add(passphraseReminder(event));
         otherVersion(event).ifPresent(text -> controls.getChildren().add(0, warning(text)));
         EventAccess access = desk.events().orElseThrow();
         String title = PlainText.line(event.saved().title());
@@ -160,6 +162,19 @@ public final class EndingDialogs {
                                     }
                                 },
                                 desk.ui()));
+    }
+
+    /** The question about old copies opens by itself, perhaps in front of guests, so there the words need a click. */
+    private static VBox passphraseReminder(KnownEvent event) {
+        Label words = Labels.wrapping(event.passphrase().toString(), "callout", "title");
+        words.setId(DELETE + "-words");
+        words.setMaxWidth(Double.MAX_VALUE);
+        Button reveal = new Button("Show the five words");
+        reveal.setId(DELETE + "-reveal");
+        reveal.setOnAction(pressed -> Visibility.show(!words.isVisible(), words));
+        Visibility.show(!event.oldCopies(), words);
+        Visibility.show(event.oldCopies(), reveal);
+        return new VBox(GAP_PX / 2, Labels.wrapping(EventSentences.keepPassphrase(), "strong"), reveal, words);
     }
 
     private static String otherCopies(EventStatus event) {

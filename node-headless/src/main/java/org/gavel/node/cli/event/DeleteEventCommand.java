@@ -23,11 +23,21 @@ final class DeleteEventCommand extends SavedEventCommand {
     @Override
     void run(Events events, EventFolder folder) throws InterruptedException {
         if (!yes) {
-            Question.ask(context, risk(folder), "Delete the event?");
+            String risk = risk(folder);
+            Question.requireSomebody(context, risk); // The passphrase must not end up in a script's log.
+            Question.ask(context, risk + passphraseReminder(folder), "Delete the event?");
         }
         events.delete(folder);
         JsonObject deleted = Json.object("deleted", folder.name());
         print(deleted, "The event " + folder.name() + " is deleted from this computer.");
+    }
+
+    private static String passphraseReminder(EventFolder folder) {
+        try {
+            return " " + EventSentences.keepPassphrase() + " " + folder.passphrase() + ".";
+        } catch (EventException e) {
+            return " The event's backups open only with its five words, which this computer can no longer read.";
+        }
     }
 
     /** An event whose file is damaged can be deleted too. */
