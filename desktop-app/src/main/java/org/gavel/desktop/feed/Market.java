@@ -31,6 +31,11 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
         return status != null && status.auctions().stream().anyMatch(AuctionInfo::isSale);
     }
 
+    /** Returns the warning of a node that has answered without a quorum. */
+    public Optional<String> doubt() {
+        return Optional.ofNullable(status).map(ClusterStatus::doubt);
+    }
+
     /** The same, with a question since that had no answer. */
     public Market withTrouble(String sentence) {
         return new Market(list, status, atMs, sentence);

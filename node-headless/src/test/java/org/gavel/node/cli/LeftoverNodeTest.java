@@ -95,6 +95,21 @@ class LeftoverNodeTest {
     }
 
     @Test
+    void shouldGiveTheSameWarningWithEveryReadOfALoneNode() {
+        real.forEach(node -> node.host().powerOff());
+        slow = List.of();
+
+        for (String read : List.of("ledger", "results", "checkout", "guests", "list", "status", "sale evening-1")) {
+            for (String command : List.of(read, read + " --json")) {
+                run(command);
+                assertThat(program.err).as(command).containsOnlyOnce(ALONE);
+            }
+        }
+        assertThat(run("list --json")).contains("\"doubt\":\"" + ALONE);
+        assertThat(run("status --json")).contains("\"doubt\":\"" + ALONE);
+    }
+
+    @Test
     void shouldWarnWhenNeitherClusterHasAQuorum() {
         real.subList(1, 5).forEach(node -> node.host().powerOff());
         world.run(30_000);

@@ -10,9 +10,16 @@ import java.util.List;
  * @param warning  says that two clusters have this name, and which one answered; else null
  * @param next     the cursor for {@link ItemQuery#after} if more items match; else null
  * @param catalogue the state of an external catalogue, whose items are missing while it has a problem; else null
+ * @param doubt    the warning of a node that has answered without a quorum; else null
  */
 public record AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn,
-                          String warning, String next, CatalogueStatus catalogue) {
+                          String warning, String next, CatalogueStatus catalogue, String doubt) {
+    /** Creates a list that was answered with a quorum. */
+    public AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn,
+                       String warning, String next, CatalogueStatus catalogue) {
+        this(items, auctions, notice, switchOn, warning, next, catalogue, null);
+    }
+
     /** Holds all items of a built-in catalogue. */
     public AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn,
                        String warning) {
@@ -40,6 +47,6 @@ public record AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, Stri
     }
 
     AuctionList withWarning(String sentence) {
-        return new AuctionList(items, auctions, notice, switchOn, sentence, next, catalogue);
+        return new AuctionList(items, auctions, notice, switchOn, sentence, next, catalogue, doubt);
     }
 }

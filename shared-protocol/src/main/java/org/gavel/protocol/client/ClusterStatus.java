@@ -18,9 +18,10 @@ import org.gavel.protocol.text.Names;
  * @param machineRisks the machines whose loss would stop the ring or an auction; empty without a manager, or on a single machine
  * @param catalogue the state of an external catalogue; null if the catalogue is built in
  * @param quorums  the state of the ring and of the auctions' groups, for programs
+ * @param doubt    the warning of a node that has answered without a quorum; else null
  */
 public record ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums) {
+                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt) {
     /**
      * An operator's word.
      *
@@ -28,6 +29,12 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      * @param said     such as 'kill birch(0600)'
      */
     public record Word(long atMs, String operator, String said) { }
+
+    /** Creates a status without the warning of a missing quorum. */
+    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
+                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums) {
+        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, quorums, null);
+    }
 
     /** Creates a status that says nothing about quorums. */
     public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
@@ -71,7 +78,7 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
     }
 
     ClusterStatus withWarning(String sentence) {
-        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums);
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums, doubt);
     }
 
     /**

@@ -16,6 +16,7 @@ import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.ledger.FormDialog;
@@ -42,6 +43,7 @@ final class CheckoutDialogs {
     private static final double GAP_PX = 8;
     private static final double WARNINGS_WIDTH_EM = 40;
     private static final double HISTORY_WIDTH_EM = 62;
+    private static final double HISTORY_GAP_PX = 12;
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.ENGLISH).withZone(ZoneId.systemDefault());
 
@@ -209,7 +211,11 @@ final class CheckoutDialogs {
         List<LedgerEntry> entries = new ArrayList<>(ledger.entries());
         Collections.reverse(entries);
         table.getItems().setAll(entries);
-        Overlay overlay = new Overlay("checkout-history-list", "History", table, HISTORY_WIDTH_EM);
+        VBox content = new VBox(HISTORY_GAP_PX);
+        ledger.gaps().forEach(gap -> content.getChildren().add(Labels.wrapping(gap, "callout", "warning")));
+        content.getChildren().add(table);
+        VBox.setVgrow(table, Priority.ALWAYS);
+        Overlay overlay = new Overlay("checkout-history-list", "History", content, HISTORY_WIDTH_EM);
         Button reverse = overlay.addButton(
                 "Reverse the entry…",
                 () -> reverse(ledger, table.getSelectionModel().getSelectedItem()));

@@ -1,6 +1,7 @@
 package org.gavel.node.cli.admin;
 
 import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
@@ -67,6 +68,7 @@ public final class StatusCommand extends ClientCommand {
     }
 
     private void show(ClusterStatus status, WebNodes web) {
+        QuorumWarning.print(status.doubt(), context.lines());
         if (json()) {
             out(GSON.toJson(Json.add(GSON.toJsonTree(status).getAsJsonObject(), "web", web.toJson())));
         } else {

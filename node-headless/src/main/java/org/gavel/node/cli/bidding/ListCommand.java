@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.PersonalCommand;
+import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.CatalogueLines;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -71,6 +72,7 @@ public final class ListCommand extends PersonalCommand {
             context.shell().learn(list);
         }
         Map<String, Long> maxima = ownMaxima(house, list);
+        QuorumWarning.print(list.doubt(), context.lines());
         if (json()) {
             out(GSON.toJson(toJson(list, maxima)));
             return ExitCode.DONE;

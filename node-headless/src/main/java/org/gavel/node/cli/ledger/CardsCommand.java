@@ -22,6 +22,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -72,6 +73,7 @@ public final class CardsCommand extends PersonalCommand {
     public int run(AuctionHouse house) {
         checkOptions();
         Ledger ledger = await(house.ledger());
+        ledger.gaps().forEach(gap -> context.lines().err(PlainText.line(gap)));
         List<SaleInfo> sales = lots == null ? List.of() : sales(house, ledger);
         List<PaddleCards.Card> cards = paddles == null ? List.of() : paddleCards(ledger);
         files.check(context, lots, ExportFile.Kind.PAGE);

@@ -62,11 +62,14 @@ public final class LedgerCommand extends EntryCommand {
             Change change = change(ledger.changes());
             Optional.ofNullable(reverse).flatMap(ledger::reversalAdvice).ifPresent(this::confirm);
             warnOfChanges(ledger, recordAndShow(house, change));
-        } else if (ledger.entries().isEmpty() && !json()) {
+            return ExitCode.DONE;
+        }
+        if (ledger.entries().isEmpty() && !json()) {
             out("the ledger has no entries yet; 'results' shows what was sold");
         } else {
             ledger.entries().forEach(entry -> out(LedgerJson.entry(ledger, entry), line(ledger, entry)));
         }
+        ledger.gaps().forEach(this::notice);
         return ExitCode.DONE;
     }
 

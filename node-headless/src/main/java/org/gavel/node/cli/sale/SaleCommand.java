@@ -6,6 +6,7 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.cli.command.PersonalCommand;
+import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.cli.output.TerminalColumns;
@@ -38,6 +39,7 @@ public final class SaleCommand extends PersonalCommand {
     @Override
     public int run(AuctionHouse house) {
         SaleInfo info = await(house.sale(sale));
+        QuorumWarning.askAndPrint(house, context.lines());
         if (json()) {
             JsonObject head = GSON.toJsonTree(info).getAsJsonObject();
             head.remove("lots");

@@ -62,7 +62,19 @@ final class ClusterReporter {
     String list(ItemPage page, CatalogueStatus catalogue) {
         List<ItemInfo> items = page.items().stream().map(ItemInfo::of).toList();
         return GSON.toJson(new AuctionList(
-                items, auctions(false), health.notice(), health.nodesToSwitchOn(), null, page.next(), catalogue));
+                items,
+                auctions(false),
+                health.notice(),
+                health.nodesToSwitchOn(),
+                null,
+                page.next(),
+                catalogue,
+                doubt()));
+    }
+
+    /** Returns the ledger's warning if this node has no quorum, so that all reads carry the same one. */
+    private String doubt() {
+        return health.isManagerWithQuorum() ? null : health.ledgerDoubt();
     }
 
     String status() {
@@ -92,7 +104,8 @@ final class ClusterReporter {
                 null,
                 machineRisks(),
                 current.desk().catalogueStatus().orElse(null),
-                quorums()));
+                quorums(),
+                doubt()));
     }
 
     private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
