@@ -32,6 +32,7 @@ abstract class ScreenHost implements Desk {
     private final Map<ScreenId, Parent> roots = new EnumMap<>(ScreenId.class);
     private final StackPane area = new StackPane();
     private final ScreenPreloader preloader = new ScreenPreloader(area);
+    private final LoadingCover loading = new LoadingCover(area);
     private Bars bars;
     private Screen inFront;
 
@@ -52,7 +53,7 @@ abstract class ScreenHost implements Desk {
     final BorderPane frame(Bars above, Node toasts) {
         bars = above;
         bars.makeRoomIn(area);
-        return new BorderPane(new StackPane(area, bars.banners(), toasts), bars, null, null, null);
+        return new BorderPane(new StackPane(area, loading, bars.banners(), toasts), bars, null, null, null);
     }
 
     final List<String> sheets() {
@@ -77,6 +78,7 @@ abstract class ScreenHost implements Desk {
     private void updateBars() {
         if (inFront != null) {
             bars.show(inFront.id(), view.get());
+            loading.update(inFront.id(), event(), view.get());
         }
     }
 

@@ -21,6 +21,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.LocalNetwork;
 import org.gavel.desktop.screens.hosting.BackupDialogs;
@@ -37,8 +38,10 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.wire.ClusterListing;
@@ -128,6 +131,47 @@ class EventWindowTest {
 
         event.disconnected.add(event.desk2().id());
         awaitText("#overview-remove-" + event.desk2().id(), "Not coming back? Remove it…");
+    }
+
+    @Test
+    void shouldShowLoadingInsteadOfAnEmptyEventUntilTheEventAnswers() {
+        openEvent();
+        event.answerWith(Market.NONE);
+        awaitText("#ready-head", "Loading…");
+        awaitText(".sales-card", "Loading…");
+        assertThat(TestWindow.call(() -> texts(".gavel")))
+                .noneMatch(text -> text.matches("No sales yet.*|.*steps done|Bidding not started|€0.*|0 .*"));
+        for (ScreenId screen : List.of(ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT)) {
+            open(screen);
+            awaitText("#event-loading", "Loading…");
+        }
+
+        event.answerWith(event.market());
+
+        await("the checkout", () -> texts("#event-loading").isEmpty());
+    }
+
+    @Test
+    void shouldWarnOnEveryScreenThatTheAnswerHadNoQuorum() {
+        String doubt = "The cluster is read-only, so what was entered last may be missing.";
+        openEvent();
+        ClusterStatus status =
+                new ClusterStatus("", "1", null, null, null, null, null, null, null, null, null, null, doubt);
+        event.answerWith(new Market(event.market().list(), status, 1, ""));
+
+        for (ScreenId screen : List.of(ScreenId.OVERVIEW, ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT)) {
+            open(screen);
+            awaitText("#" + Ids.BANNERS, doubt);
+        }
+    }
+
+    @Test
+    void shouldShowTheFiveWordsBeforeDeletingAnEvent() {
+        openEvent();
+        choose("event-delete-item");
+
+        awaitText("#delete-event", EventSentences.keepPassphrase());
+        awaitText("#delete-event-words", FakeEvent.WORDS);
     }
 
     @Test

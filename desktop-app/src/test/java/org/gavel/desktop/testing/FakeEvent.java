@@ -200,6 +200,11 @@ public final class FakeEvent implements EventAccess, FeedSource {
                 "");
     }
 
+    /** Replaces the event's last answer to {@code list} and {@code status}. */
+    public void answerWith(Market market) {
+        feed.market(market);
+    }
+
     /** Lets the time of one check pass, in which the nodes stay in touch. */
     public void pass() {
         feed.pass(2_000);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.feed.Market;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.EventSentences;
@@ -49,6 +50,15 @@ public record EventStatus(
         return local.isStopped() && !answers
                 ? STOPPED
                 : health.map(EventHealth::protection).orElse(CONNECTING);
+    }
+
+    /**
+     * Returns true until the event has answered with its data. A resuming node may answer before it has applied its
+     * log.
+     */
+    public boolean isLoading(Market market) {
+        return market.status() == null
+                || market.doubt().isPresent() && market.status().auctions().isEmpty() && !profile.isEvent();
     }
 
     /** Returns the event's computers that are not connected. */

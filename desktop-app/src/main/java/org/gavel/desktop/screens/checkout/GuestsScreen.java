@@ -131,7 +131,8 @@ public final class GuestsScreen implements Screen {
         boolean closed = directory.event().isCheckInClosed();
         checkIn.setText(closed ? "Open check-in" : "Close check-in");
         int guests = source.ledger().guests().size();
-        count.setText(guests + (guests == 1 ? " guest" : " guests") + (closed ? "; check-in is closed" : ""));
+        String counted = guests + (guests == 1 ? " guest" : " guests") + (closed ? "; check-in is closed" : "");
+        count.setText(source.isLoaded() ? counted : "Loading…");
         placeholder.setText(
                 !source.isLoaded()
                         ? "Waiting for the guest list…"

@@ -247,7 +247,7 @@ public final class OverviewScreen implements Screen {
         desk.event().ifPresent(event -> {
             PhoneStatus phones = desk.phones().get();
             List<SaleSummary> all = sales.sales();
-            boolean known = desk.view().get().market().status() != null;
+            boolean known = !event.isLoading(desk.view().get().market());
             showProblems(event);
             if (ready.follow(ReadyStep.Stage.of(all)) == ReadyStep.Stage.PREPARATION) {
                 ready.show(ReadyStep.of(event, all, phones.directory()), known);
@@ -262,7 +262,7 @@ public final class OverviewScreen implements Screen {
             showCode(event, phones);
             salesCard.show(all, known);
             showTotals(
-                    source.isLoaded()
+                    known && source.isLoaded()
                             ? EventTotals.of(
                                     source.ledger(),
                                     all.stream()
@@ -282,7 +282,8 @@ public final class OverviewScreen implements Screen {
 
     private void showTotals(EventTotals totals) {
         raised.setText(totals.raised());
-        goal.setText(totals.goal().isEmpty() ? "" : "Goal " + totals.goal());
+        String target = totals.goal().isEmpty() ? "" : "Goal " + totals.goal();
+        goal.setText(totals.equals(EventTotals.UNKNOWN) ? "Loading…" : target);
         progress.setProgress(totals.progress());
         Visibility.show(!totals.goal().isEmpty(), progress);
         leading.setText(totals.leading());
@@ -369,8 +370,9 @@ public final class OverviewScreen implements Screen {
 
     private boolean mayAct() {
         return !desk.readOnly()
-                && desk.event().isPresent()
-                && desk.view().get().market().status() != null;
+                && desk.event()
+                        .filter(event -> !event.isLoading(desk.view().get().market()))
+                        .isPresent();
     }
 
     @Override

@@ -71,7 +71,7 @@ final class ReadyCard extends VBox {
         rows.forEach(row -> row.setVisible(known));
         shown = steps;
         long done = steps.stream().filter(ReadyStep::done).count();
-        progress.setText(known ? done + " of " + steps.size() + " steps done" : "Waiting for the event…");
+        progress.setText(known ? done + " of " + steps.size() + " steps done" : "Loading…");
         // Once the last step is done, a step that was skipped is no longer the next one.
         ReadyStep next = steps.get(steps.size() - 1).done()
                 ? null

@@ -39,6 +39,7 @@ final class SalesCard extends VBox {
     private final PublishedPhotos photos;
     private final boolean readOnly;
     private final VBox rows = new VBox();
+    private final Label loading = Labels.of("Loading…", "subtle", "sale-row", "divided");
     private List<Line> shown;
 
     /**
@@ -71,12 +72,14 @@ final class SalesCard extends VBox {
         HBox head = new HBox(title, add);
         head.getStyleClass().add("sales-head");
         rows.setId("overview-sales");
-        getChildren().addAll(head, rows);
+        loading.setMaxWidth(Double.MAX_VALUE);
+        getChildren().addAll(head, loading, rows);
     }
 
     /** @param known false until the event has listed its sales */
     void show(List<SaleSummary> sales, boolean known) {
-        rows.setVisible(known);
+        Visibility.show(known, rows);
+        Visibility.show(!known, loading);
         List<Line> lines = sales.stream().map(this::line).toList();
         if (lines.equals(shown)) {
             return;

@@ -1,6 +1,7 @@
 package org.gavel.desktop.shell.bars;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -85,18 +86,17 @@ public final class Bars extends VBox {
         if (event.isPresent()) {
             eventBar.show(front, event.get());
             // The Overview has a place of its own for this sentence.
-            banners.show(event
-                    .get()
-                    .alarm()
-                    .filter(any -> front != ScreenId.OVERVIEW)
-                    .map(alarm -> new Banner(Banner.Kind.WARNING, alarm, ""))
-                    .stream()
+            Optional<String> alarm = event.get().alarm().filter(any -> front != ScreenId.OVERVIEW);
+            Optional<String> doubt =
+                    view.market().doubt().filter(any -> !event.get().isLoading(view.market()));
+            banners.show(Stream.concat(alarm.stream(), doubt.stream())
+                    .map(sentence -> new Banner(Banner.Kind.WARNING, sentence, ""))
                     .toList());
         } else {
             top.show(front, view);
             // The Cluster screen has a slot for news. In full screen, only the banner can restore the power.
             boolean hasSlot = front == ScreenId.CLUSTER && !view.nodes().isEmpty();
-            banners.show(view.banners().stream()
+            banners.show(Stream.concat(view.banners().stream(), labDoubt(front, view).stream())
                     .filter(banner ->
                             !hasSlot || banner.kind() == Banner.Kind.POWER_OFF && !Visibility.isVisible(controls))
                     .toList());
@@ -108,5 +108,14 @@ public final class Bars extends VBox {
         if (front == ScreenId.LEARN) {
             Visibility.show(false, replay);
         }
+    }
+
+    /** A lab has elections all the time, so its sales and bills carry the warning only once the quorum is lost. */
+    private static Optional<Banner> labDoubt(ScreenId front, ClusterView view) {
+        boolean isLost = view.banners().stream().anyMatch(banner -> banner.kind() == Banner.Kind.NO_QUORUM);
+        return view.market()
+                .doubt()
+                .filter(any -> isLost && !front.isTechnical())
+                .map(sentence -> new Banner(Banner.Kind.WARNING, sentence, ""));
     }
 }

@@ -86,6 +86,7 @@ public final class EventBar {
             ScreenId screen,
             String title,
             BiddingState bidding,
+            boolean loading,
             boolean between,
             boolean projects,
             boolean running,
@@ -125,6 +126,7 @@ public final class EventBar {
                 front,
                 event.title(),
                 BiddingState.of(all),
+                event.isLoading(desk.view().get().market()),
                 BiddingState.of(all) == BiddingState.NOT_STARTED
                         && all.stream().anyMatch(sale -> sale.state() == BiddingState.ENDED),
                 all.stream().anyMatch(sale -> sale.details().isPresent()),
@@ -138,10 +140,10 @@ public final class EventBar {
         title.setText(ReadingOrder.leftToRight(content.title()));
         menu.setAccessibleText("Event " + content.title());
         stop.setVisible(content.running() && !desk.readOnly());
-        bidding.setText(
-                content.between()
-                        ? "No sale is open"
-                        : "Bidding " + content.bidding().words().toLowerCase(Locale.ROOT));
+        String state = content.between()
+                ? "No sale is open"
+                : "Bidding " + content.bidding().words().toLowerCase(Locale.ROOT);
+        bidding.setText(content.loading() ? "Loading…" : state);
         bidding.getStyleClass().setAll("label", "chip", content.bidding().tone());
         projector.setDisable(!content.projects());
         user.setText(content.user().isEmpty() ? "Set your name" : content.user());
