@@ -194,4 +194,9 @@ public final class NodeInspection {
     public CopyStatus.State copyState() {
         return node.ownCopy().state();
     }
+
+    /** Returns true if this node has stopped voting, so that its event can be continued. */
+    public boolean isSuspended() {
+        return !node.context().restarts().isRunning();
+    }
 }

@@ -278,6 +278,14 @@ public final class ServerNode {
         }
 
         @Override
+        public void onTwin(Address at, boolean isSenior) {
+            if (!isSenior) {
+                control.onTwin("the node at " + at + " runs on a copy of this node's data folder, or on its original, and was"
+                        + " started first; delete the folder that is the copy");
+            }
+        }
+
+        @Override
         public void onOperatorsWord(String operator, Message command) {
             api.audit().onCommand(operator, command);
         }

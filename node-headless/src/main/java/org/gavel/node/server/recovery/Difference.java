@@ -15,7 +15,9 @@ public final class Difference {
         public enum Kind {
             BID,
             MAXIMUM,
-            PURCHASE
+            PURCHASE,
+            /** A bid that was outbid, and whose amount the log no longer shows. */
+            EARLIER_BID
         }
     }
 
@@ -108,6 +110,9 @@ public final class Difference {
                 latest.addFirst(bid(copy, bid.lot(), bid.name(), Bid.Kind.BID, bid.amountCents()));
             }
         }
+        copy.participants().stream()
+                .filter(bidder -> bidder.bids() > 0 && lacking.get(bidder.uid().toString()) > 0)
+                .forEach(bidder -> bids.add(bid(copy, "", bidder.name(), Bid.Kind.EARLIER_BID, 0)));
         bids.addAll(latest);
         if (copy.sale() == null) {
             compareStanding(copy, "", copy.standing(), current.map(AuctionSnapshot::standing));

@@ -20,16 +20,20 @@ public final class SimulatedNode implements NodeControl {
     /** Starts the name of a machine that is only named after its one node. */
     static final String OWN_MACHINE = "machine-of-";
 
+    private final World world;
     private final SimulatedHost host;
     private final ServerNode node;
     private final NodeInspection inspection;
     private final long startedAtMs;
     private String refusal = "";
+    private boolean twin;
+    private boolean restarted;
 
-    SimulatedNode(SimulatedHost host, NodeSettings settings, WorldSettings world, long nowMs, StoreExecutor database, long startLagMs) {
+    SimulatedNode(SimulatedHost host, NodeSettings settings, World world, StoreExecutor database, long startLagMs) {
         this.host = host;
-        startedAtMs = nowMs;
-        node = new ServerNode(settings, host, world.items(), this, database);
+        this.world = world;
+        startedAtMs = world.nowMs();
+        node = new ServerNode(settings, host, world.settings().items(), this, database);
         inspection = new NodeInspection(node);
         remembers(true);
         host.start(node.receiver());
@@ -141,6 +145,41 @@ public final class SimulatedNode implements NodeControl {
     public void onRefused(String sentence) {
         refusal = sentence;
         host.execute(host::crash);
+    }
+
+    @Override
+    public Uid computer() {
+        return world.computerOf(machine());
+    }
+
+    @Override
+    public void restart(String reason) {
+        world.network().note(name() + " restarts: " + reason);
+        restarted = true;
+        host.crash();
+    }
+
+    /** Returns true if the process has ended itself in order to be started again. */
+    public boolean hasAskedForRestart() {
+        return restarted;
+    }
+
+    @Override
+    public void onTwoHistories(RuntimeException contradiction) {
+        if (!world.mayHaveTwoHistories()) {
+            throw contradiction;
+        }
+    }
+
+    @Override
+    public void onTwin(String sentence) {
+        twin = true;
+        onRefused(sentence);
+    }
+
+    /** Returns true if the process has ended because another one has its node ID. */
+    public boolean isTwin() {
+        return twin;
     }
 
     @Override

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.simulation.DiskImage;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -49,6 +51,8 @@ public final class World {
     private long startLagMs;
     private boolean nodesBootstrap = true;
     private boolean fixedVoters = true;
+    private boolean mayDiverge;
+    private final Map<String, Uid> computers = new HashMap<>();
 
     public World(long seed) {
         this(seed, WorldSettings.DEFAULTS);
@@ -117,11 +121,42 @@ public final class World {
         return add(host, ended.uid(), ended.name(), place, sameAddress || withDisk ? host.process() : host.process().at(0));
     }
 
+    /** Starts an ended node's process again with its disk, but with a new node ID, as after the loss of {@code node.json}. */
+    public SimulatedNode restartAs(SimulatedNode ended, Uid uid) {
+        SimulatedHost host = network.restart(ended.host(), true, true);
+        return add(host, uid, ended.name(), nodes.indexOf(ended), host.process());
+    }
+
+    /** Starts a node on another machine with a copy of a node's disk, which nothing marks as a copy. */
+    public SimulatedNode startCopy(SimulatedNode original, DiskImage disk, String machine) {
+        SimulatedHost host = network.newHost(original.name(), machine);
+        host.restoreDisk(disk);
+        return add(host, original.uid(), original.name(), -1, host.process().at(original.self().process().home()));
+    }
+
+    /** Tells the nodes that start on this machine from now on which computer of their event it is. */
+    public void nameComputer(String machine, Uid computer) {
+        computers.put(machine, computer);
+    }
+
+    Uid computerOf(String machine) {
+        return computers.getOrDefault(machine, Uid.NOBODY);
+    }
+
+    /** Notes a fault after which two quorums may commit different entries, such as a rollback that no node can detect. */
+    public void allowTwoHistories() {
+        mayDiverge = true;
+    }
+
+    public boolean mayHaveTwoHistories() {
+        return mayDiverge;
+    }
+
     private SimulatedNode add(SimulatedHost host, Uid uid, String name, int place, ProcessIdentity process) {
         SimulatedNode node = new SimulatedNode(host, new NodeSettings(settings.cluster(), uid, PersistentState.incarnation(host.store(), host.wallClockMs()), name,
             settings.lasting() ? process : process.at(0), settings.heartbeatMs(),
             NodeSettings.MIN_FOLLOWERS, settings.founders(), settings.extendWindowMs(), true, true, nodesBootstrap, settings.eventTitle(),
-            fixedVoters && settings.eventTitle() != null), settings, nowMs(),
+            fixedVoters && settings.eventTitle() != null), this,
             database.apply(host), startLagMs);
         byHost.put(host, node);
         onStart.forEach(listener -> listener.accept(node));

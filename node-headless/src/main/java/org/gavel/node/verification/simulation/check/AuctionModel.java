@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -154,7 +155,9 @@ final class AuctionModel {
             throw new Violation(InvariantNames.BID_KEPT, key + ": command " + entry.sequence() + " of session " + Long.toHexString(entry.session()) + " of "
                 + entry.client() + " appears a second time at " + entry);
         }
-        if (entry.sequence() != last + 1) {
+        // A new generation may have lost commands that were answered.
+        long lost = EpochGeneration.of(entry.epoch()) > 0 ? entry.lowestUnanswered() - 1 : 0;
+        if (entry.sequence() != Math.max(last, lost) + 1) {
             throw new Violation(InvariantNames.FIFO, key + ": command " + entry.sequence() + " of a session of " + entry.client() + " follows command " + last
                 + " at " + entry);
         }

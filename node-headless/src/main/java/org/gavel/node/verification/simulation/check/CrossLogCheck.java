@@ -1,13 +1,16 @@
 package org.gavel.node.verification.simulation.check;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * Checks the order of commits between the ring's log and the auctions' logs in one cluster instance. Each side may act
@@ -17,7 +20,7 @@ final class CrossLogCheck {
     private record Assignment(String auctionId, PeerId node) {}
 
     private final Set<Assignment> assignments = new HashSet<>();
-    private final Set<Long> storedReplicas = new HashSet<>();
+    private final Map<Long, Uid> storedReplicas = new HashMap<>();
     private final Set<String> begun = new HashSet<>();
     private final Set<String> ended = new HashSet<>();
 
@@ -55,7 +58,7 @@ final class CrossLogCheck {
                     node + " creates a replica of " + auctionId
                             + ", but the ring's log does not assign it to that auction");
         }
-        if (storedReplicas.contains(logId)) {
+        if (storedReplicas.containsKey(logId)) {
             throw new Violation(
                     InvariantNames.SEAT_BEFORE_COPY,
                     node + " creates the replica " + Long.toHexString(logId) + " of " + auctionId + " a second time");
@@ -65,8 +68,13 @@ final class CrossLogCheck {
     /**
      * Records that a replica is on disk and may count towards a quorum. One lost before that has acknowledged nothing.
      */
-    void copyStored(long logId) {
-        storedReplicas.add(logId);
+    void copyStored(long logId, Uid node) {
+        storedReplicas.put(logId, node);
+    }
+
+    /** Forgets which replicas a node has stored, as its own disk has. */
+    void forgetReplicasOf(Uid node) {
+        storedReplicas.values().removeIf(node::equals);
     }
 
     /** Checks an auction whose group has committed its opening. */

@@ -44,6 +44,8 @@ public final class InvariantNames {
     public static final String MAJORITY_WORKS = "majority-works";
     /** A computer deletes no photo that the others lack. */
     public static final String PHOTOS_KEPT = "photos-kept";
+    /** An acknowledged bid or payment that a disk still has is in the event, or the organiser is shown that it is missing. */
+    public static final String NOTHING_LOST_SILENTLY = "nothing-lost-silently";
     /** An event carries out the removals that it offers, and ends up listing exactly the computers that run it. */
     public static final String EVENT_SETTLES = "event-settles";
     /** Each view of a foundation is built on the one installed before it (protocol.md section 8). */

@@ -8,17 +8,25 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.context.PersistentState;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.server.replication.SnapshotImage;
+import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.LogEntry;
 
 /**
  * All that must always be true of a world (protocol.md section 13), checked after every step by looking at the nodes that ran in it: attach it before anything
@@ -30,11 +38,13 @@ public final class Invariants {
         private ReplicatedGroup group;
         private GroupKey key;
         private long checked;
+        private CommittedLog log;
         private long servingEpoch;
         private ReplicatedGroup stored;
     }
 
     private static final class Watched {
+        private boolean ended;
         private final Tail ring = new Tail();
         private final Map<Long, Tail> auctions = new LinkedHashMap<>();
     }
@@ -47,6 +57,8 @@ public final class Invariants {
     private final Map<String, String> soldIn = new HashMap<>();
     private final Map<String, Integer> ringCommands = new TreeMap<>();
     private final LeaderCheck leaders = new LeaderCheck();
+    private final Histories histories;
+    private final Map<CommittedLog, AuctionRecord> records = new IdentityHashMap<>();
     private final LimitCheck limits;
     private final MulticastCheck multicasts;
     private final LapseCheck lapses = new LapseCheck();
@@ -62,6 +74,7 @@ public final class Invariants {
 
     public Invariants(World world) {
         this.world = world;
+        histories = new Histories(world, this::beginHistory);
         limits = new LimitCheck(world);
         multicasts = new MulticastCheck(world::nowMs, this::complain);
         world.onStart(multicasts::watch);
@@ -85,6 +98,19 @@ public final class Invariants {
     /** Stops checking, because the world has two histories that these invariants cannot tell apart. */
     public void suspend() {
         suspended = true;
+    }
+
+    /** Notes that a node's disk has gone back in time, so that it may create a replica, or lead an epoch, once more. */
+    public void onRolledBack(Uid node) {
+        betweenLogs.values().forEach(check -> check.forgetReplicasOf(node));
+        if (world.mayHaveTwoHistories()) {
+            leaders.clear();
+        }
+    }
+
+    /** Returns the committed entry with this index in the history that a node's replica of an auction follows. */
+    public Optional<LogEntry> committedAt(SimulatedNode node, String auctionId, long index) {
+        return node.inside().auction(auctionId).map(replica -> watched.get(node).auctions.get(replica.number()).log.at(index)).map(Committed::entry);
     }
 
     /** Told the id of each auction whose end was committed, in the step of the commit. */
@@ -198,6 +224,23 @@ public final class Invariants {
             look(node, known.auctions.computeIfAbsent(replica.number(), number -> new Tail()), replica);
         }
         assigned.removeIf(made -> made.getKey().equals(node.uid()));
+        if (node.hasAskedForRestart() && !known.ended) {
+            known.ended = true;
+            lookForContinuation(node);
+        }
+    }
+
+    /** A node that has started over finds logs on its disk only if it has written a continuation. */
+    private void lookForContinuation(SimulatedNode node) {
+        Store disk = node.host().diskContents();
+        new PersistentState(disk).ring().filter(ring -> node.inside().ringGroup() == null || ring.logId() != node.inside().ringGroup().logId()).ifPresent(ring -> {
+            new StoredAuctions(disk).load().forEach(sale -> auctionIds.put(new GroupKey(ring.foundation(), sale.number()), sale.terms().auctionId()));
+            between(GroupKey.ring(ring.foundation())).onRingCommand(new RingCommand.Unite(), "");
+            for (long group : node.host().storedGroups()) {
+                SnapshotImage start = StoredLogs.replay(new Store.KeptLog(group, disk.recover(group).orElseThrow()), (entry, outcome) -> { });
+                histories.onContinued(new GroupKey(ring.foundation(), group), start);
+            }
+        });
     }
 
     private void look(SimulatedNode node, Tail tail, AuctionGroup replica) {
@@ -207,14 +250,26 @@ public final class Invariants {
         }
         if (tail.stored != replica.group() && node.host().storedGroups().contains(replica.number())) {
             tail.stored = replica.group();
-            between(tail.key).copyStored(replica.logId());
+            between(tail.key).copyStored(replica.logId(), node.uid());
         }
     }
 
     /** What a node learnt to be committed in the very step in which it left the group, and may have told its clients. */
     private void compareLast(SimulatedNode node, Tail tail) {
         if (tail.group != null && tail.group.committedIndex() > tail.checked) {
-            log(tail.key).compare(node.toString(), tail.group, tail.checked);
+            compareEntries(node, tail);
+        }
+    }
+
+    private void compareEntries(SimulatedNode node, Tail tail) {
+        ReplicatedGroup group = tail.group;
+        if (!histories.areSeveral()) {
+            tail.log.compare(node.toString(), group, tail.checked);
+            return;
+        }
+        for (long index = Math.max(tail.checked + 1, group.firstIndex()); index <= group.committedIndex(); index++) {
+            tail.log = histories.find(tail.key, tail.log, group.entry(index));
+            tail.log.compare(node.toString(), group.entry(index), group.outcome(index));
         }
     }
 
@@ -228,23 +283,30 @@ public final class Invariants {
             if (auction != null) {
                 name(tail.key, auction.auctionId());
             }
+            tail.log = log(tail.key);
         }
         if (group.committedIndex() > tail.checked) {
-            log(tail.key).compare(node.toString(), group, tail.checked);
+            compareEntries(node, tail);
             tail.checked = group.committedIndex();
-            if (auction != null) {
+            // A snapshot alone does not show which of several histories it belongs to.
+            if (auction != null && (!histories.areSeveral() || tail.checked >= group.firstIndex())) {
+                auctions.put(auction.auctionId(), records.get(tail.log));
                 sales.look(node, auction, tail.checked);
             }
         }
         if (group.isServing() && group.epoch() != tail.servingEpoch) {
             tail.servingEpoch = group.epoch();
-            if (leaders.serves(tail.key, group.epoch(), node)) {
-                log(tail.key).compareNewLeader(node.toString(), group, group.epoch());
+            if (leaders.serves(tail.key, tail.log, group.epoch(), node)) {
+                tail.log.compareNewLeader(node.toString(), group, group.epoch());
             }
         }
     }
 
     private void name(GroupKey key, String auctionId) {
+        if (histories.areSeveral()) {
+            auctionIds.put(key, auctionId); // Each history numbers its auctions by itself.
+            return;
+        }
         String before = auctionIds.putIfAbsent(key, auctionId);
         AuctionRecord other = auctions.get(auctionId);
         if (before != null && !before.equals(auctionId) || other != null && !other.key().equals(key)) {
@@ -266,10 +328,26 @@ public final class Invariants {
                 AuctionModel model = new AuctionModel(key);
                 String auctionId = auctionIds.get(key);
                 log = new CommittedLog(key, entry -> apply(key, auctionId, model, entry));
-                auctions.put(auctionId, new AuctionRecord(auctionId, key, log, model));
+                records.put(log, new AuctionRecord(auctionId, key, log, model));
+                auctions.put(auctionId, records.get(log));
             }
             logs.put(key, log);
+            histories.add(key, log);
         }
+        return log;
+    }
+
+    private CommittedLog beginHistory(GroupKey key, List<Committed> earlier, long base, long baseChecksum) {
+        if (key.isRing()) {
+            CatalogueModel model = new CatalogueModel(key, new HashMap<>(), new HashMap<>(), new LapseCheck(), between(key)::onRingCommand);
+            earlier.forEach(model::apply);
+            return new CommittedLog(key, model::apply, earlier, base, baseChecksum);
+        }
+        AuctionModel model = new AuctionModel(key);
+        String auctionId = auctionIds.get(key);
+        earlier.forEach(model::apply);
+        CommittedLog log = new CommittedLog(key, entry -> apply(key, auctionId, model, entry), earlier, base, baseChecksum);
+        records.put(log, new AuctionRecord(auctionId, key, log, model));
         return log;
     }
 

@@ -12,6 +12,7 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.client.CopyStatus;
 
 /**
  * Knows which computers vote, from what people have done. A join or removal takes effect in one group after another, so
@@ -22,6 +23,8 @@ final class Electorate {
     private final Set<SimulatedComputer> voters = new LinkedHashSet<>();
     private final Set<SimulatedComputer> changing = new LinkedHashSet<>();
 
+    private int changes;
+
     Electorate(Venue venue) {
         this.venue = venue;
     }
@@ -30,6 +33,12 @@ final class Electorate {
     void onChange(SimulatedComputer computer) {
         voters.remove(computer);
         changing.add(computer);
+        changes++;
+    }
+
+    /** Returns how many changes have begun. */
+    int changes() {
+        return changes;
     }
 
     /** Notes that the groups start again from single replicas. */
@@ -87,7 +96,7 @@ final class Electorate {
                     .filter(leader -> hasChanged(leader.committedConfiguration(), computer, group))
                     .isPresent());
             if (isDone
-                    && !computer.isRejoining()
+                    && !computer.isRejoining() && !computer.isCloned()
                     && computer.isRemoved()
                             != manager.ringState()
                                     .web()
@@ -119,7 +128,7 @@ final class Electorate {
         return computer.isRemoved()
                 ? votes == 0
                 : votes == 1
-                        && (first.isAlive() || !computer.isDamaged())
+                        && (!computer.isDamaged() || first.isAlive() && first.inside().copyState() == CopyStatus.State.CURRENT)
                         && group.apply(first.inside())
                                 .filter(own -> configuration.contains(first.uid(), own.logId()))
                                 .isPresent();

@@ -9,11 +9,11 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.InvariantNames;
-import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
@@ -31,6 +31,9 @@ public final class EventScenario {
     private static final long ABSENCE_MS_MAX = 120_000;
     private static final long UPGRADE_MS = 12_000;
     private static final int PHOTOS_MAX = 6;
+    private static final int READABLE_ENTRIES_MAX = 30;
+    private static final long CENSUS_MS = 1_000;
+    private static final long INTERRUPTION_MS_MAX = 4_096;
 
     /** Five computers can lose two, and more would only make a run slower. */
     private static final int COMPUTERS_MAX = 5;
@@ -49,7 +52,13 @@ public final class EventScenario {
         SALE(1),
         SLEEP(2),
         UNPLUGGING(2),
-        DAMAGE(2),
+        DAMAGE(3),
+        WIPE(1),
+        BACKUP(1),
+        ROLLBACK(2),
+        CLONE(1),
+        OTHER_VERSION(1),
+        ADVICE(3),
         BLACKOUT(1),
         NETWORK_FAULT(2);
 
@@ -71,6 +80,7 @@ public final class EventScenario {
     private final Venue venue;
     private final Sales sales;
     private final Organiser organiser;
+    private final DiskFaults disks;
     private final ProtectionCheck protection;
 
     /**
@@ -81,11 +91,11 @@ public final class EventScenario {
     public EventScenario(World world, long seed, Consumer<String> coverage) {
         this.seed = seed;
         world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        Invariants invariants = new Invariants(world);
-        invariants.disturbed(true);
+        
         venue = new Venue(world, coverage);
         sales = new Sales(venue);
-        organiser = new Organiser(venue, sales, invariants::suspend);
+        organiser = new Organiser(venue);
+        disks = new DiskFaults(venue);
         protection = new ProtectionCheck(venue, sales);
     }
 
@@ -129,6 +139,7 @@ public final class EventScenario {
         if (!venue.isUpgraded()) {
             upgrade(random);
         }
+        venue.computers(SimulatedComputer::isStaying).forEach(disks::backUp);
         pause(random);
     }
 
@@ -173,6 +184,8 @@ public final class EventScenario {
      */
     public void play(int number) {
         SplittableRandom random = random(number);
+        SplittableRandom interruptions = random.split();
+        organiser.interruptWith(() -> interrupt(interruptions));
         Step step;
         do {
             step = Step.DRAW.get(random.nextInt(Step.DRAW.size()));
@@ -204,14 +217,20 @@ public final class EventScenario {
             case SLEEP -> disturb(SimulatedComputer::isAwake, one -> one.sleep(absenceMs(random)), random);
             case UNPLUGGING ->
                 disturb(SimulatedComputer::isWorking, one -> one.cable().unplug(absenceMs(random)), random);
-            case DAMAGE ->
-                disturb(
-                        one -> !venue.electorate().isChanging() && one.isStaying() && one.isOn() && venue.canSpare(one),
-                        one -> {
-                            one.damage(random.nextInt());
-                            one.switchOn();
-                        },
-                        random);
+            case DAMAGE -> disturb(this::hasOwnDisk, one -> damage(one, random), random);
+            case WIPE -> disturb(one -> hasOwnDisk(one) && venue.canSpare(one), one -> wipe(one, random), random);
+            case BACKUP -> disturb(this::hasOwnDisk, disks::backUp, random);
+            case ROLLBACK -> disturb(
+                    one -> hasOwnDisk(one) && disks.hasBackup(one) && venue.canSpare(one),
+                    one -> rollBack(one, random),
+                    random);
+            case CLONE -> disturb(
+                    one -> hasOwnDisk(one) && one.isWorking() && venue.canSpare(one),
+                    one -> disks.runClone(one, random),
+                    random);
+            case OTHER_VERSION -> disturb(
+                    one -> one.canResume() && !one.runsOtherVersion(), SimulatedComputer::runOtherVersion, random);
+            case ADVICE -> followAdvice(random);
             case BLACKOUT -> blackOut();
             case NETWORK_FAULT ->
                 disturb(
@@ -229,6 +248,63 @@ public final class EventScenario {
             noteDisturbance();
         });
         return chosen.isPresent();
+    }
+
+    private boolean hasOwnDisk(SimulatedComputer computer) {
+        return computer.role() == ComputerRole.MEMBER && !computer.isLost() && !computer.isRemoved();
+    }
+
+    /** The last computer that has the event keeps at least the beginning of each log, or only a backup could help. */
+    private void damage(SimulatedComputer computer, SplittableRandom random) {
+        boolean destroys = venue.canSpare(computer) && random.nextBoolean();
+        disks.damage(computer, random.nextInt(), destroys ? -1 : random.nextInt(READABLE_ENTRIES_MAX));
+        computer.switchOn();
+    }
+
+    /** The computer loses {@code node.json} or its node's folder, or its user deletes the event and joins again. */
+    private void wipe(SimulatedComputer computer, SplittableRandom random) {
+        int kind = random.nextInt(3);
+        if (kind == 0) {
+            computer.lose();
+            add(random);
+        } else {
+            disks.loseIdentity(computer, kind == 1, random);
+            computer.switchOn();
+        }
+    }
+
+    /** In half of the cases, the event has been stopped everywhere, and resumes on only some of its computers. */
+    private void rollBack(SimulatedComputer computer, SplittableRandom random) {
+        boolean stopsAll = random.nextBoolean();
+        List<SimulatedComputer> off = venue.computers(SimulatedComputer::canResume);
+        venue.computers(one -> one.isOn() && (stopsAll || one == computer)).forEach(SimulatedComputer::cutPower);
+        boolean detected = random.nextInt(3) > 0;
+        disks.restore(computer, detected);
+        venue.count(detected ? "rollbacks that were noticed" : "rollbacks that were not noticed");
+        computer.switchOn();
+        off.stream().filter(one -> stopsAll && one.canResume()).forEach(SimulatedComputer::switchOn);
+    }
+
+    /** The organiser presses the Overview's button, although a computer that is off might still return. */
+    private boolean followAdvice(SplittableRandom random) {
+        Optional<SimulatedComputer> desk = venue.pick(
+                one -> one.isWorking()
+                        && one.report().filter(report -> report.health().nextStep() != NextStep.NONE).isPresent(),
+                random);
+        desk.ifPresent(organiser::continueEvent);
+        return desk.isPresent();
+    }
+
+    /** Cuts the power of a computer during one continuation in three.  Its steps follow a census, in quick succession. */
+    private boolean interrupt(SplittableRandom random) {
+        boolean interrupts = random.nextInt(3) == 0;
+        if (interrupts) {
+            venue.world().in(CENSUS_MS + random.nextLong(INTERRUPTION_MS_MAX >> random.nextInt(10)), () -> {
+                venue.count("continuations with a power cut");
+                disturb(SimulatedComputer::isOn, SimulatedComputer::cutPower, random);
+            });
+        }
+        return interrupts;
     }
 
     /** Short absences are likelier than long ones. */

@@ -35,7 +35,8 @@ final class MajorityCheck {
     /** Checks now, and from now on. */
     void look() {
         world.in(LOOK_MS, this::look);
-        venue.computers(one -> !one.isWorking()).forEach(SimulatedComputer::onSilent);
+        sales.forgetLostSales();
+        venue.computers(one -> !one.isWorking() || one.node().inside().isSuspended()).forEach(SimulatedComputer::onSilent);
         venue.electorate().update();
         venue.computers(SimulatedComputer::isWorking)
                 .forEach(computer -> computer.overview().ifPresent(this::check));

@@ -3,57 +3,132 @@ package org.gavel.node.verification.simulation.events;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.ComputerState;
+import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.RemovalException;
-import org.gavel.node.client.event.StrandedSales;
-import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.recovery.Difference;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
-import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.wire.MalformedException;
 
-/** Removes computers as a careful organiser does, who gives up only those that run no node. */
+/** Does what the Overview offers, and confirms every question. */
 final class Organiser {
-    /** Planning takes a few requests of up to 15 s each. */
+    /** Planning takes a few requests of up to 20 s each. */
     private static final long PLAN_MS = 60_000;
 
     /** A removal gives up by itself after a minute and one more attempt. */
     private static final long REMOVAL_MS = 120_000;
 
-    /**
-     * A new manager refuses a release until the auctioneers have had time to report, and the removal may be followed by
-     * several.
-     */
-    private static final int RELEASE_ATTEMPTS = 10;
-
-    private static final long RELEASE_PAUSE_MS = 3_000;
-
     private final Venue venue;
-    private final Sales sales;
-    private final Runnable onGiveUp;
 
-    /** Creates an organiser who runs the action before a removal that may lose acknowledged bids. */
-    Organiser(Venue venue, Sales sales, Runnable onGiveUp) {
-        this.sales = sales;
+    /** Runs when a continuation has been confirmed, and may schedule a fault. It returns whether it has. */
+    private BooleanSupplier interruption = () -> false;
+
+    Organiser(Venue venue) {
         this.venue = venue;
-        this.onGiveUp = onGiveUp;
+    }
+
+    void interruptWith(BooleanSupplier fault) {
+        interruption = fault;
     }
 
     /** Tries to remove a computer. The event may refuse, but must complete a removal that it has offered. */
     void remove(SimulatedComputer desk, Computer chosen) {
+        confirm(desk, house -> ComputerRemoval.plan(house, chosen, desk.id()));
+    }
+
+    /** Presses the button that a paused event shows. */
+    void continueEvent(SimulatedComputer desk) {
+        confirm(desk, house -> ComputerRemoval.planContinuation(house, desk.id()));
+    }
+
+    /** Follows one piece of advice on a computer's Overview, if it has any that can be followed. */
+    void followAdvice(SimulatedComputer.Report report) {
+        EventHealth health = report.health();
+        for (EventHealth.Row row : health.computers()) {
+            SimulatedComputer computer = venue.behind(row.computer());
+            if (row.state() == ComputerState.NOT_STORING && computer.isAwake()) {
+                venue.count("computers restarted as advised");
+                computer.stop();
+                venue.world().run(1_000);
+            }
+            if (row.state().needsHelp() && computer.canResume()) {
+                computer.switchOn(); // This also installs the right version.
+                venue.disturb(0);
+                return;
+            }
+        }
+        if (health.nextStep() != NextStep.NONE) {
+            venue.count("steps taken: " + health.nextStep());
+            continueEvent(report.computer());
+        } else if (!health.protection().isBiddingPaused()) {
+            health.computers().stream()
+                    .filter(row -> row.state() == ComputerState.OFF && !venue.behind(row.computer()).isOn())
+                    .findFirst()
+                    .ifPresent(row -> remove(report.computer(), row.computer()));
+        }
+    }
+
+    /** Reads what a computer says about the logs that it no longer uses. Returns false if the event did not answer. */
+    boolean readDifference(SimulatedComputer computer) {
+        SimulatedHost disk = computer.node().host();
+        List<Store.KeptLog> logs = computer.hasOldCopy() ? StoredLogs.of(disk) : disk.diskContents().readSetAside();
+        if (logs.isEmpty()) {
+            return true;
+        }
+        SimulatedComputer desk = computer.isOn() ? computer : venue.computers(SimulatedComputer::isOn).get(0);
+        AuctionHouse house = desk.open("");
+        CompletableFuture<EventSnapshot> event = house.eventSnapshot();
+        venue.await(event::isDone, PLAN_MS);
+        desk.close(house);
+        if (!event.isDone() || event.isCompletedExceptionally()) {
+            return false;
+        }
+        try {
+            venue.losses().onShown(new Difference(logs, event.join()));
+        } catch (MalformedException e) {
+            throw violation("the event has sent a state that cannot be read: " + e.getMessage());
+        }
+        return true;
+    }
+
+    /** Presses Rejoin on a computer that has left the event with its copy. */
+    void rejoin(SimulatedComputer desk, SplittableRandom random) {
+        venue.count("computers that rejoined");
+        desk.onOldCopyShown();
+        if (desk.node().isTwin()) {
+            venue.add(random, any -> {}); // A twin gets a new node ID, and so sets all that it has aside.
+        } else {
+            venue.add(random, computer -> computer.inherit(desk));
+        }
+    }
+
+    private void confirm(SimulatedComputer desk, Function<AuctionHouse, CompletableFuture<ComputerRemoval>> plan) {
         AuctionHouse house = desk.open("");
         List<ComputerRemoval> offer = new ArrayList<>();
-        CompletableFuture<ComputerRemoval> planned = ComputerRemoval.plan(house, chosen, desk::timer);
+        CompletableFuture<ComputerRemoval> planned = plan.apply(house);
         desk.whenDone(planned, offer::add, failure -> venue.count("removals refused: " + reason(failure)));
         venue.await(planned::isDone, PLAN_MS);
         venue.world().run(1);
-        offer.stream().filter(this::isSensible).forEach(removal -> run(desk, house, removal));
+        offer.stream().filter(removal -> desk.isOpen(house)).forEach(removal -> run(desk, house, removal));
         desk.close(house);
     }
 
@@ -61,55 +136,29 @@ final class Organiser {
         return failure instanceof RemovalException refusal ? refusal.obstacle().toString() : "no answer";
     }
 
-    /** A sale needs its own log, and the ring's entry that began it. The question must warn if that is missing. */
-    private boolean canContinue(String sale, ComputerRemoval removal) {
-        List<NodeInspection> nodes = venue.computers(SimulatedComputer::canTalk).stream()
-                .flatMap(computer -> computer.nodes().stream())
-                .filter(SimulatedNode::isAlive)
-                .map(SimulatedNode::inside)
-                .toList();
-        boolean isListed = nodes.stream()
-                .anyMatch(node ->
-                        node.view() != null && node.ringState().auction(sale).isPresent());
-        boolean isWarnedOf = removal.sales().unlisted().stream()
-                .anyMatch(replica -> replica.auctionId().equals(sale));
-        return (isListed || !isWarnedOf)
-                && nodes.stream()
-                        .flatMap(node -> node.auction(sale).stream())
-                        .anyMatch(replica -> replica.group().lastIndex() >= sales.openedAtIndex(sale));
-    }
-
-    private boolean isSensible(ComputerRemoval removal) {
-        return removal.kind() != ComputerRemoval.Kind.GIVE_UP
-                || removal.computers().stream()
-                        .map(venue::behind)
-                        .flatMap(one -> one.nodes().stream())
-                        .noneMatch(SimulatedNode::isAlive);
-    }
-
     private void run(SimulatedComputer desk, AuctionHouse house, ComputerRemoval removal) {
         List<SimulatedComputer> removed =
                 removal.computers().stream().map(venue::behind).toList();
         String what = "the removal (" + removal.kind() + ") of " + removed + " on " + desk;
         venue.world().network().note(what + " is confirmed");
-        removed.forEach(SimulatedComputer::markAsRemoved);
-        if (removal.kind() == ComputerRemoval.Kind.GIVE_UP) {
-            onGiveUp.run();
+        boolean continues = removal.kind() == ComputerRemoval.Kind.GIVE_UP;
+        boolean isInterrupted = continues && interruption.getAsBoolean();
+        Optional<SimulatedNode> writer = removal.continuation()
+                .flatMap(plan -> venue.world().livingNodes().stream()
+                        .filter(node -> node.uid().equals(plan.request().copies().get(0).nodeId()))
+                        .findFirst());
+        if (continues) {
+            venue.onContinuation();
             venue.electorate().onRecovery();
-            sales.keepOnly(sale -> canContinue(sale, removal));
-            // Together they could run the event separately, and the question warns of that.
-            removed.stream().skip(1).forEach(SimulatedComputer::lose);
+            writer.ifPresent(node -> markOnceWritten(node, removed, venue.world().nowMs() + 2 * Continuation.REPLY_WAIT_MS));
+        } else {
+            removed.forEach(SimulatedComputer::markAsRemoved);
         }
-        CompletableFuture<StrandedSales> done = removal.run(house, desk::timer);
+        CompletableFuture<Void> done = removal.run(house, desk::timer);
         desk.whenDone(done, nothing -> venue.count("removals done: " + removal.kind()), failure -> {
-            // A failure or a lost log that the plan could not know of yet may take the quorum away.
-            boolean lacksLogs = removal.kind() != ComputerRemoval.Kind.GIVE_UP
-                    && !venue.computers(SimulatedComputer::isDamaged).isEmpty()
-                    && !venue.electorate().isMajority(venue.computers(SimulatedComputer::isWorking));
-            if (!lacksLogs
-                    && venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
-                            .allMatch(
-                                    one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one))) {
+            boolean hasChanged = failure instanceof RemovalException refusal
+                    && refusal.obstacle() == RemovalException.Obstacle.CHANGED;
+            if (!isInterrupted && !hasChanged && !isExcused(removal, removed)) {
                 throw violation(what + " failed with " + failure);
             }
             venue.count("removals interrupted");
@@ -118,34 +167,52 @@ final class Organiser {
             throw violation(what + " did not end");
         }
         venue.world().run(1);
-        venue.disturb(0);
-        if (removal.kind() == ComputerRemoval.Kind.GIVE_UP && done.isDone() && !done.isCompletedExceptionally()) {
-            removal.sales().survivors().forEach(shown -> requireLastBid(house, shown));
-            done.join().lost().forEach(sale -> abandon(house, sale));
+        venue.disturb(continues && !isSuccess(done) ? Continuation.REPLY_WAIT_MS : 0);
+        if (isSuccess(done) && !isInterrupted) {
+            removal.continuation().ifPresent(plan -> requireShownState(house, plan.outcome()));
         }
     }
 
-    /** The bid that the question has shown must stand. */
-    private void requireLastBid(AuctionHouse house, SurvivingReplica shown) {
-        venue.count("sales continued");
-        long shownCents = shown.lastBid().map(Outcome::amountCents).orElse(0L);
-        answer(house.sale(shown.auctionId())).ifPresent(sale -> {
-            if (shownCents > 0 && sale.lots().stream().allMatch(lot -> lot.priceCents() < shownCents)) {
-                throw violation(shown.auctionId() + " has lost a bid that was shown: " + shown.describe());
-            }
-        });
+    private static boolean isSuccess(CompletableFuture<?> call) {
+        return call.isDone() && !call.isCompletedExceptionally();
     }
 
-    private void abandon(AuctionHouse house, AuctionInfo sale) {
-        venue.count("sales without a replica");
-        sales.keepOnly(other -> !other.equals(sale.auctionId()));
-        for (int attempt = 0;
-                attempt < RELEASE_ATTEMPTS
-                        && answer(house.release(sale.itemId()).thenApply(nothing -> true))
-                                .isEmpty();
-                attempt++) {
-            venue.world().run(RELEASE_PAUSE_MS);
+    /** The computers are given up in the moment in which the writer has stored the new state. */
+    private void markOnceWritten(SimulatedNode writer, List<SimulatedComputer> removed, long deadlineMs) {
+        if (writer.hasAskedForRestart() && writer.host().storedGroups().contains(Links.RING_GROUP)) {
+            removed.forEach(SimulatedComputer::markAsRemoved);
+            venue.electorate().onRecovery();
+        } else if (writer.isAlive() && venue.world().nowMs() < deadlineMs) {
+            venue.world().in(1, () -> markOnceWritten(writer, removed, deadlineMs));
         }
+    }
+
+    /** A failure or a lost log that the plan could not know of yet may take the quorum away. */
+    private boolean isExcused(ComputerRemoval removal, List<SimulatedComputer> removed) {
+        boolean lacksLogs = removal.kind() != ComputerRemoval.Kind.GIVE_UP
+                && !venue.computers(SimulatedComputer::isDamaged).isEmpty()
+                && !venue.electorate().isMajority(venue.computers(SimulatedComputer::isWorking));
+        return lacksLogs
+                || !venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
+                        .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one));
+    }
+
+    /** The event must continue with at least the bids and the ledger that the question has shown. */
+    private void requireShownState(AuctionHouse house, Continuation shown) {
+        for (SurvivingReplica sale : shown.sales()) {
+            venue.count("sales continued");
+            long shownCents = sale.lastBid().map(Outcome::amountCents).orElse(0L);
+            answer(house.sale(sale.auctionId())).ifPresent(now -> {
+                if (shownCents > 0 && now.lots().stream().allMatch(lot -> lot.priceCents() < shownCents)) {
+                    throw violation(sale.auctionId() + " has lost a bid that was shown: " + sale.describe());
+                }
+            });
+        }
+        answer(house.ledger())
+                .filter(ledger -> ledger.entries().size() < shown.ledgerEntries())
+                .ifPresent(ledger -> {
+                    throw violation("the ledger has lost entries that were shown");
+                });
     }
 
     private <T> Optional<T> answer(CompletableFuture<T> call) {

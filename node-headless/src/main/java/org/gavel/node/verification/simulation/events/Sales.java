@@ -1,16 +1,19 @@
 package org.gavel.node.verification.simulation.events;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -18,6 +21,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 
@@ -38,12 +42,12 @@ final class Sales {
             new SaleTerms(SaleWay.SILENT, TimeUnit.DAYS.toMillis(2), 0, 0, 0, "€", Steps.USUAL);
 
     private final Venue venue;
-    /** The log index at which each open sale has begun. */
-    private final Map<String, Long> open = new LinkedHashMap<>();
+    private final Set<String> open = new LinkedHashSet<>();
 
     private long offerCents;
     private int started;
     private int bidders;
+    private int entries;
 
     Sales(Venue venue) {
         this.venue = venue;
@@ -58,28 +62,36 @@ final class Sales {
     boolean start(SimulatedComputer desk) {
         AuctionHouse house = desk.open("clerk " + ++started);
         SaleLot lot = new SaleLot(LOT, LotTexts.of("Lamp", ""), STEP_CENTS, STEP_CENTS, 0, 0, 0, 0, 0);
-        CompletableFuture<Map.Entry<String, Long>> opened = house.startSale(
+        CompletableFuture<String> opened = house.startSale(
                         SaleRequest.of("sale" + started, "Sale", TERMS))
                 .thenCompose(sale -> house.say(sale.auctionId(), SaleWord.lots(List.of(lot)))
                         .thenCompose(listed -> house.say(sale.auctionId(), SaleWord.begin()))
-                        .thenApply(begun -> Map.entry(sale.auctionId(), begun.seq())));
+                        .thenApply(begun -> sale.auctionId()));
         venue.await(opened::isDone, START_MS);
         boolean isOpen = opened.isDone() && !opened.isCompletedExceptionally();
         if (isOpen) {
-            open.put(opened.join().getKey(), opened.join().getValue());
+            open.add(opened.join());
             venue.count("sales opened");
         }
         desk.close(house);
         return isOpen;
     }
 
-    long openedAtIndex(String sale) {
-        return open.get(sale);
+    /** Stops bidding in the sales whose opening the event has lost. {@link LossCheck} answers for their bids. */
+    void forgetLostSales() {
+        if (venue.mayHaveLostEntries()) {
+            open.removeIf(sale -> venue.world().livingNodes().stream().anyMatch(node -> lacks(node.inside(), sale)));
+        }
     }
 
-    /** Stops bidding in the sales whose opening a removal may have lost. */
-    void keepOnly(Predicate<String> isKept) {
-        open.keySet().removeIf(isKept.negate());
+    private static boolean lacks(NodeInspection node, String sale) {
+        return node.isManager()
+                        && node.ringState().auction(sale).filter(entry -> !entry.stage().isOver()).isEmpty()
+                || node.auction(sale)
+                        .filter(AuctionGroup::isAuctioneer)
+                        .map(replica -> replica.machine().state().snapshot().sale())
+                        .filter(state -> !state.begun())
+                        .isPresent();
     }
 
     /** Gives some lots photos, which only this computer has at first. */
@@ -88,7 +100,7 @@ final class Sales {
         IntStream.rangeClosed(1, count)
                 .forEach(lot -> ids.put(Integer.toString(lot), String.format(Locale.ROOT, "%032x", lot)));
         AuctionHouse house = desk.open("");
-        CompletableFuture<Void> set = house.setPictures(open.keySet().iterator().next(), ids);
+        CompletableFuture<Void> set = house.setPictures(open.iterator().next(), ids);
         venue.await(set::isDone, START_MS);
         set.getNow(null);
         desk.page().photos().addAll(ids.values());
@@ -99,8 +111,8 @@ final class Sales {
     List<String> bidFrom(SimulatedComputer computer) {
         List<String> waiting = new ArrayList<>();
         AuctionHouse house = beginBids(computer, waiting, BID_MS);
-        venue.await(() -> waiting.isEmpty() || !computer.isOpen(house), BID_MS);
-        List<String> silent = computer.isOpen(house) ? List.copyOf(waiting) : List.of();
+        venue.await(() -> Collections.disjoint(waiting, open) || !computer.isOpen(house), BID_MS);
+        List<String> silent = computer.isOpen(house) ? waiting.stream().filter(open::contains).toList() : List.of();
         computer.close(house);
         return silent;
     }
@@ -113,10 +125,9 @@ final class Sales {
         String guest = Integer.toString(paddle);
         String name = "Guest " + bidders;
         CompletableFuture<Ledger> paid = house.ledger()
-                .thenCompose(read -> house.record(read.changes().name(paddle, name), ""))
-                .thenCompose(
-                        read -> house.record(read.changes().charge(read.guest(guest), "Raffle", STEP_CENTS, "€"), ""))
-                .thenCompose(read -> house.record(read.changes().pay(read.guest(guest), PaymentMethod.CASH), ""));
+                .thenCompose(read -> record(house, read.changes().name(paddle, name)))
+                .thenCompose(read -> record(house, read.changes().charge(read.guest(guest), "Raffle", STEP_CENTS, "€")))
+                .thenCompose(read -> record(house, read.changes().pay(read.guest(guest), PaymentMethod.CASH)));
         paid.whenComplete((ledger, failure) -> {
             waiting.remove(PAYMENT);
             if (failure != null) {
@@ -127,21 +138,32 @@ final class Sales {
         return waiting;
     }
 
+    private CompletableFuture<Ledger> record(AuctionHouse house, Change change) {
+        String reason = "(entry " + ++entries + ")";
+        return house.record(change, reason).thenApply(ledger -> {
+            venue.losses().onEntry(reason);
+            return ledger;
+        });
+    }
+
     private AuctionHouse beginBids(SimulatedComputer computer, List<String> waiting, long limitMs) {
-        AuctionHouse house = computer.open("bidder " + ++bidders);
-        waiting.addAll(open.keySet());
-        open.keySet()
+        String bidder = "bidder " + ++bidders;
+        AuctionHouse house = computer.open(bidder);
+        waiting.addAll(open);
+        open
                 .forEach(sale ->
-                        bid(computer, house, sale, waiting, venue.world().nowMs() + limitMs));
+                        bid(computer, house, bidder, sale, waiting, venue.world().nowMs() + limitMs));
         return house;
     }
 
     /** A bid that fails is followed by a higher one, because the first may still take effect. */
-    private void bid(SimulatedComputer computer, AuctionHouse house, String sale, List<String> waiting, long endMs) {
+    private void bid(SimulatedComputer computer, AuctionHouse house, String bidder, String sale, List<String> waiting, long endMs) {
         long cents = offerCents += STEP_CENTS;
         Runnable again = () -> computer.timer(RETRY_MS).thenRun(() -> {
-            if (venue.world().nowMs() < endMs) {
-                bid(computer, house, sale, waiting, endMs);
+            if (!open.contains(sale)) {
+                waiting.remove(sale);
+            } else if (venue.world().nowMs() < endMs) {
+                bid(computer, house, bidder, sale, waiting, endMs);
             }
         });
         computer.whenDone(
@@ -149,6 +171,7 @@ final class Sales {
                 result -> {
                     if (result.accepted()) {
                         waiting.remove(sale);
+                        venue.losses().onBid(sale, bidder, result);
                         venue.count("bids accepted");
                     } else {
                         again.run();

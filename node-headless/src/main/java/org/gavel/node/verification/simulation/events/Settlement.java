@@ -6,12 +6,11 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
-import org.gavel.node.verification.simulation.events.SimulatedComputer.Report;
 
 /**
- * Ends a run. The organiser resumes the event wherever that is possible, and removes the other computers. The event
- * must then take bids, list exactly the computers that run it, with one node and one vote each, and be as protected as
- * their number allows.
+ * Ends a run. The organiser does only what the Overviews advise, so a dead end fails the run. The event must then take
+ * bids, list exactly the computers that run it, with one node and one vote each, and be as protected as their number
+ * allows. Last, each computer shows what only it has.
  */
 final class Settlement {
     /** A computer may sleep for two minutes, and several computers may have to leave in turn. */
@@ -30,19 +29,24 @@ final class Settlement {
     }
 
     void require(SplittableRandom random) {
+        organiser.interruptWith(() -> false);
         venue.computers(one -> one.fault().isPresent()).forEach(SimulatedComputer::lose);
-        venue.computers(SimulatedComputer::canResume).forEach(SimulatedComputer::switchOn);
+        // No Overview names a computer that was removed or has not joined yet, so its user resumes it unasked.
+        venue.computers(one -> one.canResume() && !one.runsOtherVersion()).forEach(SimulatedComputer::switchOn);
         venue.disturb(0);
-        long endMs = venue.world().nowMs() + SETTLED_MS;
-        while (!venue.await(this::isSettled, LOOK_MS)) {
-
-            if (venue.world().nowMs() > endMs) {
-                throw violation("the event has not settled in " + SETTLED_MS + " ms");
+        settle(random);
+        venue.computers(SimulatedComputer::canResume).forEach(SimulatedComputer::switchOn);
+        settle(random);
+        for (SimulatedComputer computer : venue.computers(one -> one.isOn() || one.hasOldCopy())) {
+            if (!organiser.readDifference(computer)) {
+                throw violation(computer + " could not compare its copy with the event");
             }
-            venue.pick(SimulatedComputer::isStaying, random)
-                    .flatMap(SimulatedComputer::report)
-                    .ifPresent(this::removeLostComputer);
         }
+        venue.losses().judge();
+        venue.pick(SimulatedComputer::hasOldCopy, random).ifPresent(desk -> {
+            organiser.rejoin(desk, random);
+            settle(random);
+        });
         SimulatedComputer desk = venue.pick(SimulatedComputer::isOn, random).orElseThrow();
         List<String> silent = sales.bidFrom(desk);
         if (!silent.isEmpty()) {
@@ -50,11 +54,21 @@ final class Settlement {
         }
     }
 
-    private void removeLostComputer(Report report) {
-        report.health().computers().stream()
-                .filter(row -> !row.connected() && !venue.behind(row.computer()).isOn())
-                .findFirst()
-                .ifPresent(row -> organiser.remove(report.computer(), row.computer()));
+    private void settle(SplittableRandom random) {
+        if (isSettled()) {
+            return;
+        }
+        venue.disturb(0);
+        long endMs = venue.world().nowMs() + SETTLED_MS;
+        while (!venue.await(this::isSettled, LOOK_MS)) {
+            if (venue.world().nowMs() > endMs) {
+                throw violation("the event has not settled in " + SETTLED_MS + " ms");
+            }
+            venue.pick(SimulatedComputer::isWorking, random)
+                    .flatMap(SimulatedComputer::report)
+                    .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
+                    .ifPresent(organiser::followAdvice);
+        }
     }
 
     private boolean isSettled() {

@@ -1,5 +1,6 @@
 package org.gavel.node.verification.simulation.events;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRole;
@@ -26,12 +28,16 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.SlowProcessor;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.wire.DatagramCodec;
 
 /** One computer of an event, with its nodes, its background service and an open Overview. */
 final class SimulatedComputer {
@@ -60,7 +66,7 @@ final class SimulatedComputer {
         public String toString() {
             return computer + " says " + protection().kind() + " of "
                     + health.computers().stream()
-                            .map(row -> row.computer().name() + (row.connected() ? "" : " (not connected)"))
+                            .map(row -> row.computer().name() + (row.connected() ? "" : " (" + row.state().word() + ")"))
                             .toList();
         }
     }
@@ -70,6 +76,7 @@ final class SimulatedComputer {
     private final Uid id;
     private final String machine;
     private final List<Uid> nodeIds;
+    private final List<Uid> formerNodeIds = new ArrayList<>();
     private final Map<AuctionHouse, SimulatedClient> clients = new LinkedHashMap<>();
     private final SplittableRandom random;
     private final SimulatedPage page;
@@ -87,6 +94,17 @@ final class SimulatedComputer {
     private boolean rejoining;
     private boolean listed;
     private boolean damaged;
+    private boolean cloned;
+
+    /** Whether it has left the event with its copy, which the organiser has not looked at yet. */
+    private boolean hasOldCopy;
+
+    /** Stands in for its node while it runs another version of Gavel, and is null otherwise. */
+    private SimulatedHost otherVersion;
+
+    /** The computer that this one was before it joined again, or null. */
+    private SimulatedComputer formerSelf;
+
     private long slowdown = 1;
     private long busyUntilMs;
     private long asleepUntilMs;
@@ -102,7 +120,8 @@ final class SimulatedComputer {
         this.random = random.split();
         nodeIds = random.longs(venue.isUpgraded() ? 1 : NODES_BEFORE_UPGRADE)
                 .mapToObj(bits -> new Uid(bits | 1))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        world.nameComputer(machine, id);
         page = new SimulatedPage(venue, this);
         cable = new SimulatedCable(world, () -> !venue.computers(one -> one != this && one.isWorking())
                 .isEmpty());
@@ -213,7 +232,7 @@ final class SimulatedComputer {
 
     /** Returns true if this is the computer that the event lists, or an unlisted one that still has a vote. */
     boolean is(Computer listed) {
-        return listed.id().equals(id) || listed.nodes().stream().anyMatch(nodeIds::contains);
+        return listed.id().equals(id) || listed.nodes().stream().anyMatch(node -> nodeIds.contains(node) || formerNodeIds.contains(node));
     }
 
     List<SimulatedNode> nodes() {
@@ -230,6 +249,7 @@ final class SimulatedComputer {
     /** Starts or resumes the event here. */
     void switchOn() {
         world.network().note(machine + " is switched on");
+        endOtherVersion();
         if (role == ComputerRole.JOINING && removed && !listed) {
             // A user who resumes a join that never ended asks to join again.
             rejoining = true;
@@ -249,9 +269,16 @@ final class SimulatedComputer {
         stoppedNodes = List.of();
         if (nodes().isEmpty()) {
             world.letNodesBootstrap(role == ComputerRole.CREATING);
-            nodeIds.forEach(node -> world.startNode(node, machine));
+            if (formerSelf == null) {
+                nodeIds.forEach(node -> world.startNode(node, machine));
+            } else {
+                world.startCopy(formerSelf.node(), formerSelf.node().host().copyDisk(), machine);
+            }
         }
         supervise();
+        if (!isOn()) {
+            return;
+        }
         serve(open(""));
         watch(open(""));
         followNetwork(networks);
@@ -285,20 +312,74 @@ final class SimulatedComputer {
         slowdown = factor;
     }
 
-    /** Cuts its power and destroys one of its node's files, which are numbered around from 0. */
-    void damage(int number) {
-        cutPower();
-        SimulatedHost host = node().host();
-        List<Long> groups = host.storedGroups().stream().sorted().toList();
-        int file = Math.floorMod(number, groups.size() + 1);
-        if (file < groups.size()) {
-            host.loseLog(groups.get(file));
-        } else {
-            host.loseFacts();
-        }
-        world.network().note(machine + " has lost " + (file < groups.size() ? "log " + groups.get(file) : "its facts"));
+    /** Notes that the disk of this computer, which is off, has lost something. */
+    void markAsDamaged() {
         damaged = true;
         venue.electorate().onChange(this);
+    }
+
+    /** Gives its node a new ID at the next start. */
+    void loseIdentity(SplittableRandom random) {
+        formerNodeIds.add(nodeIds.set(0, new Uid(random.nextLong() | 1)));
+    }
+
+    boolean usesNode(Uid node) {
+        return nodeIds.get(0).equals(node);
+    }
+
+    boolean isCloned() {
+        return cloned;
+    }
+
+    void setCloned(boolean now) {
+        cloned = now;
+        markAsDamaged();
+    }
+
+    /** Makes this computer, which has never run, continue with the node and the disk of one that has left the event. */
+    void inherit(SimulatedComputer former) {
+        formerSelf = former;
+        nodeIds.set(0, former.node().uid());
+        page.photos().addAll(former.page.photos());
+    }
+
+    boolean hasOldCopy() {
+        return hasOldCopy;
+    }
+
+    void onOldCopyShown() {
+        hasOldCopy = false;
+    }
+
+    /** Resumes the event with another version of Gavel, which refuses every datagram. */
+    void runOtherVersion() {
+        world.network().note(machine + " runs another version");
+        SimulatedHost host = world.network().newHost(machine + "-old", machine);
+        byte[] refusal = DatagramCodec.refusal(DatagramCodec.clusterId(world.settings().cluster()), "another version");
+        refusal[2] = DatagramCodec.VERSION - 1;
+        DatagramCodec.protect(refusal, refusal.length);
+        otherVersion = host.start(new DatagramReceiver() {
+            @Override
+            public void onDatagram(Address from, byte[] bytes, int length) {
+                if (DatagramCodec.version(bytes) == DatagramCodec.VERSION) {
+                    host.send(from, refusal, refusal.length);
+                }
+            }
+
+            @Override
+            public void onCrashHint(Address peer) {}
+        });
+    }
+
+    boolean runsOtherVersion() {
+        return otherVersion != null;
+    }
+
+    private void endOtherVersion() {
+        if (otherVersion != null) {
+            otherVersion.crash();
+            otherVersion = null;
+        }
     }
 
     /** Stops the event here, as its user would. */
@@ -314,6 +395,8 @@ final class SimulatedComputer {
     void lose() {
         lost = true;
         end("is lost", SimulatedNode::powerOff);
+        endOtherVersion();
+        venue.destroy(machine);
     }
 
     void markAsRemoved() {
@@ -400,12 +483,42 @@ final class SimulatedComputer {
 
     private void supervise() {
         world.letNodesBootstrap(role == ComputerRole.CREATING);
+        if (node().isTwin()) {
+            markAsRemoved();
+            leave(Departure.KEEP_COPIES);
+            return;
+        }
+        if (node().hasAskedForRestart()) {
+            onRestartAsked();
+        }
         for (SimulatedNode node : nodes()) {
-            if (!node.isAlive() && !stoppedNodes.contains(node.uid()) && !deletedNodes.contains(node.uid())) {
+            if (node == node() && !node.uid().equals(nodeIds.get(0))) {
+                world.restartAs(node, nodeIds.get(0));
+            } else if (!node.isAlive() && !stoppedNodes.contains(node.uid()) && !deletedNodes.contains(node.uid())) {
                 world.restart(node, true, true);
             }
         }
         after(SUPERVISOR_MS, this::supervise);
+    }
+
+    /** A node gives its logs up only for a reason, and its vote must then be restored. */
+    private void onRestartAsked() {
+        if (!venue.mayHaveLostEntries() && !damaged) {
+            throw venue.violation(InvariantNames.NOTHING_DESTROYED, this + " has given up its logs for no reason");
+        }
+        venue.count("nodes that started over");
+        venue.disturb(SUPERVISOR_MS);
+        markAsDamaged();
+    }
+
+    private void leave(Departure departure) {
+        role = ComputerRole.DESK;
+        hasOldCopy = departure == Departure.KEEP_COPIES;
+        end("has left the event", SimulatedNode::terminate);
+        if (!hasOldCopy) {
+            page.delete();
+            venue.destroy(machine);
+        }
     }
 
     /** Like the real service, it opens a new client after a failure. */
@@ -424,10 +537,7 @@ final class SimulatedComputer {
             removed = role == ComputerRole.DESK;
         }
         if (role == ComputerRole.DESK) {
-            if (enrolment.departure() != Departure.KEEP_COPIES) {
-                page.delete();
-            }
-            end("has left the event", SimulatedNode::terminate);
+            leave(enrolment.departure());
             return;
         }
         stoppedNodes = enrolment.stoppedNodes();

@@ -1,16 +1,21 @@
 package org.gavel.node.verification.simulation.events;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.web.Computer;
 
 /** The computers of a simulated event, and what has happened to them. */
@@ -21,12 +26,50 @@ final class Venue {
     private final Consumer<String> coverage;
     private final List<SimulatedComputer> computers = new ArrayList<>();
     private final Electorate electorate = new Electorate(this);
+    private final Invariants invariants;
+    private final LossCheck losses = new LossCheck(this);
+    private final Set<String> destroyed = new HashSet<>();
+    private boolean continued;
     private long disturbedAtMs;
     private boolean upgraded = true;
 
+    /** Attaches the protocol's invariants to an empty world. */
     Venue(World world, Consumer<String> coverage) {
         this.world = world;
         this.coverage = coverage;
+        invariants = new Invariants(world);
+        invariants.disturbed(true);
+    }
+
+    Invariants invariants() {
+        return invariants;
+    }
+
+    LossCheck losses() {
+        return losses;
+    }
+
+    /** Notes that the organiser has continued the event without a majority. */
+    void onContinuation() {
+        continued = true;
+    }
+
+    /** Returns true if the event may have lost committed entries, through a fault or at the organiser's word. */
+    boolean mayHaveLostEntries() {
+        return continued || world.mayHaveTwoHistories();
+    }
+
+    /** Returns the disks that somebody could still read. */
+    List<SimulatedHost> readableDisks() {
+        return world.nodes().stream()
+                .filter(node -> !destroyed.contains(node.machine()))
+                .map(SimulatedNode::host)
+                .toList();
+    }
+
+    /** Notes that nobody can read this machine's disk any more. */
+    void destroy(String machine) {
+        losses.destroying(() -> destroyed.add(machine));
     }
 
     World world() {
@@ -76,7 +119,10 @@ final class Venue {
     }
 
     SimulatedComputer behind(Computer listed) {
-        return computers(one -> one.is(listed)).get(0);
+        // A computer that has joined again has a new ID, and may have the node of its former self.
+        return computers(one -> one.id().equals(listed.id())).stream()
+                .findFirst()
+                .orElseGet(() -> computers(one -> one.is(listed)).get(0));
     }
 
     /** Returns true if somebody could still continue the event without this computer. */

@@ -1,0 +1,120 @@
+package org.gavel.node.verification.simulation.events;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.node.server.recovery.Difference;
+import org.gavel.node.server.replication.SnapshotImage;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.StoredLogs;
+import org.gavel.node.verification.simulation.check.InvariantNames;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+
+/**
+ * Checks that an acknowledged bid or entry of the ledger is in the event, or that the organiser is shown that it is
+ * missing (invariant 17). Only a fault that destroys its last copy excuses it, so no node may discard it either.
+ */
+final class LossCheck {
+    private record Bid(String sale, String bidder, long index, long cents) {}
+
+    private final Venue venue;
+    private final List<Bid> bids = new ArrayList<>();
+    private final Set<String> reasons = new LinkedHashSet<>();
+    private final List<Difference.Bid> shownBids = new ArrayList<>();
+
+    LossCheck(Venue venue) {
+        this.venue = venue;
+    }
+
+    void onBid(String sale, String bidder, BidResult accepted) {
+        bids.add(new Bid(sale, bidder, accepted.seq(), accepted.outcome().amountCents()));
+    }
+
+    /** Notes an acknowledged entry of the ledger, by its unique reason. */
+    void onEntry(String reason) {
+        reasons.add(reason);
+    }
+
+    void onShown(Difference missing) {
+        shownBids.addAll(missing.bids());
+        missing.entries().forEach(entry -> reasons.remove(entry.entry().reason()));
+        venue.count(missing.isEmpty() ? "copies that lack nothing" : "copies with missing bids or payments");
+    }
+
+    /** Runs a fault that destroys data, and excuses whatever was on a disk before it and is on none afterwards. */
+    void destroying(Runnable fault) {
+        List<Contents> before = readDisks();
+        fault.run();
+        List<Contents> after = readDisks();
+        bids.removeIf(bid -> before.stream().anyMatch(log -> log.has(bid)) && after.stream().noneMatch(log -> log.has(bid)));
+        reasons.removeIf(reason ->
+                before.stream().anyMatch(log -> log.has(reason)) && after.stream().noneMatch(log -> log.has(reason)));
+    }
+
+    /** What one log shows, as text that this check searches without the product's own comparison. */
+    private record Contents(long snapshotIndex, String snapshot, Map<Long, String> entries) {
+        boolean has(Bid bid) {
+            String name = "\"" + bid.bidder + "\"";
+            return bid.index <= snapshotIndex
+                    ? snapshot.contains("\"" + bid.sale + "\"") && snapshot.contains(name + ",\"bids\":")
+                            && !snapshot.contains(name + ",\"bids\":0")
+                    : entries.getOrDefault(bid.index, "").contains("\"amountCents\":" + bid.cents + ",");
+        }
+
+        boolean has(String reason) {
+            return snapshot.contains(reason) || entries.values().stream().anyMatch(entry -> entry.contains(reason));
+        }
+    }
+
+    private List<Contents> readDisks() {
+        List<Contents> all = new ArrayList<>();
+        for (SimulatedHost disk : venue.readableDisks()) {
+            for (Store.KeptLog log : StoredLogs.of(disk)) {
+                Map<Long, String> entries = new HashMap<>();
+                SnapshotImage start = StoredLogs.replay(
+                        log, (entry, outcome) -> entries.put(entry.index(), text(entry.body()) + text(outcome)));
+                if (start != null) {
+                    all.add(new Contents(start.index(), text(start.machine()), entries));
+                }
+            }
+        }
+        return all;
+    }
+
+    private static String text(byte[] bytes) {
+        return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Judges an event that has settled, and all of whose computers have shown what only they have. */
+    void judge() {
+        SimulatedNode manager = venue.world().manager();
+        manager.inside().ringState().ledger().all().forEach(entry -> reasons.remove(entry.reason()));
+        List<Bid> missing = bids.stream().filter(bid -> !isInEvent(bid) && !isShown(bid)).toList();
+        if (!missing.isEmpty() || !reasons.isEmpty()) {
+            throw venue.violation(
+                    InvariantNames.NOTHING_LOST_SILENTLY,
+                    "the event lacks " + missing + " and " + reasons + ", and no computer says so");
+        }
+    }
+
+    private boolean isInEvent(Bid bid) {
+        return Optional.ofNullable(venue.world().active(bid.sale))
+                .flatMap(auctioneer -> venue.invariants().committedAt(auctioneer, bid.sale, bid.index))
+                .filter(entry -> text(entry.body()).matches(".*:" + bid.cents + "\\b.*"))
+                .isPresent();
+    }
+
+    private boolean isShown(Bid bid) {
+        return shownBids.stream()
+                .anyMatch(shown -> shown.auctionId().equals(bid.sale)
+                        && shown.bidder().equals(bid.bidder)
+                        && (shown.cents() == bid.cents || shown.kind() == Difference.Bid.Kind.EARLIER_BID));
+    }
+}
