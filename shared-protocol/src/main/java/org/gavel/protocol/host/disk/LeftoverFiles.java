@@ -68,7 +68,10 @@ public final class LeftoverFiles {
 
     /** Deletes the spare files and the unfinished rewrites that an earlier process has left. */
     static void deleteTemporary(Path directory, Fsync disk) throws IOException {
-        delete(directory, find(directory, INTERRUPTED_REWRITE, SPARE), disk);
+        for (Path spare : find(directory, SPARE)) {
+            SpareFile.tryDelete(spare);
+        }
+        delete(directory, find(directory, INTERRUPTED_REWRITE), disk);
     }
 
     private static void delete(Path directory, List<Path> files, Fsync disk) throws IOException {

@@ -1,7 +1,9 @@
 package org.gavel.protocol.host.disk;
 
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
@@ -9,13 +11,15 @@ import java.nio.file.Path;
  * blocks costs a fraction of allocating them.
  *
  * <p>A crash can leave the spare file as a second name of the log itself. A store therefore deletes all spare files
- * when it opens.
+ * when it opens. A spare file that cannot be used is no failure: the rewrite then allocates a new file.
  */
 final class SpareFile {
     static final String SUFFIX = ".spare";
 
     private final Path log;
     private final Path path;
+    /** Whether this process made the spare file. Any other one may be the log itself, and is never overwritten. */
+    private boolean kept;
 
     SpareFile(Path log) {
         this.log = log;
@@ -26,21 +30,40 @@ final class SpareFile {
     void keep() {
         try {
             Files.createLink(path, log);
+            kept = true;
         } catch (IOException | UnsupportedOperationException e) {
-            return; // Some file systems have no hard links. The next rewrite then allocates a new file.
+            kept = false; // Some file systems have no hard links. The next rewrite then allocates a new file.
         }
     }
 
-    /** Renames the spare file, and returns false if there is none. */
+    /** Renames the spare file, and returns false if there is none that can be used. */
     boolean moveTo(Path target, Fsync disk) throws IOException {
-        boolean exists = Files.exists(path);
-        if (exists) {
+        boolean moved = kept && Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) && tryMoveTo(target, disk);
+        delete();
+        return moved;
+    }
+
+    private boolean tryMoveTo(Path target, Fsync disk) throws IOException {
+        try {
+            FileNames.open(path).close();
             FileNames.rename(path, target, disk);
+            return true;
+        } catch (FileSystemException e) {
+            return false;
         }
-        return exists;
     }
 
     void delete() throws IOException {
-        FileNames.delete(path);
+        kept = false;
+        tryDelete(path);
+    }
+
+    /** Deletes a spare file if the system allows it. Every rewrite and every start tries again. */
+    static void tryDelete(Path spare) throws IOException {
+        try {
+            FileNames.delete(spare);
+        } catch (FileSystemException e) {
+            return; // The log does not depend on this file.
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -162,6 +163,57 @@ class FileReuseTest {
                 .endsWith("move group-7.log.new", "force group-7.log.new", "move group-7.log", "force group-7.log");
         try (JournalReader reader = JournalReader.open(log())) {
             assertThat(readAll(reader)).containsExactly("two");
+        }
+    }
+
+    @Test
+    void shouldUseANewFileWhileADirectoryHasTheNameOfTheSpareFile() throws IOException {
+        try (Journal journal = reused()) {
+            Files.delete(spare());
+            Files.createDirectories(spare().resolve("in the way"));
+            journal.recycle(entry("one"));
+            journal.rewrite(entry("two"));
+            journal.recycle(entry("three"));
+        }
+        try (JournalReader reader = JournalReader.open(log())) {
+            assertThat(readAll(reader)).containsExactly("three");
+        }
+        try (FileStore store = FileStore.open(folder, Runnable::run, damage -> {}, Assertions::fail)) {
+            assertThat(store.fact("any")).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldUseANewFileIfTheSpareFileCannotBeRenamed() throws IOException {
+        Fsync disk = new Fsync() {
+            @Override
+            public void force(Path path, FileChannel channel, boolean withLength) {}
+
+            @Override
+            public void move(Path from, Path to) throws IOException {
+                if (from.equals(spare())) {
+                    throw new AccessDeniedException(from.toString());
+                }
+                Fsync.super.move(from, to);
+            }
+        };
+        try (Journal journal = Journal.create(log(), 1, disk)) {
+            journal.recycle(entry("one"));
+            journal.recycle(entry("two"));
+        }
+        try (JournalReader reader = JournalReader.open(log())) {
+            assertThat(readAll(reader)).containsExactly("two");
+        }
+    }
+
+    @Test
+    void shouldUseANewFileIfTheSpareFileCannotBeOpened() throws IOException {
+        try (Journal journal = reused()) {
+            assertThat(spare().toFile().setReadOnly()).isTrue();
+            journal.recycle(entry("one"));
+        }
+        try (JournalReader reader = JournalReader.open(log())) {
+            assertThat(readAll(reader)).containsExactly("one");
         }
     }
 
