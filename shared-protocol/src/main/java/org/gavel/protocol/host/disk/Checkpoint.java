@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,10 +20,23 @@ import java.util.stream.Stream;
  * backup that is copied over the whole data folder overwrites every file's content but leaves the newer name in place.
  */
 public final class Checkpoint {
-    private static final Pattern NAME = Pattern.compile("checkpoint-([0-9a-f]{1,16})-([0-9]{1,18})");
+    private static final String COUNT = "[0-9]{1,18}";
+    private static final Pattern NAME = Pattern.compile("checkpoint-([0-9a-f]{1,16})-(" + COUNT + ")");
+    /** A listing can miss a file that a running store is renaming, but hardly this many times in a row. */
+    private static final int LISTINGS_MAX = 3;
+
+    /** What the checkpoint says about a {@code node.log}. */
+    public enum Relation {
+        /** The file is the recorded one and has lost nothing, or nothing is recorded. */
+        ADMITS,
+        /** The only checkpoint is of this store and has a higher count, so the file has lost its end. */
+        AHEAD,
+        /** The file is of another store, or a backup was copied over the folder. */
+        CONTRADICTS
+    }
 
     /** One checkpoint file. A count of 0 makes no claim about any store. */
-    private record Mark(Path file, long store, long count) {}
+    record Mark(Path file, long store, long count) {}
 
     private final Path folder;
     private final List<Path> companions;
@@ -49,17 +63,44 @@ public final class Checkpoint {
             FileNames.force(Files.createFile(first.file), disk);
             marks.add(first);
         }
-        marks.sort(Comparator.comparingLong(Mark::count).reversed());
         return new Checkpoint(folder, List.copyOf(companions), disk, marks);
     }
 
-    /** Returns true if the folder's only checkpoint is of this store, and has a higher count. It changes no file. */
-    static boolean isAhead(Path folder, long store, long count) throws IOException {
-        List<Mark> marks = marksIn(folder);
-        return marks.size() == 1 && marks.get(0).store == store && marks.get(0).count > count;
+    /** Returns the newest checkpoint file in a folder, which need not exist. It changes no file. */
+    public static Optional<Path> find(Path folder) throws IOException {
+        return marksIn(folder).stream().findFirst().map(Mark::file);
+    }
+
+    static List<Mark> marksBeside(Path directory) throws IOException {
+        Path folder = directory.toAbsolutePath().normalize().getParent();
+        return folder == null || !Files.isReadable(folder) ? List.of() : marksIn(folder);
+    }
+
+    static Relation relate(List<Mark> marks, long store, long count) {
+        if (marks.stream().allMatch(mark -> mark.count == 0 || mark.store == store && mark.count <= count)) {
+            return Relation.ADMITS;
+        }
+        return marks.size() == 1 && marks.get(0).store == store ? Relation.AHEAD : Relation.CONTRADICTS;
+    }
+
+    /** Parses a stored count, and throws an {@link IllegalArgumentException} if no checkpoint could have it. */
+    static long parseCount(String text) {
+        if (text == null || !text.matches(COUNT)) {
+            throw new IllegalArgumentException("a checkpoint's count must be a number");
+        }
+        return Long.parseLong(text);
     }
 
     private static List<Mark> marksIn(Path folder) throws IOException {
+        List<Mark> marks = new ArrayList<>();
+        for (int listing = 0; listing < LISTINGS_MAX && marks.isEmpty() && Files.isDirectory(folder); listing++) {
+            marks.addAll(list(folder));
+        }
+        marks.sort(Comparator.comparingLong(Mark::count).reversed());
+        return marks;
+    }
+
+    private static List<Mark> list(Path folder) throws IOException {
         List<Mark> marks = new ArrayList<>();
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {
@@ -87,14 +128,8 @@ public final class Checkpoint {
         FileNames.force(file(), disk);
     }
 
-    /** Returns whether a store has been recorded here since the last reset. */
-    boolean isSet() {
-        return marks.get(0).count > 0;
-    }
-
-    /** Returns whether a store that holds this count is the recorded one, and has lost nothing. */
-    boolean admits(long store, long count) {
-        return marks.stream().allMatch(mark -> mark.count == 0 || mark.store == store && mark.count <= count);
+    List<Mark> marks() {
+        return List.copyOf(marks);
     }
 
     /** Records a count that is already durable in the store. The rename is not fsynced, as a lagging name is safe. */

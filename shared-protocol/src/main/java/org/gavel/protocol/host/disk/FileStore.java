@@ -1,6 +1,7 @@
 package org.gavel.protocol.host.disk;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 import org.gavel.protocol.host.MemoryStore;
 import org.gavel.protocol.host.SetAsideLog;
 import org.gavel.protocol.host.Store;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * A {@link Store} on disk. All methods except {@link #close} must be called on the host's thread. A failed write is
@@ -46,7 +48,7 @@ public final class FileStore implements Store, AutoCloseable {
     public static final String FACTS_FILE = "node.log";
     static final Pattern NAME = Pattern.compile("(?:group-([0-9a-f]{1,16})|node)\\.log");
 
-    /** Work on the files that follows a rewrite, on the writer thread. */
+    /** Work on the files that follows a rewrite or precedes an append, on the writer thread. */
     private interface FollowUp {
         FollowUp NONE = () -> {};
 
@@ -89,15 +91,18 @@ public final class FileStore implements Store, AutoCloseable {
 
     private final WriteQueue<Write> writes = new WriteQueue<>();
     private final Thread writer = new Thread(this::write, "gavel-store");
+    /** Once the store has started over, it ignores writes, so that the former logs stay as they are. */
+    private boolean startedOver;
+
     private volatile boolean closed;
     private volatile long writeInProgress;
     private volatile DiskMeter meter = DiskMeter.NONE;
     /** See {@link JournalHeader#store}. */
-    private long number = new SecureRandom().nextLong() | 1;
+    private long number = randomNumber();
     /** Null if restored logs are not to be detected. The writer thread owns this field and the next four. */
     private final Checkpoint checkpoint;
 
-    private final LogLengths lengths = new LogLengths();
+    private LogLengths lengths = new LogLengths();
     private long checkpointCount;
     private boolean writtenSinceCheckpoint;
     private long verifiedAtNanos = System.nanoTime();
@@ -147,18 +152,27 @@ public final class FileStore implements Store, AutoCloseable {
             Consumer<String> onDamage,
             Consumer<IOException> onFailure)
             throws IOException {
+        return open(directory, checkpoint, Trust.TRUSTED, disk, hostThread, onDamage, onFailure);
+    }
+
+    /**
+     * Opens a store whose owner has durably recorded how far it trusts the files. A doubtful store accepts a
+     * {@code node.log} that is behind the checkpoint. A confirmed one also keeps logs in use that are cut short or
+     * outdated.
+     */
+    public static FileStore open(
+            Path directory,
+            Checkpoint checkpoint,
+            Trust trust,
+            Fsync disk,
+            Executor hostThread,
+            Consumer<String> onDamage,
+            Consumer<IOException> onFailure)
+            throws IOException {
         FileStore store = new FileStore(directory, checkpoint, disk, hostThread, onFailure);
         Files.createDirectories(directory);
         try {
-            store.loadFacts(onDamage);
-            for (Path file : files(directory)) {
-                if (groupOf(file) != FACTS) {
-                    store.load(file, onDamage);
-                }
-            }
-            LeftoverFiles.deleteTemporary(directory, disk);
-            store.forceNames();
-            store.takeCheckpoint();
+            store.load(trust, onDamage);
         } catch (IOException e) {
             store.closeJournals();
             throw e;
@@ -207,7 +221,16 @@ public final class FileStore implements Store, AutoCloseable {
         return name.lookingAt() && name.group(1) != null ? Long.parseUnsignedLong(name.group(1), 16) : FACTS;
     }
 
+    /** Returns a random number that is never 0. */
+    static long randomNumber() {
+        return new SecureRandom().nextLong() | 1;
+    }
+
     private Path fileOf(long group) {
+        return fileOf(directory, group);
+    }
+
+    static Path fileOf(Path directory, long group) {
         return directory.resolve(group == FACTS ? FACTS_FILE : "group-" + Long.toHexString(group) + ".log");
     }
 
@@ -227,73 +250,74 @@ public final class FileStore implements Store, AutoCloseable {
         }
     }
 
+    private void load(Trust trust, Consumer<String> onDamage) throws IOException {
+        StoreSwap.finish(directory, checkpoint, disk);
+        StoreCheck check = StoreCheck.of(directory, checkpoint == null ? List.of() : checkpoint.marks());
+        boolean admitted = check.checkpoint() == Checkpoint.Relation.ADMITS;
+        if (!admitted && trust == Trust.TRUSTED) {
+            throw new StoreReplacedException(
+                    "its logs are not the ones that this node wrote last; they may have been restored from a backup");
+        }
+        loadFacts(check, onDamage);
+        for (LogReport report : check.logs()) {
+            if (report.group() != FACTS && report.verdict() != LogReport.Verdict.MISSING) {
+                loadLog(report, check.replay(report.group()).orElseThrow(), trust, onDamage);
+            }
+        }
+        LeftoverFiles.deleteTemporary(directory, disk);
+        forceNames();
+        takeCheckpoint();
+        if (!admitted) {
+            FileNames.force(checkpoint.file(), disk); // The count went down, so its former name must not come back.
+        }
+    }
+
     /**
      * Loads the facts, which determine which replicas are valid. Without them this becomes a new store, because the
      * remaining files may lack promises that the node made later.
      */
-    private void loadFacts(Consumer<String> onDamage) throws IOException {
-        Path file = fileOf(FACTS);
-        if (Files.exists(file)) {
-            load(file, onDamage);
-        } else if (checkpoint != null && checkpoint.isSet()) {
-            onDamage.accept(file + " is missing: this node starts without its earlier data and catches up from the "
-                    + "other nodes");
-        }
-        if (journals.containsKey(FACTS)) {
-            checkpointCount = Long.parseLong(facts.getOrDefault(CHECKPOINT, "0"));
-            facts.remove(CHECKPOINT);
-            if (checkpoint != null && !checkpoint.admits(number, checkpointCount)) {
-                throw new StoreReplacedException("its logs are not the ones that this node wrote last; they may have "
-                        + "been restored from a backup");
+    private void loadFacts(StoreCheck check, Consumer<String> onDamage) throws IOException {
+        LogReplay stored = check.usableFacts().orElse(null);
+        if (stored == null) {
+            if (check.replay(FACTS).isPresent()) {
+                setAsideDamaged(check.report(FACTS).orElseThrow(), onDamage);
             }
+            if (checkpoint != null) {
+                checkpoint.reset(); // This comes first, or a crash would leave the new store with the old checkpoint.
+            }
+            journals.put(FACTS, Journal.create(fileOf(FACTS), number, disk));
             return;
         }
-        if (checkpoint != null) {
-            checkpoint.reset(); // This comes first, or a crash would leave the new store with the old checkpoint.
-        }
-        journals.put(FACTS, Journal.create(file, number, disk));
+        number = stored.reader().store();
+        checkpointCount = stored.checkpointCount();
+        lengths = stored.lengths();
+        facts.putAll(stored.facts());
+        openJournal(FACTS, stored);
     }
 
-    private void load(Path file, Consumer<String> onDamage) throws IOException {
-        long group = groupOf(file);
-        JournalReader reader = JournalReader.open(file);
-        // Windows cannot replace or rename an open file, so the reader is closed before either happens.
-        try (reader) {
-            reader.replay(change -> {
-                if (change.kind() != JournalChange.Kind.FACT) {
-                    change.applyTo(memory, group);
-                } else if (!lengths.load(change.text(0), change.factValue())) {
-                    cacheFact(change.text(0), change.factValue());
-                }
-            });
+    private void loadLog(LogReport report, LogReplay stored, Trust trust, Consumer<String> onDamage)
+            throws IOException {
+        if (trust == Trust.CONFIRMED && report.verdict().isEarlierState()) {
+            onDamage.accept(report.file() + " " + report.description() + ": it stays in use because of --moved");
+        } else if (!report.verdict().isIntact()) {
+            setAsideDamaged(report, onDamage);
+            return;
         }
-        if (reader.end() == JournalReader.End.DAMAGED) {
-            setAsideDamaged(file, group, file + " is corrupted (at byte " + reader.offset() + ")", onDamage);
-        } else if (group != FACTS && reader.store() != number) {
-            setAsideDamaged(file, group, file + " does not belong to the node.log beside it, which is newer", onDamage);
-        } else if (checkpoint != null && checkpoint.isSet() && lengths.isCutShort(group, reader.offset())) {
-            setAsideDamaged(file, group, file + " has lost its end (from byte " + reader.offset() + ")", onDamage);
-        } else {
-            number = reader.store();
-            Journal journal = Journal.open(file, reader, disk);
-            journals.put(group, journal);
-            if (reader.isOfEarlierFormat()) {
-                forgetLength(group);
-                journal.rewrite(whole(group));
-            }
+        stored.log().ifPresent(log -> mirror.put(report.group(), log));
+        openJournal(report.group(), stored);
+    }
+
+    private void openJournal(long group, LogReplay stored) throws IOException {
+        journals.put(group, Journal.open(fileOf(group), stored.reader(), disk));
+        if (stored.reader().isOfEarlierFormat()) {
+            replace(new Write(group, Mode.REWRITE, whole(group), null));
         }
     }
 
-    private void setAsideDamaged(Path file, long group, String problem, Consumer<String> onDamage) throws IOException {
-        if (group == FACTS) {
-            facts.clear();
-            lengths.clear();
-        } else {
-            memory.drop(group, () -> {});
-        }
-        Path aside = LeftoverFiles.setAsideDamaged(file, disk);
-        onDamage.accept(problem + ": this node recovers its data from the other nodes; the file is kept as "
-                + aside.getFileName());
+    private void setAsideDamaged(LogReport report, Consumer<String> onDamage) throws IOException {
+        Path aside = LeftoverFiles.setAsideDamaged(report.file(), disk);
+        onDamage.accept(report.file() + " " + report.description()
+                + ": this node recovers its data from the other nodes; the file is kept as " + aside.getFileName());
     }
 
     // ---------------------------------------------------------------- Store
@@ -334,10 +358,14 @@ public final class FileStore implements Store, AutoCloseable {
     /** Returns the records that reproduce a group's complete state. */
     private List<JournalChange> whole(long group) {
         return group == FACTS
-                ? facts.entrySet().stream()
-                        .map(fact -> JournalChange.fact(fact.getKey(), fact.getValue()))
-                        .toList()
+                ? whole(facts)
                 : memory.recover(group).map(FileStore::whole).orElse(List.of());
+    }
+
+    private static List<JournalChange> whole(Map<String, String> facts) {
+        return facts.entrySet().stream()
+                .map(fact -> JournalChange.fact(fact.getKey(), fact.getValue()))
+                .toList();
     }
 
     private static List<JournalChange> whole(Recovered state) {
@@ -403,7 +431,24 @@ public final class FileStore implements Store, AutoCloseable {
 
     @Override
     public void startOver(Consumer<Store> content, Runnable onStored) {
-        throw new UnsupportedOperationException("a store on disk cannot start over");
+        MemoryStore.Disk next = new MemoryStore.Disk();
+        Store written = new MemoryStore(next, Runnable::run);
+        content.accept(written);
+        Map<Long, List<JournalChange>> files = new HashMap<>();
+        next.groups().forEach(group -> files.put(group, whole(written.recover(group).orElseThrow())));
+        files.put(FACTS, whole(next.facts()));
+        enqueue(new Write(FACTS, Mode.APPEND, List.of(), onStored, 0, () -> StoreSwap.commit(directory, files, disk)));
+        startedOver = true;
+    }
+
+    /** Reads the files as they are. A log is among them once the callback of {@link #setAside} has run. */
+    @Override
+    public List<KeptLog> readSetAside() {
+        try {
+            return StoreContents.readSetAside(directory);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
@@ -437,7 +482,9 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     private void enqueue(Write write) {
-        writes.add(write, write.delayMs);
+        if (!startedOver) {
+            writes.add(write, write.delayMs);
+        }
     }
 
     private void add(long group, JournalChange change, Runnable onStored) {
@@ -522,10 +569,10 @@ public final class FileStore implements Store, AutoCloseable {
             if (write.mode != Mode.APPEND) {
                 added.remove(write.group); // The rewrite or deletion supersedes earlier appends.
                 replace(write);
-                write.followUp.run();
             } else {
                 added.computeIfAbsent(write.group, group -> new ArrayList<>()).addAll(write.changes);
             }
+            write.followUp.run();
         }
         for (Map.Entry<Long, List<JournalChange>> one : added.entrySet()) {
             meter.onWriteStarted();
@@ -602,7 +649,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void close() throws IOException {
         closed = true;
-        enqueue(new Write(FACTS, Mode.APPEND, List.of(), null));
+        writes.add(new Write(FACTS, Mode.APPEND, List.of(), null), 0);
         boolean interrupted = Thread.interrupted(); // An earlier interrupt must not cut the last writes short.
         try {
             writer.join();

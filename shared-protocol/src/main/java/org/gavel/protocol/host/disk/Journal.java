@@ -141,6 +141,11 @@ final class Journal implements AutoCloseable {
         return end;
     }
 
+    /** Returns the chained checksum of the last record. */
+    int checksum() {
+        return checksum;
+    }
+
     private void put(JournalChange change) {
         int start = buffer.position();
         buffer.putInt(change.length()).putInt(0);

@@ -97,9 +97,6 @@ public final class JournalReader implements AutoCloseable {
     void replay(Consumer<JournalChange> apply) throws IOException {
         for (JournalChange change = next(); change != null; change = next()) {
             try {
-                if (change.kind() == JournalChange.Kind.FACT && change.text(0).equals(FileStore.CHECKPOINT)) {
-                    Long.parseLong(change.factValue());
-                }
                 apply.accept(change);
             } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException e) {
                 offset -= PREFIX_BYTES + change.length();

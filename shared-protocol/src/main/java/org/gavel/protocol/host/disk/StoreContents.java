@@ -2,10 +2,13 @@ package org.gavel.protocol.host.disk;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.gavel.protocol.host.MemoryStore;
 import org.gavel.protocol.host.Store;
@@ -14,13 +17,12 @@ import org.gavel.protocol.host.Store;
 public final class StoreContents {
     private final MemoryStore.Disk disk = new MemoryStore.Disk();
     private final MemoryStore memory = new MemoryStore(disk, Runnable::run);
-    private final LogLengths lengths = new LogLengths();
-    private final Set<Long> whole = new TreeSet<>();
     private final Set<Long> replaced = new TreeSet<>();
-    private long number;
-    private boolean behindCheckpoint;
+    private final StoreCheck check;
 
-    private StoreContents() {}
+    private StoreContents(StoreCheck check) {
+        this.check = check;
+    }
 
     /**
      * Reads a directory, which need not exist. Where a log is missing, the last one that was set aside as damaged is
@@ -29,46 +31,57 @@ public final class StoreContents {
      * @throws NewerFormatException if a newer version wrote the files
      */
     public static StoreContents read(Path directory) throws IOException {
-        Map<Long, Path> files = new TreeMap<>(Long::compareUnsigned); // The facts come first.
-        if (Files.isDirectory(directory)) {
-            LeftoverFiles.damaged(directory).forEach(file -> files.put(FileStore.groupOf(file), file));
-            FileStore.files(directory).forEach(file -> files.put(FileStore.groupOf(file), file));
+        StoreCheck check = StoreCheck.of(directory);
+        StoreContents contents = new StoreContents(check);
+        for (LogReport log : check.logs()) {
+            check.replay(log.group()).ifPresent(replay -> contents.add(log.group(), replay));
         }
-        StoreContents contents = new StoreContents();
-        for (Path file : files.values()) {
-            contents.load(file);
+        Map<Long, Path> substitutes = new HashMap<>();
+        if (Files.isDirectory(directory)) {
+            LeftoverFiles.damaged(directory).forEach(file -> substitutes.put(FileStore.groupOf(file), file));
+        }
+        for (Map.Entry<Long, Path> substitute : substitutes.entrySet()) {
+            if (check.replay(substitute.getKey()).isEmpty()) {
+                contents.add(substitute.getKey(), LogReplay.of(substitute.getValue()));
+            }
         }
         if (contents.isWhole(FileStore.FACTS)) {
-            long count =
-                    Long.parseLong(contents.memory.fact(FileStore.CHECKPOINT).orElse("0"));
-            contents.behindCheckpoint =
-                    Checkpoint.isAhead(directory.toAbsolutePath().getParent(), contents.number, count);
             LeftoverFiles.replaced(directory).forEach(file -> contents.replaced.add(FileStore.groupOf(file)));
         }
         return contents;
     }
 
-    private void load(Path file) throws IOException {
-        long group = FileStore.groupOf(file);
-        try (JournalReader reader = JournalReader.open(file)) {
-            reader.replay(change -> {
-                if (change.kind() != JournalChange.Kind.FACT) {
-                    change.applyTo(memory, group);
-                } else if (!lengths.load(change.text(0), change.factValue())) {
-                    memory.storeFact(change.text(0), change.factValue(), () -> {});
+    /**
+     * Reads the readable beginning of every group's log that was set aside in a directory, which need not exist. It
+     * skips logs of which nothing is readable. The node may be running.
+     *
+     * @throws NewerFormatException if a newer version wrote one of the files
+     */
+    public static List<Store.KeptLog> readSetAside(Path logsDirectory) throws IOException {
+        if (!Files.isDirectory(logsDirectory)) {
+            return List.of();
+        }
+        List<Path> files = new ArrayList<>(LeftoverFiles.setAside(logsDirectory));
+        files.addAll(StoreSwap.supersededLogs(logsDirectory));
+        List<Store.KeptLog> logs = new ArrayList<>();
+        for (Path file : files) {
+            long group = FileStore.groupOf(file);
+            try {
+                if (group != FileStore.FACTS) {
+                    LogReplay.of(file).log().ifPresent(log -> logs.add(new Store.KeptLog(group, log)));
                 }
-            });
-            if (group == FileStore.FACTS) {
-                number = reader.store();
+            } catch (NoSuchFileException e) {
+                continue; // The running node has deleted the file since it was listed.
             }
-            // A damaged node.log may end with lengths that were withdrawn later.
-            boolean contradictsFacts = isWhole(FileStore.FACTS)
-                    && (reader.store() != number || lengths.isCutShort(group, reader.offset()));
-            boolean inUse =
-                    FileStore.NAME.matcher(file.getFileName().toString()).matches();
-            if (inUse && !contradictsFacts && reader.end() != JournalReader.End.DAMAGED) {
-                whole.add(group);
-            }
+        }
+        return logs;
+    }
+
+    private void add(long group, LogReplay replay) {
+        if (group == FileStore.FACTS) {
+            replay.facts().forEach((key, value) -> memory.storeFact(key, value, () -> {}));
+        } else {
+            replay.log().ifPresent(log -> disk.put(group, log));
         }
     }
 
@@ -82,14 +95,24 @@ public final class StoreContents {
         return disk.groups();
     }
 
-    /** Returns true if the file of a group, or of {@link FileStore#FACTS}, is in place and shows no damage. */
+    /**
+     * Returns true if the file of a group, or of {@link FileStore#FACTS}, is in place and shows no damage. A log whose
+     * {@code node.log} is missing or damaged is judged by itself.
+     */
     public boolean isWhole(long group) {
-        return whole.contains(group);
+        boolean hasFacts = check.usableFacts().isPresent();
+        if (group == FileStore.FACTS) {
+            return hasFacts;
+        }
+        return check.report(group)
+                .map(LogReport::verdict)
+                .filter(verdict -> verdict.isIntact() || !hasFacts && verdict == LogReport.Verdict.LEFT_BEHIND)
+                .isPresent();
     }
 
     /** Returns true if the {@link Checkpoint} beside the directory shows that the facts have lost their end. */
     public boolean isBehindCheckpoint() {
-        return behindCheckpoint;
+        return check.checkpoint() == Checkpoint.Relation.AHEAD;
     }
 
     /** Returns true if the node has replaced the group's log with an intact one that has received no snapshot yet. */

@@ -19,7 +19,8 @@
  *
  * <p>The writer thread verifies at least once a second that its files are still in place, and fails like a broken disk
  * if they are not. A {@code Checkpoint} outside the directory detects logs that were restored from a backup. Each
- * checkpoint also records the {@code LogLengths}, by which a file that has lost its end is detected.
+ * checkpoint also records the {@code LogLengths}, by which a file that is cut short or outdated is detected.
+ * {@code StoreCheck} gives each file its verdict, and {@code StoreSwap} replaces all files in one atomic step.
  *
  * <p>A snapshot rewrites a file once {@code FileStore.REWRITE_BYTES} have been appended to it. Such rewrites alternate
  * between two files ({@code SpareFile}), so old content may follow the end of a log. It never counts, because its

@@ -374,7 +374,7 @@ class FileStoreTest {
      * The files are also rewritten in the current format, because the earlier version could not read the new records.
      */
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 14})
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 14, 15})
     void shouldMigrateTheFilesOfAnEarlierVersion(int format) throws Exception {
         try (FileStore store = open()) {
             store.storeFact("life", "17", () -> {});
