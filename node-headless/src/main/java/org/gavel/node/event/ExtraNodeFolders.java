@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.disk.Fsync;
+import org.gavel.protocol.host.disk.LeftoverFiles;
 
 /**
  * The folders of nodes 2 to 4, which computers had before version 0.5.0.
@@ -44,7 +45,7 @@ record ExtraNodeFolders(Path first) {
                 // This makes the new name durable. Windows cannot force a folder, so a file beside it stands in.
                 FileNames.force(first.resolve("node.json"), Fsync.SYSTEM);
                 for (Path log : setAsideLogs(retired)) {
-                    keep(log);
+                    LeftoverFiles.keep(log, first.resolve(NodeDataDirectory.LOGS), Fsync.SYSTEM);
                 }
                 EventFolder.deleteTree(retired);
             }
@@ -55,7 +56,7 @@ record ExtraNodeFolders(Path first) {
         return first.resolve("node-" + number + suffix);
     }
 
-    /** A node sets single logs aside, or its whole folder of logs if it has lost its identity. */
+    /** A node that an earlier version retired may still have a whole folder of logs that it set aside. */
     private static List<Path> setAsideLogs(Path node) throws IOException {
         try (Stream<Path> files = Files.walk(node)) {
             return files.filter(file -> SET_ASIDE
@@ -65,20 +66,5 @@ record ExtraNodeFolders(Path first) {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-    }
-
-    /**
-     * Moves a log among those that the first node has set aside, where people find it and an erasure deletes it. It
-     * gets a lineage of its own, so that it replaces no other log, and none replaces it.
-     */
-    private void keep(Path log) throws IOException {
-        String prefix = log.getFileName().toString().replaceFirst("\\.log.*", ".log.replaced-e");
-        Path kept = IntStream.iterate(0, lineage -> lineage + 1)
-                .mapToObj(lineage -> first.resolve(NodeDataDirectory.LOGS).resolve(prefix + lineage + "-0"))
-                .filter(name -> !Files.exists(name))
-                .findFirst()
-                .orElseThrow();
-        FileNames.rename(log, kept, Fsync.SYSTEM);
-        FileNames.force(kept, Fsync.SYSTEM);
     }
 }

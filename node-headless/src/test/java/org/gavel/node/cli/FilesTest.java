@@ -100,11 +100,14 @@ class FilesTest {
     }
 
     @Test
-    void shouldRefuseADamagedFile() throws IOException {
+    void shouldStartAsANewNodeAfterADamagedFile() throws IOException {
         for (String text : new String[] {"", "{", "{}", "{\"uid\":\"xyz\",\"incarnation\":1}", "{\"uid\":\"0\",\"incarnation\":1}", "[1]",
             "{\"uid\":42,\"incarnation\":1}", "{\"uid\":\"2a\",\"incarnation\":1,\"incarnation\":2}"}) {
             Files.writeString(directory.resolve("node.json"), text);
-            assertUsage(() -> NodeDataDirectory.open(directory, start(null, DRAWN, 1_000)), "is damaged");
+            try (NodeDataDirectory data = NodeDataDirectory.open(directory, start(null, DRAWN, 1_000))) {
+                assertThat(data.uid()).isEqualTo(DRAWN);
+                assertThat(data.notices()).anyMatch(notice -> notice.endsWith("node.json is empty or damaged"));
+            }
         }
     }
 

@@ -8,17 +8,24 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.runtime.storage.DataFolderException;
+import org.gavel.node.runtime.storage.FolderCheck;
+import org.gavel.node.runtime.storage.FolderLocation;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalReader;
 import org.gavel.protocol.host.disk.LeftoverFiles;
+import org.gavel.protocol.host.disk.LogReport;
 import org.gavel.protocol.host.disk.NewerFormatException;
+import org.gavel.protocol.host.disk.StoreCheck;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -44,32 +51,56 @@ public final class LogCommand {
 
     @Command(
             name = "verify",
-            description = "Checks each log file for damage. Exits with 0, or with 4 if data was lost.")
+            description = "Checks each log file for damage. Says whether the folder is trusted. Exits with 0, or with 4 if a log has lost data.")
     int verify(
             @Parameters(paramLabel = "DIR", description = PATH_HELP) Path path,
             @Option(names = "--json", description = JSON) boolean json) {
-        boolean intact = true;
-        for (Path file : files(path)) {
-            try (JournalReader reader = JournalReader.open(file)) {
-                long changes = 0;
-                while (reader.next() != null) {
-                    changes++;
-                }
-                boolean leftBehind = isLeftBehind(file, reader);
-                intact &= !leftBehind && reader.end() != JournalReader.End.DAMAGED;
-                context.lines()
-                        .out(
-                                json
-                                        ? ClientCommand.GSON.toJson(verdict(file, reader, changes, leftBehind))
-                                        : sentence(file, reader, changes, leftBehind));
-            } catch (NoSuchFileException e) {
-                context.lines().err(SystemText.name(file) + " was deleted because its auction is over");
-            } catch (IOException e) {
-                throw unreadable(file, e);
+        try {
+            Optional<FolderCheck> folder = checkFolder(path);
+            List<LogReport> logs = folder.isPresent() ? folder.get().logs() : checkLogs(path);
+            if (logs.isEmpty()) {
+                throw noLog(path);
+            }
+            for (LogReport log : logs) {
+                context.lines().out(json ? ClientCommand.GSON.toJson(verdict(log, folder)) : sentence(log));
+            }
+            folder.ifPresent(check -> printTrust(path, check, json ? context.lines()::err : context.lines()::out));
+            mentionSetAside(path);
+            return logs.stream().allMatch(log -> log.verdict().isIntact()) ? ExitCode.DONE : ExitCode.REFUSED;
+        } catch (DataFolderException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        } catch (IOException e) {
+            throw unreadable(path, e);
+        }
+    }
+
+    /** Returns nothing for a single file or a bare folder of logs, which do not show whether a node is trusted. */
+    private static Optional<FolderCheck> checkFolder(Path path) throws IOException {
+        if (!Files.exists(path)) {
+            throw new NoSuchFileException(path.toString());
+        }
+        boolean isDataFolder = Files.isDirectory(path.resolve(NodeDataDirectory.LOGS))
+                || Files.isDirectory(path) && FileStore.files(path).isEmpty();
+        return isDataFolder ? Optional.of(FolderCheck.of(path, FolderLocation.systemId())) : Optional.empty();
+    }
+
+    private static List<LogReport> checkLogs(Path path) throws IOException {
+        return Files.isDirectory(path) ? StoreCheck.of(path).logs() : List.of(StoreCheck.ofFile(path));
+    }
+
+    /** Prints the findings that the lines of the logs do not show, and then the conclusion. */
+    private static void printTrust(Path folder, FolderCheck check, Consumer<String> out) {
+        for (FolderCheck.Finding finding : check.findings()) {
+            boolean shown = finding.kind() != FolderCheck.Kind.STORED_DOUBT
+                    && check.logs().stream().anyMatch(log -> log.file().equals(finding.file()));
+            if (!shown) {
+                out.accept(finding.sentence());
             }
         }
-        mentionSetAside(path);
-        return intact ? ExitCode.DONE : ExitCode.REFUSED;
+        String conclusion = check.needsConfirmation()
+                ? "doubtful: a node uses it only with --moved"
+                : check.isTrusted() ? "trusted" : "doubtful: its node does not vote with this data";
+        out.accept("the data folder " + SystemText.name(folder) + " is " + conclusion);
     }
 
     private void mentionSetAside(Path folder) {
@@ -84,48 +115,38 @@ public final class LogCommand {
         }
     }
 
-    /** Returns whether the file belongs to a lost node.log, whose promises the present one does not know. */
-    private static boolean isLeftBehind(Path file, JournalReader reader) throws IOException {
-        Path facts = file.resolveSibling(FileStore.FACTS_FILE);
-        if (FileStore.groupOf(file) == FileStore.FACTS || reader.end() == JournalReader.End.DAMAGED) {
-            return false;
-        }
-        if (!Files.exists(facts)) {
-            return true;
-        }
-        try (JournalReader nodeLog = JournalReader.open(facts)) {
-            return nodeLog.store() != reader.store();
-        }
-    }
-
-    private static JsonObject verdict(Path file, JournalReader reader, long changes, boolean leftBehind) {
-        return Json.object(
+    private static JsonObject verdict(LogReport log, Optional<FolderCheck> folder) {
+        JsonObject line = Json.object(
                 "file",
-                SystemText.name(file),
+                SystemText.name(log.file()),
                 "verdict",
-                leftBehind ? "left-behind" : reader.end().name().toLowerCase(Locale.ROOT),
+                log.verdict().name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 "changes",
-                changes,
+                log.changes(),
                 "bytes",
-                reader.offset());
+                log.bytes());
+        folder.ifPresent(check -> line.addProperty("folder", check.isTrusted() ? "trusted" : "doubtful"));
+        return line;
     }
 
-    private static String sentence(Path file, JournalReader reader, long changes, boolean leftBehind)
-            throws IOException {
-        String what =
-                SystemText.name(file) + " (" + StoredChanges.subject(file, StoredChanges.auctions(file)) + ") is ";
-        if (leftBehind) {
-            return what
-                    + "LEFT BEHIND: the node.log that it belongs to is lost; at its next start the node sets this file aside and catches up from the other nodes";
-        }
-        return what
-                + switch (reader.end()) {
-                    case WHOLE -> "intact: " + changes + " changes in " + reader.offset() + " bytes";
+    private static String sentence(LogReport log) throws IOException {
+        String subject = StoredChanges.subject(log.file(), StoredChanges.auctions(log.file()));
+        String setsAside = "; at its next start the node sets this file aside and catches up from the other nodes";
+        String catchesUp = "; at its next start the node catches up from the other nodes";
+        return SystemText.name(log.file()) + " (" + subject + ") is "
+                + switch (log.verdict()) {
+                    case WHOLE -> "intact: " + log.changes() + " changes in " + log.bytes() + " bytes";
                     case TORN ->
-                        "intact except for an unfinished last write; this is harmless, because that write was not acknowledged";
+                        "intact except for an unfinished last write; this is harmless, because that write was not "
+                                + "acknowledged";
                     case DAMAGED ->
-                        "DAMAGED at byte " + reader.offset() + ", after " + changes
-                                + " changes; at its next start the node sets this file aside and catches up from the other nodes";
+                        "DAMAGED at byte " + log.bytes() + ", after " + log.changes() + " changes" + setsAside;
+                    case LEFT_BEHIND -> "LEFT BEHIND: the node.log that it belongs to is lost" + setsAside;
+                    case CUT_SHORT ->
+                        "CUT SHORT at byte " + log.bytes() + ": it has lost its end, or is an older copy"
+                                + (log.group() == FileStore.FACTS ? catchesUp : setsAside);
+                    case OUTDATED -> "OUTDATED: it is an older copy of the file that the node wrote last" + setsAside;
+                    case MISSING -> "MISSING" + catchesUp;
                 };
     }
 
@@ -174,13 +195,17 @@ public final class LogCommand {
             Path logs = path.resolve(NodeDataDirectory.LOGS);
             List<Path> files = FileStore.files(Files.isDirectory(logs) ? logs : path);
             if (files.isEmpty()) {
-                throw CliException.usage("there is no node log in " + SystemText.name(path)
-                        + "; name the folder that was passed to 'node --data'");
+                throw noLog(path);
             }
             return files;
         } catch (IOException e) {
             throw unreadable(path, e);
         }
+    }
+
+    private static CliException noLog(Path path) {
+        return CliException.usage("there is no node log in " + SystemText.name(path)
+                + "; name the folder that was passed to 'node --data'");
     }
 
     private static CliException unreadable(Path file, IOException e) {

@@ -16,9 +16,10 @@ import org.gavel.protocol.wire.MalformedException;
  * owner, mode or link count keeps them. The inode alone is not enough, because ext4 reuses it at once.
  *
  * @param directory the data directory
- * @param checkpoint its checkpoint file, which a restore with {@code rsync --delete} has to create again
+ * @param checkpoint its checkpoint file, which a restore with {@code rsync --delete} has to create again, or null if
+ *     a check does not compare it
  * @param logs its {@code log} directory, or null if there is none on this file system
- * @param access the owner, group, mode and link count of its lock file
+ * @param access the owner, group, mode and link count of its lock file, or null if a check finds no such file
  */
 record Fingerprint(FileId directory, FileId checkpoint, FileId logs, String access) {
     private static final int ACCESS_CHARS_MAX = 200;
@@ -51,11 +52,16 @@ record Fingerprint(FileId directory, FileId checkpoint, FileId logs, String acce
             return null;
         }
         boolean times = reportsCreationTimes(directory);
-        Map<String, Object> lock = Files.readAttributes(lockFile, "unix:uid,gid,mode,nlink");
-        String access = lock.get("uid") + ":" + lock.get("gid") + ":" + lock.get("mode") + ":" + lock.get("nlink");
         boolean logsHere = Files.exists(logs) && Files.getFileStore(logs).equals(Files.getFileStore(directory));
         FileId logsId = logsHere ? FileId.of(logs, times) : null;
-        return new Fingerprint(FileId.of(directory, times), FileId.of(checkpoint, times), logsId, access);
+        FileId checkpointId = checkpoint == null ? null : FileId.of(checkpoint, times);
+        String access = Files.exists(lockFile) ? accessOf(lockFile) : null;
+        return new Fingerprint(FileId.of(directory, times), checkpointId, logsId, access);
+    }
+
+    private static String accessOf(Path lockFile) throws IOException {
+        Map<String, Object> lock = Files.readAttributes(lockFile, "unix:uid,gid,mode,nlink");
+        return lock.get("uid") + ":" + lock.get("gid") + ":" + lock.get("mode") + ":" + lock.get("nlink");
     }
 
     static Fingerprint read(JsonFields in) throws MalformedException {
@@ -68,7 +74,7 @@ record Fingerprint(FileId directory, FileId checkpoint, FileId logs, String acce
 
     /** Probes with a temporary file. Where it has no creation time, Java returns the modification time or 0. */
     static boolean reportsCreationTimes(Path directory) throws IOException {
-        if (!FolderLocation.isOnExactFileSystem(directory)) {
+        if (!FolderLocation.isOnExactFileSystem(directory) || !Files.isWritable(directory)) {
             return false;
         }
         Path probe = Files.createTempFile(directory, "probe", ".new");
@@ -97,14 +103,14 @@ record Fingerprint(FileId directory, FileId checkpoint, FileId logs, String acce
      *     inodes shows only in this way, so a new owner, mode or link count has to explain it.
      */
     Optional<String> differenceTo(Fingerprint now, boolean lockChanged) {
-        if (directory.differsFrom(now.directory) || checkpoint.differsFrom(now.checkpoint)) {
+        if (directory.differsFrom(now.directory) || now.checkpoint != null && checkpoint.differsFrom(now.checkpoint)) {
             return Optional.of(FolderLocation.RESTORED);
         }
         if (logs != null && now.logs != null && logs.differsFrom(now.logs)) {
             return Optional.of("its folder 'log' was replaced, for example from a backup");
         }
         boolean certain = hasCreationTimes() && now.hasCreationTimes();
-        if (!certain && lockChanged && access.equals(now.access)) {
+        if (!certain && lockChanged && (now.access == null || access.equals(now.access))) {
             return Optional.of(FolderLocation.RESTORED_OR_TOUCHED);
         }
         return Optional.empty();

@@ -64,6 +64,12 @@ public record FolderLocation(String machine, String path, long madeUs) {
      * @param folder the user's folder for Gavel's state
      */
     public static String machine(Path folder) {
+        String id = systemId();
+        return id.isEmpty() ? storedId(folder) : id;
+    }
+
+    /** Returns this machine's ID if the system has one, and otherwise an empty string. It writes no file. */
+    public static String systemId() {
         for (Path file : MACHINE_IDS) {
             Optional<String> id = read(file);
             if (id.isPresent()) {
@@ -71,7 +77,7 @@ public record FolderLocation(String machine, String path, long madeUs) {
                         .toString(); // hashed, because the system's ID is confidential
             }
         }
-        return storedId(folder);
+        return "";
     }
 
     /** Returns the ID of a machine whose system has none. */
@@ -107,8 +113,8 @@ public record FolderLocation(String machine, String path, long madeUs) {
         }
     }
 
-    boolean isOnAnotherMachineThan(FolderLocation now) {
-        return !machine.isEmpty() && !now.machine.isEmpty() && !machine.equals(now.machine);
+    boolean isOnAnotherMachineThan(String other) {
+        return !machine.isEmpty() && !other.isEmpty() && !machine.equals(other);
     }
 
     /** Returns whether the lock file's change time is known both times, and differs. */

@@ -1,39 +1,33 @@
 package org.gavel.node.runtime.storage;
 
-import com.google.gson.Gson;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gavel.node.runtime.identity.NodeIdentity;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.text.FileTrouble;
-import org.gavel.node.text.SavedJson;
-import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.Checkpoint;
-import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
+import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.host.disk.StoreReplacedException;
 import org.gavel.protocol.host.udp.DurableState;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.JsonFields;
-import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * A node's data directory: its uid, the incarnation of its last start, and a number of its own (protocol.md section 1). Locked while the node runs, so that two
@@ -42,19 +36,11 @@ import org.gavel.protocol.wire.MalformedException;
 public final class NodeDataDirectory implements AutoCloseable {
     /** The folder of the logs. */
     public static final String LOGS = "log";
-    private static final String LOCK = "node.lock";
-    private static final String NODE_FILE = "node.json";
-    /** The format of {@code node.json}. Format 2 adds the fingerprint. A file without a number has format 1. */
-    private static final int FORMAT = 2;
+    static final String LOCK = "node.lock";
+    /** Earlier versions set the whole folder of logs aside under this name. */
+    private static final String FORMER_LOGS = "log\\.former-[0-9]+";
     /** So many numbers a start, more than a process gives: what is left of 63 bits is enough for the ms of the wall clock. */
     private static final int NUMBERS_BITS = 20;
-    private static final int MARK_CHARS_MAX = 200;
-    private static final int PATH_CHARS_MAX = 10_000;
-    private static final Gson GSON = new Gson();
-
-    /** What {@code node.json} holds. */
-    private record Stored(long format, String uid, long incarnation, long home, FolderLocation lastUsed,
-            Fingerprint fingerprint) { }
 
     /**
      * One start of a node.
@@ -97,6 +83,7 @@ public final class NodeDataDirectory implements AutoCloseable {
 
     private final Path directory;
     private final FileChannel lockFile;
+    private final Fsync disk;
     private NodeIdentity identity;
     private final List<String> notices = new ArrayList<>();
     private boolean upgraded;
@@ -104,24 +91,31 @@ public final class NodeDataDirectory implements AutoCloseable {
     private Checkpoint checkpoint;
     private FileStore store;
 
-    private NodeDataDirectory(Path directory, FileChannel lockFile) {
+    private NodeDataDirectory(Path directory, FileChannel lockFile, Fsync disk) {
         this.directory = directory;
         this.lockFile = lockFile;
+        this.disk = disk;
     }
 
     /**
-     * Opens, or makes, the directory and writes down this start.
+     * Opens, or makes, the directory and writes down this start. If the {@link FolderCheck} finds it doubtful, it
+     * sets unusable logs aside and stores the doubt.
      *
      * @throws TakenException if it is another node's: locked, another uid's, another machine's
      * @throws RefusedException if it is a copy, holds somebody else's {@code log}, or is of a later version
-     * @throws DataFolderException with a sentence if it is unwritable or damaged
+     * @throws DataFolderException with a sentence if it is unwritable
      */
     public static NodeDataDirectory open(Path directory, Start start) {
+        return open(directory, start, Fsync.SYSTEM);
+    }
+
+    /** Opens the directory with the given disk operations, which lets tests interrupt it. */
+    static NodeDataDirectory open(Path directory, Start start, Fsync disk) {
         try {
             refuseForeignLogs(directory);
             Files.createDirectories(directory);
             FileChannel lockFile = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            NodeDataDirectory opened = new NodeDataDirectory(directory, lockFile);
+            NodeDataDirectory opened = new NodeDataDirectory(directory, lockFile, disk);
             boolean done = false;
             try {
                 opened.lock();
@@ -142,22 +136,22 @@ public final class NodeDataDirectory implements AutoCloseable {
     /** Runs before anything is created, so that a folder which was named by mistake stays as it is. */
     private static void refuseForeignLogs(Path directory) throws IOException {
         Path logs = directory.resolve(LOGS);
-        if (!Files.exists(logs, LinkOption.NOFOLLOW_LINKS) || Files.exists(directory.resolve(NODE_FILE))) {
+        if (!Files.exists(logs, LinkOption.NOFOLLOW_LINKS) || NodeFile.read(directory).isPresent()) {
             return;
         }
-        boolean unused = Files.exists(directory.resolve(LOCK)) && isEmptyDirectory(logs);
-        if (!unused && !FileStore.isStore(logs)) {
+        boolean own = Files.exists(directory.resolve(LOCK)) && hasOnlyStoreNames(logs);
+        if (!own && !FileStore.isStore(logs)) {
             throw new RefusedException(RefusedException.Reason.FOREIGN_FILES, SystemText.name(logs) + " was not written by Gavel, and a node needs that name "
                     + "for its own logs; nothing was changed. Give --data a new or empty folder");
         }
     }
 
-    private static boolean isEmptyDirectory(Path path) throws IOException {
+    private static boolean hasOnlyStoreNames(Path path) throws IOException {
         if (!Files.isDirectory(path)) {
             return false;
         }
         try (Stream<Path> files = Files.list(path)) {
-            return files.findAny().isEmpty();
+            return files.allMatch(LeftoverFiles::hasStoreName);
         }
     }
 
@@ -174,130 +168,149 @@ public final class NodeDataDirectory implements AutoCloseable {
     }
 
     private void startOnce(Start start) throws IOException {
-        Path file = directory.resolve(NODE_FILE);
-        Stored stored = Files.exists(file) ? read(file) : null;
+        NodeFile stored = NodeFile.read(directory).orElse(null);
         Uid known = stored == null ? null : Uid.parseHex(stored.uid());
         if (start.wanted() != null && known != null && !start.wanted().equals(known)) {
             throw new TakenException("the data folder " + SystemText.name(directory) + " belongs to node ID " + known + ", not " + start.wanted()
                     + "; leave --uid out, or give --data another one");
         }
+        if (stored != null && !start.moved() && stored.isOfAnotherMachineThan(start.machine())) {
+            throw new TakenException(withAdvice(FolderCheck.copy(directory, CopyCheck.OTHER_MACHINE)));
+        }
+        FolderCheck check = check(start);
+        Trust trust = stored == null ? Trust.TRUSTED : trustIn(check, start.moved());
+        DoubtMarker marker = DoubtMarker.in(directory);
+        if (trust != Trust.TRUSTED) {
+            marker.write(trust); // Everything below destroys evidence.
+        }
         here = FolderLocation.of(directory, directory.resolve(LOCK), start.machine());
-        boolean checked = stored != null && stored.lastUsed() != null && !start.moved();
-        if (checked && stored.lastUsed().isOnAnotherMachineThan(here)) {
-            throw new TakenException(mayBeACopy("another machine has used it last"));
-        }
-        checkpoint = Checkpoint.open(directory, List.of(file, directory.resolve(LOCK)), Fsync.SYSTEM);
-        if (checked) {
-            refuseCopy(stored);
-        }
-        if (stored == null) {
-            setLogsAside(start.nowMs());
+        checkpoint = Checkpoint.open(directory, List.of(directory.resolve(NodeFile.NAME), directory.resolve(LOCK)), disk);
+        if (stored == null && !check.isTrusted()) {
+            setLogsAside();
         }
         if (stored == null || start.moved()) {
             checkpoint.reset();
         }
-        upgraded = stored != null && stored.format() < FORMAT;
+        upgraded = stored != null && stored.format() < NodeFile.FORMAT;
         identity = stored == null ? NodeIdentity.first(start.wanted(), start.drawn(), start.nowMs())
                 : new NodeIdentity(known, stored.incarnation(), stored.home()).restarted(start.drawn(), start.nowMs());
         save();
+        gatherFormerLogs();
+        if (trust != Trust.TRUSTED) {
+            storeDoubt(trust);
+        }
+        marker.delete(disk);
+    }
+
+    /** Checks the folder, and throws if the node must not use it. */
+    private FolderCheck check(Start start) {
+        FolderCheck check;
+        try {
+            check = FolderCheck.of(directory, start.machine());
+        } catch (NewerFormatException e) {
+            throw new RefusedException(RefusedException.Reason.NEWER_FORMAT, e.getMessage());
+        } catch (IOException e) {
+            throw new DataFolderException(unusableLogs(e), e);
+        }
+        for (FolderCheck.Finding finding : check.findings()) {
+            if (finding.kind() == FolderCheck.Kind.COPY && !start.moved()) {
+                throw new RefusedException(RefusedException.Reason.COPY, withAdvice(finding));
+            }
+            notices.add(finding.sentence());
+        }
+        return check;
+    }
+
+    /** Returns the doubt that this start must raise, or {@link Trust#TRUSTED} if there is none. */
+    private Trust trustIn(FolderCheck check, boolean moved) throws IOException {
+        if (check.logs().isEmpty()) {
+            return Trust.TRUSTED;
+        }
+        if (moved || DoubtMarker.in(directory).read() == Trust.CONFIRMED) {
+            return Trust.CONFIRMED;
+        }
+        boolean nothingNew = check.findings().stream().allMatch(found -> found.kind() == FolderCheck.Kind.STORED_DOUBT);
+        return nothingNew ? Trust.TRUSTED : Trust.DOUBTFUL;
+    }
+
+    /** Sets unusable logs aside, and returns once the doubt about the remaining replicas is durable. */
+    private void storeDoubt(Trust trust) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        Path logs = createLogs();
+        try (FileStore opened = FileStore.open(logs, checkpoint, trust, disk, Runnable::run, notices::add, failures::add)) {
+            if (FileStore.files(logs).stream().anyMatch(file -> FileStore.groupOf(file) != FileStore.FACTS)) {
+                StoredDoubt.raise(opened, trust == Trust.CONFIRMED, () -> { });
+                notices.add("this node's data may be outdated, so it votes again once it has caught up from a majority"
+                        + (trust == Trust.CONFIRMED ? ", or once all nodes are running" : ""));
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.get(0);
+        }
+        // An interrupt ends the wait for the last writes, and the marker must then stay.
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("the start was interrupted");
+        }
     }
 
     private void save() throws IOException {
-        Stored stored = new Stored(FORMAT, uid().toString(), incarnation(), home(), here, fingerprint());
-        AtomicFile.write(directory.resolve(NODE_FILE), GSON.toJson(stored) + "\n");
+        Fingerprint fingerprint = Fingerprint.of(directory, checkpoint.file(), directory.resolve(LOGS), directory.resolve(LOCK));
+        new NodeFile(NodeFile.FORMAT, uid().toString(), incarnation(), home(), here, fingerprint).write(directory);
     }
 
-    private Fingerprint fingerprint() throws IOException {
-        return Fingerprint.of(directory, checkpoint.file(), directory.resolve(LOGS), directory.resolve(LOCK));
-    }
-
-    /** Without node.json this is another node: the copies of the former one are not its own. */
-    private void setLogsAside(long nowMs) throws IOException {
+    private Path createLogs() throws IOException {
         Path logs = directory.resolve(LOGS);
-        if (Files.exists(logs)) {
-            Path aside = directory.resolve(LOGS + ".former-" + nowMs);
-            FileNames.rename(logs, aside, Fsync.SYSTEM);
-            notices.add(SystemText.name(directory.resolve(NODE_FILE)) + " is missing, so this node starts as a new "
-                    + "one; the earlier logs are kept in " + SystemText.name(aside));
+        if (!Files.exists(logs)) {
+            Files.createDirectory(logs);
+            save(); // The fingerprint covers the new directory.
+        }
+        return logs;
+    }
+
+    /** Without node.json this is another node, which must not use the replicas of the former one. */
+    private void setLogsAside() throws IOException {
+        Path logs = directory.resolve(LOGS);
+        if (Files.isDirectory(logs)) {
+            LeftoverFiles.setAsideAll(logs, disk);
+            notices.add("this node starts as a new one; the earlier logs are set aside in " + SystemText.name(logs));
+        } else {
+            notices.add("this node starts as a new one");
         }
     }
 
-    private void refuseCopy(Stored stored) throws IOException {
-        FolderLocation last = stored.lastUsed();
-        Fingerprint now = fingerprint();
-        Optional<String> files = now == null ? Optional.empty() : fileDifference(stored, now);
-        boolean sameFiles = now != null && last.madeUs() != 0 && files.isEmpty();
-        Optional<String> difference = last.pathDifferenceTo(here, sameFiles).or(() -> files);
-        if (difference.isPresent()) {
-            throw new RefusedException(RefusedException.Reason.COPY, mayBeACopy(difference.get()));
+    /** Moves what earlier versions set aside into the folder of the logs, where erasing names covers it. */
+    private void gatherFormerLogs() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path former : files.toList()) {
+                if (former.getFileName().toString().matches(FORMER_LOGS) && Files.isDirectory(former)) {
+                    LeftoverFiles.keepAll(former, createLogs(), disk);
+                }
+            }
         }
     }
 
-    private Optional<String> fileDifference(Stored stored, Fingerprint now) throws IOException {
-        boolean lockChanged = stored.lastUsed().lockChanged(here);
-        if (stored.fingerprint() != null) {
-            return stored.fingerprint().differenceTo(now, lockChanged);
-        }
-        if (!lockChanged) {
-            return Optional.empty();
-        }
-        if (!now.hasCreationTimes()) {
-            return Optional.of(FolderLocation.RESTORED_OR_TOUCHED);
-        }
-        // Format 1 has only the lock file's change time. The original files are no younger than that, and a copy is.
-        Path lock = directory.resolve(LOCK);
-        long youngestUs = Math.max(now.directory().createdUs(), Fingerprint.createdUs(lock));
-        long modifiedUs = Files.getLastModifiedTime(lock).to(TimeUnit.MICROSECONDS);
-        boolean original = Math.max(youngestUs, modifiedUs) <= stored.lastUsed().madeUs();
-        return original ? Optional.empty() : Optional.of(FolderLocation.RESTORED);
+    private static String withAdvice(FolderCheck.Finding copy) {
+        return copy.sentence() + ". A node loses bids if it runs on outdated data, or on the same data as another "
+                + "node. If the other nodes still have their data, move the folder away, and this node catches up from "
+                + "them. If it was moved here and no node uses the original, or if this backup is all that is left, add "
+                + "--moved once. The node then votes again once it has caught up from a majority, or once all nodes "
+                + "are running";
     }
 
-    private String mayBeACopy(String reason) {
-        return "the data folder " + SystemText.name(directory) + " may be a copy (" + reason + "). A node loses "
-                + "bids if it runs on outdated data, or on the same data as another node. If the other nodes still "
-                + "have their data, move the folder away, and this node catches up from them. If it was moved here "
-                + "whole and no node uses the original, or if this backup is all that is left, add --moved once";
+    private String unusableLogs(IOException cause) {
+        return "this node's logs in " + SystemText.name(directory.resolve(LOGS)) + " cannot be read or written ("
+                + FileTrouble.reason(cause) + "); fix that, or give --data another folder";
     }
 
     /** Returns false if {@code node.json} is missing or damaged, so that no node could use the logs in this directory. */
     public static boolean hasIdentity(Path directory) {
         try {
-            read(directory.resolve(NODE_FILE));
-            return true;
+            return NodeFile.read(directory).isPresent();
         } catch (RefusedException e) {
             return true; // A later version can read it.
-        } catch (IOException | DataFolderException e) {
+        } catch (IOException e) {
             return false;
         }
-    }
-
-    private static Stored read(Path file) throws IOException {
-        try {
-            JsonFields in = JsonFields.ofFile(SavedJson.parse(SavedText.read(file)), "its text");
-            long format = in.numberOr("format", 1L);
-            if (format > FORMAT) {
-                throw new RefusedException(RefusedException.Reason.NEWER_FORMAT, SystemText.name(file) + " was written by a later version of Gavel (its "
-                        + "format is " + format + ", and this version reads up to " + FORMAT + "); use that version");
-            }
-            Stored stored = new Stored(format, in.uid("uid").toString(), in.number("incarnation"),
-                    in.numberOr("home", 0L), lastUsed(in),
-                    in.has("fingerprint") ? Fingerprint.read(in.object("fingerprint", "fingerprint")) : null);
-            if (stored.incarnation() > 0 && !in.uid("uid").isNobody()) {
-                return stored;
-            }
-            throw new MalformedException("uid or incarnation is 0");
-        } catch (MalformedException | CharacterCodingException e) {
-            String cause = e instanceof IOException trouble ? FileTrouble.reason(trouble) : e.getMessage();
-            throw new DataFolderException(SystemText.name(file) + " is damaged (" + cause + "); repair it, or remove it to start the node with a new node ID", e);
-        }
-    }
-
-    private static FolderLocation lastUsed(JsonFields in) throws MalformedException {
-        if (!in.has("lastUsed")) {
-            return null;
-        }
-        JsonFields used = in.object("lastUsed", "lastUsed");
-        return new FolderLocation(used.textOr("machine", MARK_CHARS_MAX, ""), used.text("path", PATH_CHARS_MAX), used.numberOr("madeUs", 0L));
     }
 
     /**
@@ -311,20 +324,15 @@ public final class NodeDataDirectory implements AutoCloseable {
     }
 
     private Store openLogs(Executor hostThread, Consumer<String> onDamage, Consumer<IOException> onFailure) throws IOException {
-        Path logs = directory.resolve(LOGS);
         try {
-            if (!Files.exists(logs)) {
-                Files.createDirectory(logs);
-                save(); // the fingerprint covers the new directory
-            }
-            store = FileStore.open(logs, checkpoint, Fsync.SYSTEM, hostThread, onDamage, onFailure);
+            store = FileStore.open(createLogs(), checkpoint, disk, hostThread, onDamage, onFailure);
             return store;
         } catch (StoreReplacedException e) {
-            throw new IOException(mayBeACopy(e.getMessage()), e);
+            throw new IOException(withAdvice(FolderCheck.copy(directory, e.getMessage())), e);
         } catch (NewerFormatException e) {
             throw e; // says all that there is to say
         } catch (IOException e) {
-            throw new IOException("this node's logs in " + SystemText.name(logs) + " cannot be read or written (" + FileTrouble.reason(e) + "); fix that, or give --data another folder", e);
+            throw new IOException(unusableLogs(e), e);
         }
     }
 

@@ -29,6 +29,7 @@ class LogCommandTest {
 
     @BeforeEach
     void storeTwoBids() throws IOException {
+        Files.writeString(data.resolve("node.json"), "{\"uid\":\"2a\",\"incarnation\":5}");
         try (FileStore store = open()) {
             LogEntry first = bid(0, 1, 5_000, "ada");
             LogEntry second = bid(first.checksum(), 2, 6_000, null);
@@ -73,7 +74,8 @@ class LogCommandTest {
     @Test
     void shouldReportIntactFiles() {
         assertThat(program.run("log", "verify", data.toString())).isZero();
-        assertThat(program.out).hasSize(2).allMatch(line -> line.contains(" is intact: "));
+        assertThat(program.out).hasSize(3).endsWith("the data folder " + data + " is trusted");
+        assertThat(program.out.subList(0, 2)).allMatch(line -> line.contains(" is intact: "));
         assertThat(program.out.get(0)).startsWith(file() + " (the auction with group number 42)");
         assertThat(program.out.get(1)).contains("(the node itself)");
     }
@@ -99,7 +101,14 @@ class LogCommandTest {
     void shouldNoticeAReplicaWithoutItsNodeLog() throws IOException {
         Files.delete(file().resolveSibling("node.log"));
         assertThat(program.run("log", "verify", data.toString())).isEqualTo(4);
-        assertThat(program.out).singleElement().asString().contains("is LEFT BEHIND");
+        assertThat(program.out.get(0)).contains("is LEFT BEHIND");
+        assertThat(program.out.get(1)).contains("node.log (the node itself) is MISSING");
+
+        program.out.clear();
+        assertThat(program.run("log", "verify", data.toString(), "--json")).isEqualTo(4);
+        assertThat(program.out).hasSize(2).allMatch(line -> line.contains("\"folder\":\"doubtful\""));
+        assertThat(program.out.get(0)).contains("\"verdict\":\"left-behind\"");
+        assertThat(program.out.get(1)).contains("\"verdict\":\"missing\"");
     }
 
     @Test
@@ -135,7 +144,6 @@ class LogCommandTest {
         Path facts = file().resolveSibling("node.log");
         Files.delete(facts);
         Files.createDirectories(facts.resolve("in the way"));
-        Files.writeString(data.resolve("node.json"), "{\"uid\":\"2a\",\"incarnation\":5}");
         assertThat(program.run("node", "--data", data.toString())).isEqualTo(2);
         assertThat(program.err)
                 .singleElement()

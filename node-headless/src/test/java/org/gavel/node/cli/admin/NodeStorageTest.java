@@ -112,12 +112,23 @@ class NodeStorageTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @ValueSource(strings = {"replaced", "overwritten", "mirrored", "replaced by links"})
+    @ValueSource(strings = {"replaced", "replaced by links"})
     void shouldRefuseRestoredLogs(String how) throws Exception {
-        if (how.equals("replaced by links")) {
-            FolderTools.assumeCreationTimes(scratch);
-        }
+        FolderTools.assumeCreationTimes(scratch);
         restoreAndExpectRefusal(data.resolve("log"), how);
+    }
+
+    /** Older logs that were copied over the present ones cannot be told from logs that have lost their end. */
+    @Test
+    void shouldStartWithADoubtOnOverwrittenLogs() throws Exception {
+        runOnce();
+        FolderTools.copy(data.resolve("log"), backup);
+        runOnce();
+        FolderTools.copy(backup, data.resolve("log"));
+
+        Program program = new Node().stop();
+        assertThat(program.out).hasSize(1);
+        assertThat(program.err).anyMatch(line -> line.contains("node.log has lost its end"));
     }
 
     private void restoreAndExpectRefusal(Path folder, String how) throws Exception {
@@ -195,7 +206,7 @@ class NodeStorageTest {
     void shouldReportThatItSetsAsideTheLogsOfAFormerNode() throws Exception {
         String former = runOnce();
         Files.delete(data.resolve("node.json"));
-        assertThat(new Node().stop().err).anyMatch(line -> line.contains("log.former-"));
+        assertThat(new Node().stop().err).anyMatch(line -> line.contains("the earlier logs are set aside"));
         assertThat(runOnce()).isNotEqualTo(former);
     }
 

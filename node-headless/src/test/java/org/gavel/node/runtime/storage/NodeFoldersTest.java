@@ -244,10 +244,9 @@ class NodeFoldersTest {
     void shouldNotGiveTheLogsOfOneNodeToAnother() throws IOException {
         Path data = home.resolve("amber");
         NodeDataDirectory.open(data, start()).close();
-        Files.createDirectory(data.resolve("log"));
+        Files.createFile(Files.createDirectory(data.resolve("log")).resolve("group-1.log"));
         Files.delete(data.resolve("node.json"));
         NodeDataDirectory.open(data, start()).close();
-        assertThat(data.resolve("log")).doesNotExist();
-        assertThat(data.resolve("log.former-1000")).exists();
+        assertThat(data.resolve("log").toFile().list()).singleElement().asString().startsWith("group-1.log.damaged-");
     }
 }
