@@ -51,7 +51,8 @@ public final class LogCommand {
 
     @Command(
             name = "verify",
-            description = "Checks each log file for damage. Says whether the folder is trusted. Exits with 0, or with 4 if a log has lost data.")
+            description =
+                    "Checks each log file for damage. Says whether the folder is trusted. Exits with 0, or with 4 if a log has lost data.")
     int verify(
             @Parameters(paramLabel = "DIR", description = PATH_HELP) Path path,
             @Option(names = "--json", description = JSON) boolean json) {

@@ -16,8 +16,8 @@ import org.gavel.protocol.wire.MalformedException;
  * owner, mode or link count keeps them. The inode alone is not enough, because ext4 reuses it at once.
  *
  * @param directory the data directory
- * @param checkpoint its checkpoint file, which a restore with {@code rsync --delete} has to create again, or null if
- *     a check does not compare it
+ * @param checkpoint its checkpoint file, which a restore with {@code rsync --delete} has to create again, or null if a
+ *     check does not compare it
  * @param logs its {@code log} directory, or null if there is none on this file system
  * @param access the owner, group, mode and link count of its lock file, or null if a check finds no such file
  */

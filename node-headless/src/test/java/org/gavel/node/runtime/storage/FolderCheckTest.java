@@ -27,6 +27,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Trust;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +92,9 @@ class FolderCheckTest {
     }
 
     @ParameterizedTest(name = "{0} {1}")
-    @CsvSource(textBlock = """
+    @CsvSource(
+            textBlock =
+                    """
             # file,      harm,     finding,    exit code, logs in use afterwards
             NODE_JSON,   MISSING,  MISSING,    0, 0
             NODE_JSON,   EMPTY,    UNREADABLE, 0, 0
@@ -149,6 +152,7 @@ class FolderCheckTest {
         assertThat(notices.isEmpty()).isEqualTo(kind == null);
     }
 
+    @Tag("full")
     @ParameterizedTest(name = "{0} {1}, moved: {2}")
     @CsvSource({
         "NODE_JSON,EMPTY,false",

@@ -247,6 +247,9 @@ class NodeFoldersTest {
         Files.createFile(Files.createDirectory(data.resolve("log")).resolve("group-1.log"));
         Files.delete(data.resolve("node.json"));
         NodeDataDirectory.open(data, start()).close();
-        assertThat(data.resolve("log").toFile().list()).singleElement().asString().startsWith("group-1.log.damaged-");
+        assertThat(data.resolve("log").toFile().list())
+                .singleElement()
+                .asString()
+                .startsWith("group-1.log.damaged-");
     }
 }

@@ -435,7 +435,8 @@ public final class FileStore implements Store, AutoCloseable {
         Store written = new MemoryStore(next, Runnable::run);
         content.accept(written);
         Map<Long, List<JournalChange>> files = new HashMap<>();
-        next.groups().forEach(group -> files.put(group, whole(written.recover(group).orElseThrow())));
+        next.groups()
+                .forEach(group -> files.put(group, whole(written.recover(group).orElseThrow())));
         files.put(FACTS, whole(next.facts()));
         enqueue(new Write(FACTS, Mode.APPEND, List.of(), onStored, 0, () -> StoreSwap.commit(directory, files, disk)));
         startedOver = true;

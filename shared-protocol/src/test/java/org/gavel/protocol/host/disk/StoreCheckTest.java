@@ -84,7 +84,14 @@ class StoreCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"length-7,x", "length-7,-1", "length-7,5 x", "length-x,5", "checkpoint,x", "checkpoint,-3", "checkpoint,"
+    @CsvSource({
+        "length-7,x",
+        "length-7,-1",
+        "length-7,5 x",
+        "length-x,5",
+        "checkpoint,x",
+        "checkpoint,-3",
+        "checkpoint,"
     })
     void shouldCallASenselessFactDamage(String key, String value) throws IOException {
         storeEntry();
