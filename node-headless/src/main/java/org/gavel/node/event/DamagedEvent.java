@@ -4,21 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.runtime.storage.FolderCheck;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.server.recovery.StoredEvent;
-import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
-import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.host.disk.FileStore;
-import org.gavel.protocol.host.disk.Fsync;
-import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.RestoredName;
@@ -27,15 +24,21 @@ import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * An event whose files on this computer are damaged or missing. A node would set them aside and ask the others, so
- * without others it must not start. What can be read is continued like a backup, and the files stay as they are.
+ * Explains what {@link FolderCheck} has found in an event's files. A node would set the damaged ones aside and wait for
+ * the others, so without others it does not start until the user has seen what may be lost.
  */
 final class DamagedEvent {
+    /** The node itself asks about a copy, and the Overview deals with a doubt that a node has stored. */
+    private static final Set<FolderCheck.Kind> NO_DAMAGE =
+            EnumSet.of(FolderCheck.Kind.COPY, FolderCheck.Kind.INTERRUPTED, FolderCheck.Kind.STORED_DOUBT);
+
     private final EventFolder folder;
     private final StoreContents files;
     private final StoredEvent stored;
+    private final List<FolderCheck.Finding> damage;
 
-    private DamagedEvent(EventFolder folder, StoreContents files) throws MalformedException {
+    private DamagedEvent(EventFolder folder, StoreContents files, FolderCheck check) throws MalformedException {
+        damage = check.findings().stream().filter(finding -> !NO_DAMAGE.contains(finding.kind())).toList();
         this.folder = folder;
         this.files = files;
         stored = new StoredEvent(files);
@@ -51,7 +54,7 @@ final class DamagedEvent {
         // Version 0.4 saved the computer that restored an event as joining. Unlike a newcomer, it has the ring.
         return Optional.of(read(folder, folder.nodeData()))
                 .filter(found -> event.role() != ComputerRole.JOINING || found.stored.isRingWhole())
-                .filter(found -> !found.isConsistent() || found.files.isBehindCheckpoint());
+                .filter(found -> !found.isConsistent() || !found.damage.isEmpty());
     }
 
     /** Returns true if a node could resume from the files, although they may not be its latest. */
@@ -76,45 +79,17 @@ final class DamagedEvent {
         }
     }
 
-    /**
-     * Tells the user of damage that the others will repair. It must follow {@link #requireResumable}.
-     *
-     * @param mayGiveUpCopy whether another computer is answering, and the user has not vouched for these files
-     */
-    static void prepareRefill(EventFolder folder, boolean mayGiveUpCopy) {
-        find(folder).ifPresent(damaged -> damaged.prepareRefill(mayGiveUpCopy));
-    }
-
-    private void prepareRefill(boolean mayGiveUpCopy) {
-        boolean isCutShort = files.isBehindCheckpoint() && mayGiveUpCopy;
-        if (isCutShort) {
-            // A node would refuse the file as a copy. Without it, the node gives up its votes and catches up.
-            try {
-                LeftoverFiles.setAsideDamaged(
-                        folder.nodeData().resolve(NodeDataDirectory.LOGS).resolve(FileStore.FACTS_FILE), Fsync.SYSTEM);
-            } catch (IOException e) {
-                throw folder.unwritable(e);
-            }
-        }
-        if (isCutShort || hasLostALog()) {
-            folder.addNotice(LocalChecks.REFILLED);
-        }
-    }
-
-    /** A computer that merely lags behind lacks only sales that it has never served. */
-    private boolean hasLostALog() {
-        return !NodeDataDirectory.hasIdentity(folder.nodeData())
-                || !files.isWhole(FileStore.FACTS)
-                || !files.isWhole(Links.RING_GROUP)
-                || !stored.damagedSales().isEmpty()
-                        && new StoredAuctions(files.store())
-                                .load().stream().anyMatch(sale -> !files.isWhole(sale.number()));
+    /** Returns true if files are damaged or gone. A computer that merely lags behind lacks only sales it has never served. */
+    static boolean isRefilled(EventFolder folder) {
+        return find(folder)
+                .filter(found -> !found.damage.isEmpty() || !NodeDataDirectory.hasIdentity(folder.nodeData()))
+                .isPresent();
     }
 
     private static DamagedEvent read(EventFolder folder, Path nodeData) {
         try {
-            return new DamagedEvent(folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)));
-        } catch (NewerFormatException e) {
+            return new DamagedEvent(folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)), FolderCheck.of(nodeData, ""));
+        } catch (NewerFormatException | NodeDataDirectory.RefusedException e) {
             throw new EventException(
                     EventException.Kind.LOCAL,
                     "A newer version of Gavel has saved this event. Install that version.",
@@ -135,8 +110,8 @@ final class DamagedEvent {
 
     /** The further nodes of an older event have their folders inside that of the first. */
     private boolean hasOtherNodes() {
-        if (files.awaitsRefill(Links.RING_GROUP)) {
-            return true; // Only other nodes can have made this one leave the ring.
+        if (damage.isEmpty() && !stored.isRingWhole() && files.wasReplaced(Links.RING_GROUP)) {
+            return true; // Only other nodes can have made this one give its log up.
         }
         if (stored.hasOtherNodes() || stored.isRingWhole() || !Files.isDirectory(folder.nodeData())) {
             return stored.hasOtherNodes();
@@ -184,9 +159,9 @@ final class DamagedEvent {
                             ? "No damage was found in the sales, guests and payments."
                             : "The guests, the payments and any other sales can be read.");
         }
-        if (files.isBehindCheckpoint()) {
-            sentences.add("The file " + FileStore.FACTS_FILE
-                    + " has lost its end or is an older copy, so the latest changes may be lost.");
+        if (damage.stream().anyMatch(finding -> finding.kind() == FolderCheck.Kind.CUT_SHORT
+                && finding.file().endsWith(FileStore.FACTS_FILE))) {
+            sentences.add("The file " + FileStore.FACTS_FILE + " has lost its end or is an older copy, so the latest changes may be lost.");
         }
         return String.join(" ", sentences);
     }
@@ -195,45 +170,9 @@ final class DamagedEvent {
         return number + " " + (number == 1 ? one : many);
     }
 
-    /** Saves what can be read as a new event of this computer, which is not running yet. */
-    EventFolder salvage(List<ClusterListing> answering, EventNetwork network) throws InterruptedException {
+    void requireSomethingReadable() {
         if (stored.isEmpty()) {
             throw report();
         }
-        try {
-            BackupReader.Contents contents =
-                    new BackupReader.Contents(folder.name(), folder.read().title(), stored.salvage());
-            BackupRestorer.requireNoneRunning(folder.siblings(), answering, contents);
-            PictureStore pictures = PictureStore.inDataFolder(folder.nodeData());
-            Iterator<String> ids = pictures.completeIds().iterator();
-            List<String> lost = new ArrayList<>();
-            EventFolder salvaged = BackupRestorer.store(
-                    folder.siblings(), () -> nextReadable(pictures, ids, lost), contents, folder.passphrase(), network);
-            if (!stored.isRingWhole()) {
-                // The ring may have lost the currency, which this computer then gives it again.
-                salvaged.write(salvaged.read()
-                        .describedAs(contents.title(), folder.read().currency()));
-            }
-            if (!lost.isEmpty()) {
-                salvaged.addNotice("Gavel left out " + count(lost.size(), "photo", "photos")
-                        + " that it could not read. Look through the lots, and add what is missing.");
-            }
-            return salvaged;
-        } catch (IOException | MalformedException e) {
-            throw unreadable(folder.nodeData(), e);
-        }
-    }
-
-    private static Optional<StoredPicture> nextReadable(
-            PictureStore pictures, Iterator<String> ids, List<String> lost) {
-        while (ids.hasNext()) {
-            String id = ids.next();
-            try {
-                return Optional.of(pictures.read(id));
-            } catch (IOException e) {
-                lost.add(id);
-            }
-        }
-        return Optional.empty();
     }
 }

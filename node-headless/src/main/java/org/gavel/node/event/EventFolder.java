@@ -260,6 +260,20 @@ public final class EventFolder {
         return Files.exists(nodeData()) || Files.exists(doomedData());
     }
 
+    /** Makes the next node that starts here a new one, which sets the logs aside. */
+    void forgetNodeIdentity() {
+        try {
+            FileNames.delete(nodeData().resolve("node.json"));
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** Returns the file that lists what the user has already been told about this computer's unused logs. */
+    Path comparedFile() {
+        return path.resolve("compared");
+    }
+
     private Path doomedData() {
         return path.resolve("nodes.deleted");
     }

@@ -41,7 +41,7 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
     EventNodes(EventFolder folder, SavedEvent event, String bind, boolean moved, Consumer<String> log) {
         this.log = log;
         supervisor =
-                new NodeSupervisor(new NodeStarter(folder, event, bind, moved, log), RestartPolicy.ALWAYS, this, log);
+                new NodeSupervisor(new NodeStarter(folder, event, bind, moved), RestartPolicy.ALWAYS, this, log);
         extras = new ExtraNodeFolders(folder.nodeData());
         nodes.put(FIRST, new Node());
         extras.numbers().forEach(number -> nodes.put(number, new Node()));

@@ -4,7 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.node.client.event.ComputerState;
+import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
@@ -74,6 +78,19 @@ public final class EventSentences {
         };
     }
 
+    /** Says what would improve matters on the computer that sees this. */
+    public static String advice(EventHealth health) {
+        List<Computer> awaited = health.protection().computers();
+        if (health.nextStep() == NextStep.REPLACE) {
+            return "If " + names(awaited) + " is another computer, resume the event there. If this one was "
+                    + names(awaited) + " or takes its place, say so.";
+        }
+        boolean isSwitchedOn = health.computers().stream()
+                .filter(row -> awaited.contains(row.computer()))
+                .anyMatch(row -> row.state() == ComputerState.OTHER_VERSION || row.state() == ComputerState.NOT_STORING);
+        return isSwitchedOn ? String.join(" ", remedies(health)) : advice(health.protection());
+    }
+
     /** Returns the label of the button for a step, or an empty string if there is no step. */
     public static String button(EventHealth health) {
         List<Computer> off = health.protection().computers();
@@ -96,15 +113,16 @@ public final class EventSentences {
         };
     }
 
-    /** Says what to do about the computers that run, but do not take part. */
-    public static List<String> remedies(EventHealth health) {
+    /** Says what to do about each computer that does not take part. */
+    private static List<String> remedies(EventHealth health) {
         return health.computers().stream()
                 .flatMap(row -> switch (row.state()) {
                     case NOT_STORING -> Stream.of(row.computer().name()
                             + " answers, but does not store the bids. Stop the event there, check its disk, and resume it.");
                     case OTHER_VERSION -> Stream.of(row.computer().name()
                             + " runs another version of Gavel, and is ignored. Install the same version on all computers.");
-                    case CONNECTED, REFILLING, OFF -> Stream.<String>empty();
+                    case OFF -> Stream.of("Switch on " + row.computer().name() + ", and resume the event there.");
+                    case CONNECTED, REFILLING -> Stream.<String>empty();
                 })
                 .toList();
     }

@@ -11,6 +11,7 @@ import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.NetworkChoice;
 import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.web.WebAddresses;
+import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.seal.ClusterKey;
@@ -71,9 +72,7 @@ public final class EventService {
                 try (StayAwake awake = new StayAwake(false)) {
                     while (isWanted()) {
                         runOn(networks.bind(), awake);
-                        if (isWanted()) {
-                            NodeStarter.stopIfDamaged(folder, log);
-                        }
+                        
                     }
                 }
             }
@@ -105,6 +104,7 @@ public final class EventService {
     /** Runs the nodes until the service ends or they must move to another network. */
     private void runOn(String bind, StayAwake awake) throws InterruptedException {
         log.accept("starting the nodes of " + event.name() + " on the network '" + bind + "'");
+        latestEnrolment = null;
         nodes = new EventNodes(folder, event, bind, moved, log);
         moved = false;
         Thread enrolment = new Thread(() -> stayEnrolled(bind), "enrolment");
@@ -128,6 +128,13 @@ public final class EventService {
             } else if (phase != ServiceState.Phase.RUNNING) {
                 phase = nodes.haveFailed() ? ServiceState.Phase.FAILED : ServiceState.Phase.STARTING;
             }
+            if (nodes.problem() == NodeProblem.TWIN) {
+                leaveAsTwin();
+                return;
+            }
+            if (latestEnrolment != null && !nodes.ids().isEmpty() && !latestEnrolment.isOf(nodes.ids().get(0))) {
+                return; // The node has lost its identity, and the new one must be listed.
+            }
             awake.keepDisplayOn(selling);
             boolean photosStuck = latestEnrolment != null && latestEnrolment.arePhotosStuck();
             report(new ServiceState(phase, bind, awake.isWorking(), nodes.problem(), photosStuck));
@@ -136,6 +143,15 @@ public final class EventService {
             }
             Thread.sleep(TICK_MS);
         }
+    }
+
+    /** Makes this computer a desk with an ID of its own. Its logs stay, as an old copy that no node resumes from. */
+    private void leaveAsTwin() {
+        stopNodes();
+        folder.forgetNodeIdentity();
+        folder.addNotice(LocalChecks.TWIN);
+        event = folder.read().asNewDesk();
+        folder.write(event);
     }
 
     /** A full disk must not end the service, so a report that cannot be written is tried again. */

@@ -196,16 +196,14 @@ public final class Events {
                 requireRoom(profile);
                 LocalChecks.requireRoomAndPort(folder, network);
             }
-            boolean returns = wasRemoved(folder, profile);
+            
             ComputerRole role = withNodes ? ComputerRole.JOINING : ComputerRole.DESK;
             service.stop(folder);
             folder.create(
                     newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),
                     passphrase);
             folder.clearNotices();
-            if (returns) {
-                folder.addNotice(LocalChecks.REJOINED);
-            }
+            
         }
         resume(folder, network, false);
         return folder;
@@ -302,7 +300,7 @@ public final class Events {
             DamagedEvent.requireResumable(folder, answering, moved);
             folder.write(folder.read().usedAt(System.currentTimeMillis(), network));
             if (folder.read().role() == ComputerRole.MEMBER) {
-                prepareReturn(folder, answering, moved);
+                prepareReturn(folder, answering);
             }
         }
         if (folder.read().runsNodes()) {
@@ -311,8 +309,7 @@ public final class Events {
     }
 
     /** Finds out what has happened while this computer was off. A removed one still starts, to pass its photos on. */
-    private static void prepareReturn(EventFolder folder, List<ClusterListing> answering, boolean moved)
-            throws InterruptedException {
+    private static void prepareReturn(EventFolder folder, List<ClusterListing> answering) throws InterruptedException {
         folder.clearNotices();
         boolean othersAnswer =
                 answering.stream().anyMatch(listing -> listing.name().equals(folder.name()));
@@ -321,24 +318,41 @@ public final class Events {
                         .filter(profile -> wasRemoved(folder, profile))
                         .isPresent()) {
             folder.addNotice(LocalChecks.OLD_COPIES);
-        } else {
-            DamagedEvent.prepareRefill(folder, othersAnswer && !moved);
+        } else if (DamagedEvent.isRefilled(folder)) {
+            folder.addNotice(LocalChecks.REFILLED);
         }
     }
 
-    /** Continues what can be read of a damaged event as a new event, and returns once that runs in the background. */
-    public EventFolder salvage(EventFolder folder, EventNetwork network) throws InterruptedException {
+    /** Continues a damaged event with what can be read, and returns once it runs in the background. */
+    public void salvage(EventFolder folder, EventNetwork network) throws InterruptedException {
         if (folder.isRunning()) {
             throw new EventException(
                     EventException.Kind.REFUSED, "The event is running on this computer. Stop it first.");
         }
-        DamagedEvent damaged = DamagedEvent.find(folder)
+        DamagedEvent.find(folder)
                 .orElseThrow(() -> new EventException(
-                        EventException.Kind.REFUSED, "The event is not damaged on this computer. Resume it instead."));
-        LocalChecks.requireRoomAndPort(folder, network);
-        EventFolder salvaged = damaged.salvage(search(network), network);
-        resume(salvaged, network, false);
-        return salvaged;
+                        EventException.Kind.REFUSED, "The event is not damaged on this computer. Resume it instead."))
+                .requireSomethingReadable();
+        List<ClusterListing> answering = search(network);
+        requireNoRival(folder.read(), answering);
+        if (answering.stream().anyMatch(listing -> listing.name().equals(folder.name()))) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "The event is running on this network, and may have later bids. Resume it on this computer too.");
+        }
+        // A node that may bootstrap would begin an empty event in place of the damaged one.
+        folder.write(folder.read().usedAt(System.currentTimeMillis(), network).withRole(ComputerRole.MEMBER));
+        folder.clearNotices();
+        service.start(folder, false);
+        try (GavelClient client = EventClients.open(folder)) {
+            Waiting.on(Removals.continueOncePaused(client, folder.read().computer()));
+        }
+    }
+
+    /** Lets a desk keep a copy of its event, whether or not it has had one before. */
+    public void rejoin(EventFolder folder) throws InterruptedException {
+        SavedEvent event = folder.read();
+        join(new ClusterListing(event.name(), 0, 0, true, true, event.title()), folder.passphrase(), true, event.network());
     }
 
     /** An event and its restored backup accept the same printed codes, so they would split the bids between them. */

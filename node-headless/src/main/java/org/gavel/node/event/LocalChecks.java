@@ -21,13 +21,11 @@ public final class LocalChecks {
 
     /** Describes a computer for which {@link EventFolder#hasOldCopies} is true. */
     public static final String OLD_COPIES =
-            "This computer was removed from the event, and still has its old copy, with the guests' names. That copy"
-                    + " may have bids, payments or photos that the event lacks. Check the bills and the lots, and enter"
-                    + " again what is missing. Then delete the event on this computer, or join it again.";
+            "This computer was removed from the event, and still has its old copy, with the guests' names.";
 
-    static final String REJOINED =
-            "This computer was removed from the event, and has joined it again. Its old copy may have had bids or"
-                    + " payments that the event lacks. Check the bills and the lots, and enter again what is missing.";
+    static final String TWIN =
+            "Another computer runs the event with a copy of this computer's files, or with their original. The event"
+                    + " ignores this computer, which still has its copy, with the guests' names.";
 
     static final String REFILLED =
             "Files of the event were damaged or missing on this computer. It gets them again from the other computers,"
@@ -89,13 +87,9 @@ public final class LocalChecks {
             problems.add(notAdmitted());
         }
         if (folder.hasOldCopies()) {
-            problems.add(OLD_COPIES);
+            problems.add(oldCopy(folder));
         } else if (event.runsNodes()) {
             problems.addAll(folder.notices());
-        }
-        if (problems.contains(OLD_COPIES) || problems.contains(REJOINED)) {
-            problems.add("To keep the old copy's bids and payments, run 'gavel-node event backup " + folder.name()
-                    + " FILE --old-copy'.");
         }
         if (state.filter(ServiceState::photosStuck).isPresent()) {
             problems.add(PHOTOS_STUCK);
@@ -107,6 +101,11 @@ public final class LocalChecks {
             problems.add("Gavel cannot keep this computer awake. Turn off sleep in its power settings.");
         }
         return problems;
+    }
+
+    /** Says why a computer that is only a desk has a copy of the event. */
+    public static String oldCopy(EventFolder folder) {
+        return folder.notices().contains(TWIN) ? TWIN : OLD_COPIES;
     }
 
     /**
@@ -121,7 +120,8 @@ public final class LocalChecks {
     }
 
     static String notAdmitted() {
-        return "The event has not admitted this computer yet. Switch on all its other computers. If they are on, "
+        return "The event has not admitted this computer yet. If it is paused, its status says what to do, also if this"
+                + " computer replaces another. Otherwise "
                 + Firewalls.advice(Computer.Platform.current(), "this computer") + ".";
     }
 
@@ -131,9 +131,9 @@ public final class LocalChecks {
         return switch (problem) {
             case NONE -> "";
             case COPIED_FOLDER ->
-                "The event's data on this computer was copied, moved or restored, so it may lack bids. If you have a"
-                        + " backup, open it instead. Otherwise, if no other computer uses the original, resume the event"
-                        + " and confirm that.";
+                "The event's data on this computer was copied, moved or restored, so it may lack bids. If no other"
+                    + " computer uses the original, resume the event and confirm that. This computer then votes again"
+                    + " once it has caught up from most of the others, or once all of them are on.";
             case NEWER_DATA -> "A newer version of Gavel has stored this event. Install that version on this computer.";
             case DISK ->
                 "Gavel cannot read or write the event's data on this computer. Free some disk space, or allow writing to "
@@ -141,8 +141,9 @@ public final class LocalChecks {
             case PORT ->
                 "Gavel cannot use this computer's network. Close other programs or restart the computer." + details;
             case REFUSED ->
-                "The other computers have refused this one. Install the same version of Gavel on all of them."
+                "The other computers have refused this one. Delete the event here, and join it again."
                         + details;
+            case TWIN -> TWIN;
             case CANNOT_SEND ->
                 "This computer cannot send to the network. " + Firewalls.sendingAdvice(Computer.Platform.current());
             case UNKNOWN -> "A part of Gavel has stopped on this computer." + details;

@@ -3,7 +3,6 @@ package org.gavel.node.event;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
@@ -16,33 +15,17 @@ import org.gavel.node.text.SystemText;
  *
  * @param moved whether the user has confirmed a moved folder, which does not extend to a restart
  */
-record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean moved, Consumer<String> log)
+record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean moved)
         implements NodeSupervisor.Starter {
     @Override
     public Process start(int number, boolean restart) throws IOException {
         return prepare(number, restart).start();
     }
 
-    ProcessBuilder prepare(int number, boolean restart) throws IOException {
-        if (restart && number == EventNodes.FIRST && stopIfDamaged(folder, log)) {
-            throw new IOException("its files are damaged");
-        }
+    ProcessBuilder prepare(int number, boolean restart) {
         List<String> flags = JvmFlags.typed();
         flags.removeAll(JvmFlags.EVENT_SERVICE);
         return JvmLauncher.current().withFlags(flags).process(JvmFlags.EVENT_NODE, arguments(number, restart));
-    }
-
-    /** Ends the service if the event's only copy is damaged, so that the next resume reports that. */
-    static boolean stopIfDamaged(EventFolder folder, Consumer<String> log) throws IOException {
-        try {
-            DamagedEvent.requireResumable(folder, List.of(), false);
-            DamagedEvent.prepareRefill(folder, false);
-            return false;
-        } catch (EventException e) {
-            log.accept(e.getMessage());
-            folder.requestStop();
-            return true;
-        }
     }
 
     private List<String> arguments(int number, boolean restart) {
@@ -68,8 +51,8 @@ record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean mo
             options.add("--moved");
         }
         if (number == EventNodes.FIRST) {
-            options.add(
-                    "--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
+            options.add("--event-computer=" + event.computer());
+            options.add("--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
         }
         return options;
     }

@@ -1,17 +1,19 @@
 package org.gavel.node.event;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.RemovalException;
-import org.gavel.node.client.event.StrandedSales;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 
@@ -22,6 +24,9 @@ import org.gavel.protocol.web.Computer;
 public final class Removals {
     private static final String NO_ANSWER =
             "The event does not answer. Resume it on a computer that stays, and try again.";
+
+    private static final int PLAN_ATTEMPTS = 20;
+    private static final long PLAN_PAUSE_MS = 1_000;
 
     private Removals() {}
 
@@ -42,6 +47,21 @@ public final class Removals {
 
     public static CompletableFuture<Void> run(AuctionHouse house, ComputerRemoval removal) {
         return worded(removal.run(house, Removals::after));
+    }
+
+    /** Continues an event whose node has just started, and may need a moment to find that it has no quorum. */
+    static CompletableFuture<Void> continueOncePaused(AuctionHouse house, Uid own) {
+        return worded(continueOncePaused(house, own, PLAN_ATTEMPTS));
+    }
+
+    private static CompletableFuture<Void> continueOncePaused(AuctionHouse house, Uid own, int attemptsLeft) {
+        return ComputerRemoval.planContinuation(house, own)
+                .handle((removal, failure) -> failure == null
+                        ? removal.run(house, Removals::after)
+                        : attemptsLeft == 0
+                                ? CompletableFuture.<Void>failedFuture(failure)
+                                : after(PLAN_PAUSE_MS).thenCompose(nothing -> continueOncePaused(house, own, attemptsLeft - 1)))
+                .thenCompose(next -> next);
     }
 
     private static CompletableFuture<Void> after(long ms) {
@@ -115,6 +135,8 @@ public final class Removals {
             return refusal.obstacle() == RemovalException.Obstacle.UNFINISHED
                     ? new NoAnswerException(sentence(refusal))
                     : new EventException(EventException.Kind.REFUSED, sentence(refusal), refusal);
+        } else if (failure instanceof RefusedException) {
+            return new RefusedException("Nothing was changed, because " + failure.getMessage() + ". Try again.");
         } else if (failure instanceof NoClusterException) {
             return new NoClusterException(NO_ANSWER);
         }

@@ -40,6 +40,10 @@ public record SavedEvent(
         return new SavedEvent(name, title, currency, other, computer, network, lastUsedMs, webPort);
     }
 
+    SavedEvent asNewDesk() {
+        return new SavedEvent(name, title, currency, ComputerRole.DESK, EventClients.newId(), network, lastUsedMs, webPort);
+    }
+
     SavedEvent describedAs(String otherTitle, String otherCurrency) {
         return new SavedEvent(name, otherTitle, otherCurrency, role, computer, network, lastUsedMs, webPort);
     }

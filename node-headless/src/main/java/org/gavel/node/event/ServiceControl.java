@@ -51,6 +51,9 @@ final class ServiceControl {
                 return;
             }
             if ((process == null || !process.isAlive()) && !folder.isRunning()) {
+                if (folder.exists() && !folder.read().runsNodes()) {
+                    return; // The computer has found that it is no longer one of the event's, and is a desk now.
+                }
                 throw failure("Gavel stopped while it was starting the event.", folder);
             }
             if (ms > 0 && ms % PROGRESS_MS == 0) {

@@ -67,7 +67,8 @@ public record NodeConfig(
             boolean allowFaults,
             boolean crashHints,
             boolean bootstraps,
-            String eventTitle) {}
+            String eventTitle,
+            Uid computer) {}
 
     /**
      * Says what the node reports about itself.

@@ -22,6 +22,8 @@ public enum NodeProblem implements Worded {
     PORT,
     /** The cluster does not admit the node. */
     REFUSED,
+    /** Another running node has the same ID, because one of the two data folders is a copy. */
+    TWIN,
     /** The node runs, but the system lets nothing out to the network. */
     CANNOT_SEND,
     /** The node has exited for any other reason. */

@@ -451,6 +451,30 @@ public final class NodeProcess {
         }
 
         @Override
+        public Uid computer() {
+            return config.protocol().computer();
+        }
+
+        @Override
+        public void restart(String reason) {
+            output.onNotice(reason + ". The node exits, and continues when it is started again");
+            stop(Exit.FAILED);
+        }
+
+        @Override
+        public void onTwoHistories(RuntimeException contradiction) {
+            output.onNotice("another node contradicts this node's log, so some data folder was rolled back or cloned;"
+                    + " this node gives up its copy, and catches up from the others");
+        }
+
+        @Override
+        public void onTwin(String message) {
+            output.onNotice(message);
+            output.onProblem(NodeProblem.TWIN);
+            stop(Exit.REFUSED);
+        }
+
+        @Override
         public void onRefused(String message) {
             output.onNotice(message);
             output.onProblem(NodeProblem.REFUSED);

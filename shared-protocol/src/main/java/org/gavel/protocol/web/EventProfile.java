@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.wire.Json;

@@ -119,6 +119,9 @@ public final class NodeCommand extends BoundedCommand {
     @Option(names = "--event-title", hidden = true, description = "list the cluster on the network as an event with this title")
     String eventTitle;
 
+    @Option(names = "--event-computer", hidden = true, description = "the ID of this computer in that event")
+    String eventComputer;
+
     @Option(names = "--extend-window", paramLabel = "TIME", converter = DurationConverter.OrZero.class, preprocessor = DurationConverter.OrZero.class, defaultValue = "0s",
             description = "soft close: a bid accepted within this time of the end extends the auction; 0s turns this off (default: ${DEFAULT-VALUE})")
     long extendWindowMs;
@@ -232,7 +235,8 @@ public final class NodeCommand extends BoundedCommand {
                 new NodeConfig.Network(bind, cluster.port(), plan.listen(listen), cluster.peers(), cluster.admission(context.in())),
                 new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
                 new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
-                        allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints, !noBootstrap, eventTitle),
+                        allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints, !noBootstrap, eventTitle,
+                        eventComputer == null ? Uid.NOBODY : Uid.parseHex(eventComputer)),
                 new NodeConfig.Reporting(status, verbose, plan.metrics(metrics), Release.number()), plan.web(web),
                 exitWithParent || nodeNumber != null ? context.in() : null);
     }

@@ -1,11 +1,15 @@
 package org.gavel.node.cli.event;
 
 import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.LocalChecks;
@@ -60,7 +64,7 @@ abstract class EventCommand implements Callable<Integer> {
     }
 
     /** Says that the event can be used now, and warns of this computer's problems. */
-    final void printStarted(EventFolder folder, JsonObject forPrograms, String... more) {
+    final void printStarted(EventFolder folder, JsonObject forPrograms, String... more) throws InterruptedException {
         SavedEvent event = folder.read();
         String first = event.runsNodes() && !folder.notices().contains(LocalChecks.OLD_COPIES)
                 ? "'" + event.title() + "' runs in the background until 'gavel-node event stop " + event.name() + "'."
@@ -70,8 +74,26 @@ abstract class EventCommand implements Callable<Integer> {
                 forPrograms,
                 Stream.concat(Stream.of(first, second), Stream.of(more)).toArray(String[]::new));
         LocalChecks.problems(folder).forEach(context.lines()::err);
+        if (folder.hasOldCopies()) {
+            advise(folder, Comparison.make(folder)).forEach(context.lines()::err);
+        } else if (folder.notices().contains(LocalChecks.OLD_COPIES)) {
+            context.lines().err("In a minute, 'gavel-node event status " + event.name() + "' lists what the event lacks of it.");
+        }
         if (event.runsNodes()) {
             LocalChecks.beforeQuitting(Computer.Platform.current()).ifPresent(context.lines()::err);
         }
+    }
+
+    /** Says what only this computer has, and which commands deal with that. */
+    static List<String> advise(EventFolder folder, Optional<Comparison> comparison) {
+        List<String> lines = new ArrayList<>(comparison.map(Comparison::lines).orElse(List.of(Comparison.UNKNOWN)));
+        if (comparison.filter(found -> !found.missing().isEmpty()).isPresent()) {
+            lines.add("Afterwards, 'gavel-node event dismiss " + folder.name() + "' ends this notice.");
+        }
+        if (folder.hasOldCopies()) {
+            lines.add("'gavel-node event rejoin " + folder.name() + "' makes this computer one of the event's again,"
+                    + " and 'gavel-node event delete " + folder.name() + "' removes its copy.");
+        }
+        return lines;
     }
 }

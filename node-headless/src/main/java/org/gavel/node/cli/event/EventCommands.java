@@ -44,6 +44,9 @@ public final class EventCommands {
                 .addSubcommand(new EventSettingsCommand())
                 .addSubcommand(new EditLotCommand())
                 .addSubcommand(new RemoveComputerCommand())
+                .addSubcommand(new RemovalCommand.Continue())
+                .addSubcommand(new SavedEventCommand.Rejoin())
+                .addSubcommand(new SavedEventCommand.Dismiss())
                 .addSubcommand(new DeleteEventCommand())
                 .addSubcommand(new SavedEventCommand.Serve());
     }

@@ -3,11 +3,14 @@ package org.gavel.node.cli.event;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.web.WebAddresses;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventSentences;
@@ -28,16 +31,28 @@ final class EventStatusCommand extends SavedEventCommand {
         EventHealth health = read(folder);
         List<String> problems = new ArrayList<>(LocalChecks.problems(folder));
         health.problems().forEach(problem -> problems.add(EventSentences.of(problem)));
+        
         Protection protection = health.protection();
-        List<String> lines = new ArrayList<>(List.of(EventSentences.withAdvice(protection)));
+        Optional<Comparison> comparison = Optional.empty();
+        if (Comparison.isDue(folder)) {
+            comparison = protection.isBiddingPaused() ? comparison : Comparison.make(folder);
+            if (folder.hasOldCopies() || comparison.filter(found -> !found.missing().isEmpty()).isPresent()) {
+                problems.addAll(advise(folder, comparison));
+            }
+        }
+        List<String> lines = new ArrayList<>(List.of((EventSentences.of(protection) + ". " + EventSentences.advice(health)).strip()));
         for (EventHealth.Row row : health.computers()) {
             lines.add("  " + row.computer().name() + (row.own() ? " (this computer)" : "") + ": "
-                    + (row.connected() ? "connected" : "not connected"));
+                    + EventSentences.of(row.state()).toLowerCase(Locale.ROOT));
         }
         lines.addAll(problems);
-        if (protection.level() == Protection.Level.PAUSED
-                && health.computers().stream().anyMatch(row -> !row.own() && !row.connected())) {
-            lines.add("If a computer will never return, 'gavel-node event remove-computer' continues without it.");
+        String command = "'gavel-node event continue " + folder.name() + "'";
+        String awaited = EventSentences.names(protection.computers());
+        switch (health.nextStep()) {
+            case NONE -> {}
+            case GIVE_UP -> lines.add("If " + awaited + " will not come back, run " + command + ".");
+            case REPLACE -> lines.add("To replace " + awaited + " with this computer, run " + command + ".");
+            case CONTINUE -> lines.add("To continue with what is left, run " + command + ".");
         }
         print(
                 Json.add(
@@ -49,12 +64,16 @@ final class EventStatusCommand extends SavedEventCommand {
                         "computers",
                         Json.array(health.computers(), EventStatusCommand::rowJson),
                         "problems",
-                        Json.array(problems, problem -> problem)),
+                        Json.array(problems, problem -> problem),
+                        "nextStep",
+                        health.nextStep().word(),
+                        "missing",
+                        comparison.map(found -> Json.array(found.missing(), line -> line)).orElse(null)),
                 lines.toArray(String[]::new));
     }
 
     private static JsonObject rowJson(EventHealth.Row row) {
-        return Json.object("name", row.computer().name(), "own", row.own(), "connected", row.connected());
+        return Json.object("name", row.computer().name(), "own", row.own(), "connected", row.connected(), "state", row.state().word());
     }
 
     private static EventHealth read(EventFolder folder) throws InterruptedException {

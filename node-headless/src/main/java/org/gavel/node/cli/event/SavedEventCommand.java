@@ -2,13 +2,16 @@ package org.gavel.node.cli.event;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.stream.Stream;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -61,7 +64,7 @@ abstract class SavedEventCommand extends EventCommand {
     /** Continues a damaged event. */
     @Command(
             name = "salvage",
-            description = "Continues what can be read of a damaged event, under a new name. Run 'event resume' first,"
+            description = "Continues a damaged event with what can be read. Run 'event resume' first,"
                     + " which says what may be lost.")
     static final class Salvage extends SavedEventCommand {
         @Mixin
@@ -69,9 +72,37 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            EventFolder salvaged =
-                    events.salvage(folder, where.changing(folder.read().network()));
-            printStarted(salvaged, toJson(salvaged), "Check the bids and the bills, and then save a backup.");
+            events.salvage(folder, where.changing(folder.read().network()));
+            printStarted(folder, toJson(folder), "Check the bids and the bills, and then save a backup.");
+        }
+    }
+
+    /** Gives a desk a copy of its event again. */
+    @Command(name = "rejoin", description = "Makes a computer that was removed, or is only a desk, store the event again.")
+    static final class Rejoin extends SavedEventCommand {
+        @Override
+        void run(Events events, EventFolder folder) throws InterruptedException {
+            events.rejoin(folder);
+            printStarted(folder, toJson(folder));
+        }
+    }
+
+    /** Stops listing what the event lacks. */
+    @Command(
+            name = "dismiss",
+            description = "Stops listing the bids and payments that only this computer has, once you have dealt with them.")
+    static final class Dismiss extends SavedEventCommand {
+        @Override
+        void run(Events events, EventFolder folder) throws InterruptedException {
+            Comparison shown = Comparison.make(folder)
+                    .orElseThrow(() -> new EventException(
+                            EventException.Kind.UNREACHABLE,
+                            "The event is paused or does not answer. Try again once it is running."));
+            shown.dismiss(folder);
+            print(
+                    Json.object("dismissed", Json.array(shown.missing(), line -> line)),
+                    Stream.concat(Stream.of("Gavel no longer lists " + (shown.missing().isEmpty() ? "anything." : "these:")), shown.missing().stream())
+                            .toArray(String[]::new));
         }
     }
 

@@ -1,5 +1,25 @@
 package org.gavel.node.client.event;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.RemovalException.Obstacle;
+import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.WebDirectory;
+
 /**
  * A plan to remove computers from an event permanently, for the user to confirm.
  *

@@ -1,5 +1,7 @@
 package org.gavel.node.client.event;
 
+import org.gavel.protocol.wire.Worded;
+
 /** The one state of a computer in its event. */
 public enum ComputerState implements Worded {
     /** It votes, and stores what it is sent. */

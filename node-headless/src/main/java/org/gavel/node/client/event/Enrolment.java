@@ -68,6 +68,11 @@ public final class Enrolment {
         this.currency = currency;
     }
 
+    /** Returns true if this enrolment is for a computer that votes with this node. */
+    public boolean isOf(Uid node) {
+        return nodes.get(0).equals(node);
+    }
+
     public ComputerRole role() {
         return role;
     }

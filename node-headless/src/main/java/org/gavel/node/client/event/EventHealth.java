@@ -1,12 +1,14 @@
 package org.gavel.node.client.event;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Census;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventField;

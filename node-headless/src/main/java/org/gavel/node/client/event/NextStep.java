@@ -1,5 +1,7 @@
 package org.gavel.node.client.event;
 
+import org.gavel.protocol.wire.Worded;
+
 /** What the organiser can do on this computer to end a pause that would otherwise last. */
 public enum NextStep implements Worded {
     NONE,

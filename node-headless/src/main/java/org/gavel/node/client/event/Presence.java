@@ -1,5 +1,23 @@
 package org.gavel.node.client.event;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.client.Census;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.identity.MachineId;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventProfile;
+
 /** Reads from a census which nodes, computers and sales of an event are working. */
 record Presence(ClusterStatus status, Census census) {
     /** An election may fail twice before a third one succeeds. A pause that lasts longer will not end by itself. */

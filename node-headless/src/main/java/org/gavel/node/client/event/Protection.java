@@ -1,6 +1,7 @@
 package org.gavel.node.client.event;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;

@@ -1,5 +1,29 @@
 package org.gavel.node.client.event;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.event.RemovalException.Obstacle;
+import org.gavel.protocol.client.Census;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.web.Departure;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventProfile;
+
 /** Carries a confirmed removal out. It repeats what gets no answer, because an election can outlast any one request. */
 final class RemovalAttempts {
     private static final long TIMEOUT_MS = 60_000;

@@ -1,5 +1,6 @@
 package org.gavel.node.server.recovery;
 
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -60,7 +61,7 @@ public final class Continuations {
                     return false;
                 }
             }
-        } catch (IllegalArgumentException | ClientException e) {
+        } catch (IllegalArgumentException | ClientException | UncheckedIOException e) {
             reply(client, request, ReplyCode.REFUSED, e.getMessage());
         }
         return true;

@@ -1,5 +1,33 @@
 package org.gavel.node.server.recovery;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.gavel.node.server.replication.ReplayedLog;
+import org.gavel.node.server.state.AuctionMachine;
+import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.client.EventSnapshot;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.MalformedException;
+
 /**
  * The bids and the entries of the ledger that some logs have, and that the event lacks (protocol.md section 8). A log may
  * end with some that were never confirmed, and those are listed too.

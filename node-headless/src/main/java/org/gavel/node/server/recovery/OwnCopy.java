@@ -1,6 +1,7 @@
 package org.gavel.node.server.recovery;
 
 import com.google.gson.Gson;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -139,7 +140,7 @@ public final class OwnCopy {
             try {
                 setAsideProfile = Optional.ofNullable(read().ring().web().event().toJson())
                         .map(event -> Json.object("event", event).toString());
-            } catch (MalformedException e) {
+            } catch (MalformedException | UncheckedIOException e) {
                 setAsideProfile = Optional.empty();
             }
         }

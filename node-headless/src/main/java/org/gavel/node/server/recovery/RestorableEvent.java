@@ -27,6 +27,7 @@ import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
+import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;

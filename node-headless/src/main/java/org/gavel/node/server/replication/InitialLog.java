@@ -1,5 +1,9 @@
 package org.gavel.node.server.replication;
 
+import java.util.List;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.wire.Acceptor;
+
 /**
  * The beginning of a log that has a given state and a single acceptor.
  *

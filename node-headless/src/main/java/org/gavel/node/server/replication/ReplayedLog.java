@@ -1,6 +1,12 @@
 package org.gavel.node.server.replication;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.gavel.protocol.host.Store;
+import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * A stored log that was applied outside a running node. Every entry counts as committed, as it does for a group's only

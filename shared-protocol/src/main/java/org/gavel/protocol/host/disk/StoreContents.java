@@ -110,15 +110,8 @@ public final class StoreContents {
                 .isPresent();
     }
 
-    /** Returns true if the {@link Checkpoint} beside the directory shows that the facts have lost their end. */
-    public boolean isBehindCheckpoint() {
-        return check.checkpoint() == Checkpoint.Relation.AHEAD;
-    }
-
-    /** Returns true if the node has replaced the group's log with an intact one that has received no snapshot yet. */
-    public boolean awaitsRefill(long group) {
-        return replaced.contains(group)
-                && isWhole(group)
-                && memory.recover(group).map(Store.Recovered::snapshot).isEmpty();
+    /** Returns true if the node has set a log of this group aside that was not damaged. */
+    public boolean wasReplaced(long group) {
+        return replaced.contains(group);
     }
 }
