@@ -65,6 +65,7 @@ final class Settlement {
                 throw violation("the event has not settled in " + SETTLED_MS + " ms");
             }
             venue.pick(SimulatedComputer::isWorking, random)
+                    .or(() -> venue.pick(SimulatedComputer::isAwake, random))
                     .flatMap(SimulatedComputer::report)
                     .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
                     .ifPresent(organiser::followAdvice);

@@ -541,7 +541,7 @@ final class SimulatedComputer {
             return;
         }
         stoppedNodes = enrolment.stoppedNodes();
-        nodeIds.stream().skip(1).filter(stoppedNodes::contains).forEach(deletedNodes::add);
+        nodeIds.stream().skip(1).filter(stoppedNodes::contains).filter(deletedNodes::add).forEach(venue::delete);
         nodes().stream()
                 .filter(node -> node.isAlive() && stoppedNodes.contains(node.uid()))
                 .forEach(SimulatedNode::terminate);

@@ -16,6 +16,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 
 /** The computers of a simulated event, and what has happened to them. */
@@ -29,6 +30,7 @@ final class Venue {
     private final Invariants invariants;
     private final LossCheck losses = new LossCheck(this);
     private final Set<String> destroyed = new HashSet<>();
+    private final Set<Uid> deleted = new HashSet<>();
     private boolean continued;
     private long disturbedAtMs;
     private boolean upgraded = true;
@@ -62,9 +64,14 @@ final class Venue {
     /** Returns the disks that somebody could still read. */
     List<SimulatedHost> readableDisks() {
         return world.nodes().stream()
-                .filter(node -> !destroyed.contains(node.machine()))
+                .filter(node -> !destroyed.contains(node.machine()) && !deleted.contains(node.uid()))
                 .map(SimulatedNode::host)
                 .toList();
+    }
+
+    /** Notes that a computer has deleted the folder of a node that it has retired. */
+    void delete(Uid node) {
+        losses.destroying(() -> deleted.add(node));
     }
 
     /** Notes that nobody can read this machine's disk any more. */
