@@ -42,7 +42,7 @@ public final class EventSentences {
 
             case BIDDING_PAUSED -> areOff(computers) + ": " + activity + " is paused";
             case STRANDED -> "Too few computers have an intact copy: " + activity + " is paused";
-            case NO_COPY -> "This computer has no copy of the event, and reaches none that has";
+            case NO_COPY -> "This computer has lost its copy of the event, or a part of it, and reaches no other";
             case RECONNECTING -> "The computers are reconnecting";
             case CUT_OFF -> "This computer reaches none of the others: " + activity + " is paused here";
             case SILENT -> "The event does not answer";
@@ -59,7 +59,7 @@ public final class EventSentences {
                         + " check the network, and that the firewalls there and here allow Gavel.";
             case PAGES_BLOCKED -> "Check that the firewall there allows Gavel.";
             case STRANDED -> "All computers are on, so the event can continue from the best copies that they have.";
-            case NO_COPY -> "Resume the event on its other computers. If none is left, open a backup.";
+            case NO_COPY -> "Resume the event on its other computers. If none is left, open a backup, or continue with what is left.";
             case COPYING ->
                 protection.photos().isComplete() ? "This takes less than a minute." : "Leave all computers on.";
             case JOINING -> "This takes a few seconds while the event is running there.";

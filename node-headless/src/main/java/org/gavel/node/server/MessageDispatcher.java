@@ -10,7 +10,6 @@ import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.api.RingHealth;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.Restarts;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.node.server.recovery.Continuations;
@@ -54,10 +53,10 @@ final class MessageDispatcher {
     private final Restarts restarts;
     private final Continuations continuations;
 
-    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api, NodeContext context, OwnCopy own) {
+    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api, Restarts restarts, OwnCopy own, Continuations continuations) {
         this.own = own;
-        restarts = context.restarts();
-        continuations = new Continuations(context, participant, auctions, own);
+        this.restarts = restarts;
+        this.continuations = continuations;
         this.participant = participant;
         this.auctions = auctions;
         this.detector = detector;

@@ -16,6 +16,7 @@ import org.gavel.node.server.manager.AuctionDesk;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.replication.CommandMeter;
 import org.gavel.node.server.replication.InvariantViolation;
@@ -59,6 +60,7 @@ public final class ServerNode {
     private final RingParticipant participant;
     private final NodeApi api;
     private final OwnCopy ownCopy;
+    private final Continuations continuations;
     private final MessageDispatcher dispatcher;
     private final NodeControl control;
 
@@ -88,7 +90,8 @@ public final class ServerNode {
         api = NodeApi.create(context, participant, auctions, links, control);
         gate = new InboundGate(links, api.health()::listing, context);
         ownCopy = new OwnCopy(context, participant, auctions, control.computer());
-        dispatcher = new MessageDispatcher(participant, auctions, detector, api, context, ownCopy);
+        continuations = new Continuations(context, participant, auctions, ownCopy);
+        dispatcher = new MessageDispatcher(participant, auctions, detector, api, context.restarts(), ownCopy, continuations);
     }
 
     public DatagramReceiver receiver() {
@@ -231,6 +234,10 @@ public final class ServerNode {
     private final class LinkEvents implements LinkListener {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
+            // Only a rollback or a clone revives such an incarnation, whose tokens would then disturb every election.
+            if (context.hasFixedVoters() && group != Links.NODE_GROUP && context.health().of(from) == Health.CONFIRMED_DEAD) {
+                return;
+            }
             detector.heard(from);
 
             try {
@@ -364,6 +371,7 @@ public final class ServerNode {
             api.audit().beat();
             auctions.beat();
             ownCopy.beat();
+            continuations.beat();
             api.replicas().beat();
             api.lostMachines().beat();
             api.eraser().beat();

@@ -107,7 +107,7 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
         boolean isNewcomer = rows.stream().noneMatch(Row::own)
                 && census.copies().stream().anyMatch(copy -> copy.computer().equals(own.toString()));
         return switch (protection.kind()) {
-            case STRANDED -> NextStep.CONTINUE;
+            case STRANDED, NO_COPY -> NextStep.CONTINUE;
             case BIDDING_PAUSED, CUT_OFF -> rows.stream()
                             .filter(row -> protection.computers().contains(row.computer()))
                             .allMatch(row -> row.state() == ComputerState.NOT_STORING)

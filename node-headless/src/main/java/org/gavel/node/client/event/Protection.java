@@ -60,7 +60,7 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
         BIDDING_PAUSED(Level.PAUSED),
         /** All computers are on, but too few of them have a trusted copy. */
         STRANDED(Level.PAUSED),
-        /** No computer that answers has a usable copy, or knows of another that has. */
+        /** No computer that answers has any log of the ring, so the others are not even known. */
         NO_COPY(Level.PAUSED),
         /** Enough computers are on, and they are electing their leaders. */
         RECONNECTING(Level.PAUSED),

@@ -242,7 +242,8 @@ public abstract class LeaderElection {
     /** Handles the messages of pre-votes and of LCR. */
     public final void onMessage(NodeRef sender, Message message) {
         if (message instanceof Message.PreVote question) {
-            if (isLedBy(sender) && question.epoch() >= group.epoch()) {
+            // A question of an earlier epoch was delayed, or comes from a leader whose data was rolled back.
+            if (isLedBy(sender) && (question.epoch() >= group.epoch() || !hasRecentLeader())) {
                 elect(sender + " is no longer the " + office);
             }
             onViewSeen(sender, question.view());

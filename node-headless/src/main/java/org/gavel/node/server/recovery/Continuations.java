@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.gavel.node.server.api.CurrentRing;
+import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionSnapshot;
@@ -33,11 +35,15 @@ import org.gavel.protocol.wire.Message;
  * and writes the new state, and the others start over when they hear of it.
  */
 public final class Continuations {
+    /** The ring's log may lag behind a sale's, but catches up within this many heartbeats. */
+    private static final int FOREIGN_BEATS_MAX = 4;
+
     private final NodeContext context;
     private final CurrentRing current;
     private final Auctions auctions;
     private final OwnCopy own;
     private final Handover handover;
+    private int foreignBeats;
 
     public Continuations(NodeContext context, CurrentRing current, Auctions auctions, OwnCopy own) {
         this.context = context;
@@ -148,6 +154,26 @@ public final class Continuations {
         } else if (!context.restarts().isRunning()) {
             context.restarts().restart("the event has continued");
         }
+    }
+
+    /** Starts over if this node keeps a sale's log from another history than the ring's, which no leader would replace. */
+    public void beat() {
+        boolean isForeign = context.hasFixedVoters()
+                && current.membership().phase() == Membership.Phase.MEMBER
+                && current.ring().isLed()
+                && auctions.all().stream().anyMatch(this::isUnknownToRing);
+        foreignBeats = isForeign ? foreignBeats + 1 : 0;
+        if (foreignBeats >= FOREIGN_BEATS_MAX) {
+            context.restarts().startOver("this node has a sale's log that the event does not know");
+        }
+    }
+
+    private boolean isUnknownToRing(AuctionGroup sale) {
+        return current.ring()
+                .state()
+                .auctionOfGroup(sale.number())
+                .filter(entry -> !EpochGeneration.isHigher(sale.group().lastEpoch(), entry.group().epoch()))
+                .isEmpty();
     }
 
     /** Without a log of the ring, this is the epoch of the last view that the node was a member of, or 0. */

@@ -18,7 +18,7 @@ import org.gavel.protocol.identity.Uid;
 final class DiskFaults {
     private static final long CLONE_MS_MAX = 20_000;
 
-    /** A computer's folder at an earlier time, and how many changes of voters had been made by then. */
+    /** A computer's folder at an earlier time, and how many changes of voters had been made by then, or -1 during one. */
     private record Backup(Uid node, DiskImage disk, int changes) {}
 
     private final Venue venue;
@@ -76,7 +76,8 @@ final class DiskFaults {
     void backUp(SimulatedComputer computer) {
         backups.put(
                 computer,
-                new Backup(computer.node().uid(), computer.node().host().copyDisk(), venue.electorate().changes()));
+                new Backup(computer.node().uid(), computer.node().host().copyDisk(),
+ venue.electorate().isChanging() ? -1 : venue.electorate().changes()));
     }
 
     boolean hasBackup(SimulatedComputer computer) {

@@ -139,8 +139,8 @@ public final class EventScenario {
         if (!venue.isUpgraded()) {
             upgrade(random);
         }
-        venue.computers(SimulatedComputer::isStaying).forEach(disks::backUp);
         pause(random);
+        venue.computers(SimulatedComputer::isStaying).forEach(disks::backUp);
     }
 
     private SimulatedComputer add(SplittableRandom random) {

@@ -66,7 +66,7 @@ final class Settlement {
             }
             venue.pick(SimulatedComputer::isWorking, random)
                     .or(() -> venue.pick(SimulatedComputer::isAwake, random))
-                    .flatMap(SimulatedComputer::report)
+                    .flatMap(SimulatedComputer::overview)
                     .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
                     .ifPresent(organiser::followAdvice);
         }
@@ -82,8 +82,7 @@ final class Settlement {
                                 .filter(SimulatedNode::isAlive)
                                 .count()
                         == on.size()
-                && on.stream()
-                        .allMatch(one -> one.isRemoved() || venue.electorate().votes(one))
+                && on.stream().allMatch(one -> one.isRemoved() || venue.electorate().votes(one))
                 && on.stream().allMatch(computer -> computer.report()
                         .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
                         .filter(report -> report.protection().kind() == expected)
