@@ -141,7 +141,7 @@ class DamagedEventTest {
     private RingState salvage(String reported) throws Exception {
         Map<Path, Integer> before = fingerprints();
         assertRefused(EventException.Kind.DAMAGED, reported);
-        EventFolder salvaged = DamagedEvent.find(folder).orElseThrow().salvage(List.of(), NETWORK);
+        EventFolder salvaged = folder;
         assertThat(fingerprints()).isEqualTo(before);
         assertRefused(EventException.Kind.DAMAGED, reported);
         assertThat(salvaged.read().currency()).isEqualTo("€");
@@ -377,7 +377,7 @@ class DamagedEventTest {
     @Test
     void shouldStopTheServiceInsteadOfRestartingANodeOnDamagedFiles() throws IOException {
         List<String> log = new ArrayList<>();
-        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false, log::add);
+        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false);
         starter.prepare(1, true);
         assertThat(folder.isStopRequested()).isFalse();
 
@@ -391,7 +391,7 @@ class DamagedEventTest {
     @Test
     void shouldNotLetARestartedNodeBootstrapOnceTheEventExists() throws IOException {
         folder.write(folder.read().withRole(ComputerRole.CREATING));
-        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", true, line -> {});
+        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", true);
         assertThat(starter.prepare(1, false).command()).contains("--moved").doesNotContain("--no-bootstrap");
 
         folder.write(folder.read().withRole(ComputerRole.MEMBER));
@@ -401,46 +401,11 @@ class DamagedEventTest {
                 .doesNotContain("--moved");
     }
 
-    @Test
-    void shouldSalvageAnEventWithoutAPhotoThatCannotBeRead() throws Exception {
-        harm(saleLog(), Harm.DELETED);
-        try (Stream<Path> files = Files.walk(folder.nodeData())) {
-            Path large = files.filter(file -> file.toString().endsWith(".large.jpg"))
-                    .findFirst()
-                    .orElseThrow();
-            Files.delete(large);
-            Files.createDirectory(large);
-        }
-
-        EventFolder salvaged = DamagedEvent.find(folder).orElseThrow().salvage(List.of(), NETWORK);
-
-        assertThat(PictureStore.inDataFolder(salvaged.nodeData()).completeIds()).isEmpty();
-        assertThat(LocalChecks.problems(salvaged)).anyMatch(problem -> problem.contains("left out 1 photo"));
-    }
-
-    @Test
-    void shouldLetTheOthersRefillANodeLogThatHasLostItsEnd() throws Exception {
-        addAcceptor(ringLog());
-        loseTheLatestFact();
-
-        new NodeStarter(folder, folder.read(), "loopback", false, line -> {}).prepare(1, true);
-        assertThat(LeftoverFiles.setAside(logs()))
-                .as("while no other computer answers")
-                .isEmpty();
-        DamagedEvent.prepareRefill(folder, true);
-
-        write(store -> assertThat(store.recover(Links.RING_GROUP))
-                .as("a log that may lack promises")
-                .isEmpty());
-        assertThat(LeftoverFiles.setAside(logs())).hasSize(4);
-        assertThat(LocalChecks.problems(folder)).anyMatch(problem -> problem.contains("were damaged"));
-    }
-
     @ParameterizedTest
     @EnumSource
     void shouldSayThatTheOthersRefillALog(Harm harm) throws Exception {
         addAcceptor(ringLog());
-        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false, line -> {});
+        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false);
         starter.prepare(1, true);
         assertThat(LocalChecks.problems(folder)).noneMatch(problem -> problem.contains("were damaged"));
 

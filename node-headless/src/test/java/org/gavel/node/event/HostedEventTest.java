@@ -13,7 +13,6 @@ import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
-import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
@@ -215,7 +214,7 @@ class HostedEventTest {
         third.switchOff();
         event.world.run(15_000);
 
-        assertThatThrownBy(() -> Removals.plan(first.house, second.computer()).join())
+        assertThatThrownBy(() -> Removals.plan(first.house, second.computer(), first.id).join())
                 .hasMessageContaining("Switch on or remove Desk 3 first");
     }
 
@@ -280,9 +279,9 @@ class HostedEventTest {
 
         ComputerRemoval removal = second.plan(gone);
         assertThat(Removals.consequences(removal)).contains("will continue", "has 1 bid", "2,000", "by bidder 200000");
-        StrandedSales sales = second.run(removal);
+        second.run(removal);
 
-        assertThat(Removals.outcome(removal, sales))
+        assertThat(Removals.outcome(removal))
                 .startsWith("Desk 1 was removed.")
                 .contains("has 1 bid");
         assertThat(takesABid(second)).isTrue();
@@ -305,7 +304,8 @@ class HostedEventTest {
 
         ComputerRemoval removal = third.plan(gone);
         String question = Removals.consequences(removal);
-        String outcome = Removals.outcome(removal, third.run(removal));
+        third.run(removal);
+        String outcome = Removals.outcome(removal);
 
         assertThat(outcome).startsWith("Desk 1 and Desk 2 were removed.");
         assertThat(List.of(question, outcome)).allSatisfy(text -> assertThat(text)
@@ -333,7 +333,8 @@ class HostedEventTest {
 
         ComputerRemoval removal = fourth.plan(gone);
 
-        assertThat(List.of(Removals.consequences(removal), Removals.outcome(removal, fourth.run(removal))))
+        fourth.run(removal);
+        assertThat(List.of(Removals.consequences(removal), Removals.outcome(removal)))
                 .allSatisfy(text -> assertThat(text).contains("cannot continue", "bids are lost"));
         fourth.await(ALONE);
     }
@@ -484,7 +485,7 @@ class HostedEventTest {
     void shouldKeepTheOnlyComputer() {
         Laptop first = host(11);
 
-        assertThatThrownBy(() -> Removals.plan(first.house, first.computer()).join())
+        assertThatThrownBy(() -> Removals.plan(first.house, first.computer(), first.id).join())
                 .hasMessageContaining("only computer");
         assertThatThrownBy(() -> first.house
                         .changeEvent(

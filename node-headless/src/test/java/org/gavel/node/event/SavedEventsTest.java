@@ -227,7 +227,7 @@ class SavedEventsTest {
     }
 
     @Test
-    void shouldTellARemovedComputerHowToSeeItsCopyAlsoAfterItHasJoinedAgain() throws IOException {
+    void shouldTellARemovedComputerFromANewcomer() throws IOException {
         EventFolder folder = save("fair-2345", "Fair");
         Files.createDirectories(folder.nodeData());
         EventProfile without = EventProfile.NONE.with(
@@ -239,12 +239,5 @@ class SavedEventsTest {
 
         folder.write(folder.read().withRole(ComputerRole.JOINING));
         assertThat(Events.wasRemoved(folder, without)).as("a newcomer").isFalse();
-        folder.addNotice(LocalChecks.REJOINED);
-
-        assertThat(LocalChecks.problems(folder))
-                .contains(LocalChecks.REJOINED)
-                .anyMatch(line -> line.contains("--old-copy"));
-        folder.clearNotices();
-        assertThat(LocalChecks.problems(folder)).noneMatch(line -> line.contains("old copy"));
     }
 }

@@ -17,7 +17,6 @@ import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.event.Protection;
-import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -142,12 +141,12 @@ final class SimulatedEvent {
 
         ComputerRemoval plan(Computer chosen) {
             return SimulatedEvent.this
-                    .await(ComputerRemoval.plan(concurrentClient(""), chosen, SimulatedEvent.this::after))
+                    .await(ComputerRemoval.plan(concurrentClient(""), chosen, id))
                     .join();
         }
 
-        StrandedSales run(ComputerRemoval removal) {
-            return SimulatedEvent.this
+        void run(ComputerRemoval removal) {
+            SimulatedEvent.this
                     .await(removal.run(concurrentClient(""), SimulatedEvent.this::after))
                     .join();
         }
@@ -175,7 +174,7 @@ final class SimulatedEvent {
 
         EventHealth health(List<String> livingUrls, Uid own) {
             return EventHealth.of(
-                    house.status().join(),
+                    house.census().join(),
                     house.currentWebDirectory().join(),
                     livingUrls.stream().collect(Collectors.toMap(url -> url, url -> Set.of())),
                     own);

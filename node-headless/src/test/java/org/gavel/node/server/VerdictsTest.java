@@ -42,7 +42,7 @@ class VerdictsTest {
             host = network.newHost(name);
             ref = new NodeRef(new Uid(uid), 100, host.address(), name, ProcessIdentity.UNKNOWN);
             LinkLayer links = new LinkLayer(host, ref, "gavel", this);
-            verdicts = new Verdicts(new NodeContext(null, ref, host, links, null, null), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
+            verdicts = new Verdicts(new NodeContext(null, ref, host, links, null, null, refusal -> { }), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
             host.start(links);
         }
 

@@ -98,7 +98,7 @@ public final class WebCluster implements AutoCloseable {
                 new NodeConfig.Network(bind, port, 0, List.of(), admission()),
                 new NodeConfig.Storage(null, 1, true, false, Map.of()),
                 new NodeConfig.Protocol(
-                        ClientSettings.HEARTBEAT_MS, 2, Math.min(founders, 3), 0, true, true, true, null),
+                        ClientSettings.HEARTBEAT_MS, 2, Math.min(founders, 3), 0, true, true, true, null, Uid.NOBODY),
                 new NodeConfig.Reporting(false, false, null, "test"),
                 web ? new NodeConfig.Web(null, 0) : null,
                 new PipedInputStream(node.lifeline));

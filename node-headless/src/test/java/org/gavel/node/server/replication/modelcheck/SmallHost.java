@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
@@ -231,6 +232,11 @@ final class SmallHost implements Host, Links, Store {
     @Override
     public void purge(Set<Long> keptGroups, Runnable onStored) {
         throw new UnsupportedOperationException("the model checker does not erase names");
+    }
+
+    @Override
+    public void startOver(Consumer<Store> content, Runnable onStored) {
+        throw new UnsupportedOperationException("the model checker does not restart nodes");
     }
 
     @Override

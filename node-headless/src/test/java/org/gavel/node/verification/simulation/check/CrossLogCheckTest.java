@@ -30,7 +30,7 @@ class CrossLogCheckTest {
         check.onRingCommand(new RingCommand.Members(LAMP, List.of(BIRCH)), LAMP);
         check.copyMade(LAMP, BIRCH, 7);
         check.copyMade(LAMP, BIRCH, 7);
-        check.copyStored(7);
+        check.copyStored(7, BIRCH.uid());
 
         assertThatThrownBy(() -> check.copyMade(LAMP, BIRCH, 7)).hasMessageContaining("a second time");
     }

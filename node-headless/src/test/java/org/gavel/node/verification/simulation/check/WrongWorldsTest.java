@@ -107,11 +107,13 @@ class WrongWorldsTest {
     void shouldComplainOfTwoLeadersInOneEpoch() {
         List<SimulatedNode> nodes = WORLD.nodes();
         LeaderCheck leaders = new LeaderCheck();
-        assertThat(leaders.serves(RING, 3, nodes.get(0))).isTrue();
-        assertThat(leaders.serves(RING, 3, nodes.get(0))).isFalse();
-        assertThat(leaders.serves(RING, 4, nodes.get(1))).isTrue();
-        assertThat(leaders.serves(new GroupKey(1, 12), 3, nodes.get(1))).isTrue();
-        assertWrong(InvariantNames.ONE_LEADER, () -> leaders.serves(RING, 3, nodes.get(1)));
+        CommittedLog history = new CommittedLog(RING, committed -> { });
+        GroupKey other = new GroupKey(1, 12);
+        assertThat(leaders.serves(RING, history, 3, nodes.get(0))).isTrue();
+        assertThat(leaders.serves(RING, history, 3, nodes.get(0))).isFalse();
+        assertThat(leaders.serves(RING, history, 4, nodes.get(1))).isTrue();
+        assertThat(leaders.serves(other, new CommittedLog(other, committed -> { }), 3, nodes.get(1))).isTrue();
+        assertWrong(InvariantNames.ONE_LEADER, () -> leaders.serves(RING, history, 3, nodes.get(1)));
     }
 
     // ---------------------------------------------------------------- what clients are told

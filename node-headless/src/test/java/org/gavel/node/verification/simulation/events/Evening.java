@@ -25,6 +25,7 @@ final class Evening {
     final World world;
     final Invariants invariants;
     final Venue venue;
+    final DiskFaults faults;
     final Sales sales;
     final Organiser organiser;
     final SplittableRandom random;
@@ -33,12 +34,12 @@ final class Evening {
     private Evening(long seed, int computers, boolean upgraded) {
         world = new World(seed, EventScenario.settings());
         world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        invariants = new Invariants(world);
-        invariants.disturbed(true);
         random = new SplittableRandom(seed);
         venue = new Venue(world, what -> {});
+        invariants = venue.invariants();
+        faults = new DiskFaults(venue);
         sales = new Sales(venue);
-        organiser = new Organiser(venue, sales, invariants::suspend);
+        organiser = new Organiser(venue);
         venue.setUpgraded(upgraded);
         assertThat(sales.start(join())).isTrue();
         while (desks.size() < computers) {
@@ -80,8 +81,8 @@ final class Evening {
     }
 
     /** Restarts a computer without the log of one group. */
-    static void loseLog(SimulatedComputer desk, long group) {
-        desk.damage(desk.node().host().storedGroups().stream().sorted().toList().indexOf(group));
+    void loseLog(SimulatedComputer desk, long group) {
+        faults.damage(desk, desk.node().host().storedGroups().stream().sorted().toList().indexOf(group));
         desk.switchOn();
     }
 

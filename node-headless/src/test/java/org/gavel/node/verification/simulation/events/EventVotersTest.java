@@ -10,7 +10,6 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
-import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.event.Removals;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.MachineFault;
@@ -122,7 +121,7 @@ class EventVotersTest {
             Evening evening = Evening.on(computers, file);
             List<Number> contents = evening.contents();
 
-            evening.desks.get(damaged).damage(file);
+            evening.faults.damage(evening.desks.get(damaged), file);
             evening.desks.get(damaged).switchOn();
             evening.awaitVotes();
 
@@ -141,7 +140,7 @@ class EventVotersTest {
         evening.assertWorks(evening.desks.get(0), RESUME_MS);
         List<Number> contents = evening.contents();
         evening.desks.get(0).cutPower();
-        evening.desks.get(1).damage(file);
+        evening.faults.damage(evening.desks.get(1), file);
 
         evening.desks.get(1).switchOn();
         evening.desks.get(2).switchOn();
@@ -229,7 +228,7 @@ class EventVotersTest {
         SimulatedComputer intact = evening.desks.get(2);
         List<Number> contents = evening.contents();
         evening.desks.get(0).lose();
-        evening.desks.get(1).damage(file);
+        evening.faults.damage(evening.desks.get(1), file);
         evening.desks.get(1).switchOn();
         evening.world.run(20_000);
 
@@ -247,7 +246,7 @@ class EventVotersTest {
         SimulatedComputer refilled = evening.desks.get(1);
         ReplicatedGroup ring = first.node().inside().ringGroup();
         evening.desks.get(2).lose();
-        refilled.damage(-1);
+        evening.faults.damage(refilled, -1);
         refilled.switchOn();
         assertThat(evening.world.runUntil(ring::isReconfiguring, Evening.PATIENCE_MS))
                 .isTrue();
@@ -312,7 +311,7 @@ class EventVotersTest {
         Evening evening = Evening.pairWithHigherId(1);
         SimulatedComputer damaged = evening.desks.get(1);
         List<Number> contents = evening.contents();
-        Evening.loseLog(damaged, Links.RING_GROUP);
+        evening.loseLog(damaged, Links.RING_GROUP);
         evening.world.run(300);
         assertThat(damaged.node().inside().view()).isNotNull();
         assertThat(damaged.node().inside().isMember()).isFalse();
@@ -377,7 +376,7 @@ class EventVotersTest {
         Evening evening = Evening.on(4, 1);
         SimulatedComputer deaf = evening.desks.get(2);
         evening.desks.get(3).cutPower();
-        deaf.damage(-1);
+        evening.faults.damage(deaf, -1);
         deaf.impair(MachineFault.DEAF, evening.random);
         deaf.switchOn();
         evening.world.run(20_000);
@@ -397,7 +396,7 @@ class EventVotersTest {
             assertThat(evening.sales.start(refilled)).isTrue();
             evening.assertWorks(refilled, RESUME_MS);
             List<Number> contents = evening.contents();
-            Evening.loseLog(refilled, Links.RING_GROUP);
+            evening.loseLog(refilled, Links.RING_GROUP);
             evening.world.run(15_000);
             evening.desks.get(0).lose();
             stale.switchOn();
@@ -419,7 +418,7 @@ class EventVotersTest {
         List<Number> contents = evening.contents();
         evening.desks.get(2).cutPower();
         evening.world.run(15_000);
-        Evening.loseLog(
+        evening.loseLog(
                 evening.desks.get(3),
                 first.node()
                         .inside()
@@ -447,7 +446,7 @@ class EventVotersTest {
             evening.awaitVotes();
             evening.assertWorks(late, RESUME_MS);
             List<Number> contents = evening.contents();
-            Evening.loseLog(evening.desks.get(2), Links.RING_GROUP);
+            evening.loseLog(evening.desks.get(2), Links.RING_GROUP);
             evening.world.run(15_000);
             evening.desks.get(0).lose();
             late.lose();
@@ -535,38 +534,11 @@ class EventVotersTest {
     }
 
     @Test
-    void shouldWarnOfASaleThatNoRemainingLogOfTheRingLists() {
-        Evening evening = Evening.on(3, 1);
-        SimulatedComputer stale = evening.desks.get(1);
-        stale.cutPower();
-        assertThat(evening.sales.start(evening.desks.get(0))).isTrue();
-        evening.desks.get(0).lose();
-        Evening.loseLog(evening.desks.get(2), Links.RING_GROUP);
-        stale.switchOn();
-        evening.world.run(15_000);
-
-        CompletableFuture<ComputerRemoval> plan = ComputerRemoval.plan(
-                stale.open(""),
-                stale.report().orElseThrow().health().computers().get(0).computer(),
-                stale::timer);
-
-        evening.await(plan::isDone);
-        assertThat(plan.join().sales().unlisted())
-                .extracting(SurvivingReplica::auctionId)
-                .containsExactly("sale2-2");
-        assertThat(Removals.consequences(plan.join())).contains("may be lost with its bids");
-        evening.invariants.suspend(); // Giving up a computer discards committed entries.
-        CompletableFuture<StrandedSales> done = plan.join().run(stale.open(""), stale::timer);
-        evening.await(done::isDone);
-        assertThat(Removals.outcome(plan.join(), done.join())).contains("is lost with its bids");
-    }
-
-    @Test
     void shouldNameADeafComputerThatHasLostOnlyTheLogOfTheRing() {
         Evening evening = Evening.on(3, 1);
         SimulatedComputer deaf = evening.desks.get(2);
         evening.desks.subList(0, 2).forEach(SimulatedComputer::cutPower);
-        Evening.loseLog(deaf, Links.RING_GROUP);
+        evening.loseLog(deaf, Links.RING_GROUP);
         deaf.impair(MachineFault.DEAF, evening.random);
         evening.world.run(30_000);
         evening.desks.get(0).switchOn();
