@@ -27,6 +27,7 @@ import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;

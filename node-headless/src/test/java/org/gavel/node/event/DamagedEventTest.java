@@ -32,7 +32,6 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
-import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;

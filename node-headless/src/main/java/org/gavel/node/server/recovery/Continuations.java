@@ -3,7 +3,6 @@ package org.gavel.node.server.recovery;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SplittableRandom;
 import org.gavel.node.server.api.CurrentRing;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
@@ -113,10 +112,10 @@ public final class Continuations {
     private void write(RestorableEvent event, EventProfile profile, List<CopyStatus> copies) {
         NodeRef self = context.links().current(context.self());
         long highestEpoch = copies.stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
-        SplittableRandom random = new SplittableRandom(context.randomId());
+        
         context.restarts().startOver("this node continues the event in a new generation", store -> {
             PersistentState.incarnation(store, self.incarnation());
-            event.writeGeneration(store, self, profile, highestEpoch, random::nextLong);
+            event.writeGeneration(store, self, profile, highestEpoch, context::randomId);
         });
     }
 
