@@ -36,10 +36,11 @@ public record Continuation(
      * Asks a node to plan a continuation, or to carry it out.
      *
      * @param copies the nodes that take part. The first one writes the new state.
-     * @param asker the ID of the user's computer, which replaces a computer that is given up if it is not listed yet
+     * @param newcomer the ID of the user's computer if the event has yet to list it, or else an empty string. It
+     *     replaces the computer that is given up.
      * @param confirmed whether to carry it out
      */
-    public record Request(List<CopyStatus> copies, String asker, boolean confirmed) {}
+    public record Request(List<CopyStatus> copies, String newcomer, boolean confirmed) {}
 
     public JsonObject toJson() {
         return Json.object(

@@ -137,7 +137,7 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
                 .thenComparing(copy -> copy.computer().isEmpty())
                 .thenComparing(CopyStatus::state);
         Continuation.Request request = new Continuation.Request(
-                presence.census().copies().stream().sorted(writerFirst).toList(), own.toString(), false);
+                presence.census().copies().stream().sorted(writerFirst).toList(), all.stream().anyMatch(one -> one.id().equals(own)) ? "" : own.toString(), false);
         return house.continueEvent(request).thenApply(outcome -> {
             // The best log may already have unlisted a computer whose vote the event was waiting for.
             Stream<Computer> awaited = all.stream()

@@ -95,7 +95,7 @@ final class RemovalAttempts {
                 throw new RemovalException(Obstacle.CHANGED, removal.computers());
             }
             CompletableFuture<Boolean> refused = house.continueEvent(
-                            new Continuation.Request(planned.copies(), planned.asker(), true))
+                            new Continuation.Request(planned.copies(), planned.newcomer(), true))
                     .handle((outcome, failure) -> cause(failure) instanceof RefusedException);
             return repeat(() -> house.census().thenAccept(now -> {
                 if (refused.getNow(false)) {

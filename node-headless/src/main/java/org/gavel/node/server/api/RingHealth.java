@@ -72,6 +72,14 @@ public final class RingHealth {
 
     /** Notes a node with an earlier view, which will learn that from this node's reply and leave clients to others. */
     public void onHello(Message.Hello hello) {
+        if (context.hasFixedVoters()
+                && !isManagerWithQuorum()
+                && hello.view().isNone()
+                && current.view() != null
+                && current.view().contains(hello.node().peer())
+                && !context.isSelf(hello.node())) {
+            context.detector().check(hello.node()); // A voter that has lost its ring sends only Hello, and may be deaf.
+        }
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())
                 && !hello.node().uid().equals(context.self().uid())) {

@@ -25,8 +25,7 @@ final class RemainingComputers {
         CopyStatus writer = request.copies().get(0);
         for (CopyStatus copy : request.copies()) {
             boolean isNewcomer = !copy.computer().isEmpty()
-                    && copy.computer().equals(request.asker())
-                    && before.computers().stream().noneMatch(copy::isOf);
+                    && copy.computer().equals(request.newcomer());
             if (copy == writer || isNewcomer) {
                 giveVote(copy);
             }

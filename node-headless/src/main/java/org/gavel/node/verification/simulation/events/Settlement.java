@@ -73,6 +73,7 @@ final class Settlement {
     }
 
     private boolean isSettled() {
+        venue.electorate().update();
         List<SimulatedComputer> on = venue.computers(SimulatedComputer::isOn);
         Protection.Kind expected = on.size() >= Protection.COMPUTERS_MIN
                 ? Protection.Kind.PROTECTED

@@ -427,8 +427,7 @@ class EventVotersTest {
         evening.remove(first, 2);
         assertThat(evening.await(first, Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 3");
 
-        evening.remove(first, 3);
-
+        evening.organiser.continueEvent(first);
         evening.await(first, Protection.Kind.PROTECTED);
         assertThat(evening.contents()).isEqualTo(contents);
     }
