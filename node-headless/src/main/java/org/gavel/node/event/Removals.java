@@ -25,7 +25,9 @@ public final class Removals {
     private static final String NO_ANSWER =
             "The event does not answer. Resume it on a computer that stays, and try again.";
 
-    private static final int PLAN_ATTEMPTS = 20;
+    /** A node may need 20 s to find that its pause will not end, and much longer on a busy computer. */
+    private static final int PLAN_ATTEMPTS = 60;
+
     private static final long PLAN_PAUSE_MS = 1_000;
 
     private Removals() {}

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -20,7 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
+import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplayedLog;
@@ -32,7 +33,6 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
-import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -42,6 +42,7 @@ import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.Trust;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -137,17 +138,21 @@ class DamagedEventTest {
                 .doesNotThrowAnyException();
     }
 
-    /** Checks the report and that no file changes, and returns the ring of the salvaged event. */
+    /** Checks the report and that it changes no file, continues the event, and returns its ring. */
     private RingState salvage(String reported) throws Exception {
         Map<Path, Integer> before = fingerprints();
         assertRefused(EventException.Kind.DAMAGED, reported);
-        EventFolder salvaged = folder;
         assertThat(fingerprints()).isEqualTo(before);
-        assertRefused(EventException.Kind.DAMAGED, reported);
-        assertThat(salvaged.read().currency()).isEqualTo("€");
-        assertThat(PictureStore.inDataFolder(salvaged.nodeData()).completeIds()).hasSize(1);
 
-        StoreContents contents = StoreContents.read(salvaged.nodeData().resolve(NodeDataDirectory.LOGS));
+        try (EventOnFolders event = new EventOnFolders(home)) {
+            event.resume(folder).salvage();
+        }
+
+        assertThat(DamagedEvent.find(folder)).isEmpty();
+        assertThat(StoreContents.readSetAside(logs())).as("the former logs").isNotEmpty();
+        assertThat(folder.read().currency()).isEqualTo("€");
+        assertThat(PictureStore.inDataFolder(folder.nodeData()).completeIds()).hasSize(1);
+        StoreContents contents = StoreContents.read(logs());
         assertThat(new StoredEvent(contents).isWhole()).isTrue();
         RingState ring = new RingState();
         ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
@@ -375,17 +380,20 @@ class DamagedEventTest {
     }
 
     @Test
-    void shouldStopTheServiceInsteadOfRestartingANodeOnDamagedFiles() throws IOException {
-        List<String> log = new ArrayList<>();
-        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false);
-        starter.prepare(1, true);
-        assertThat(folder.isStopRequested()).isFalse();
+    void shouldPauseANodeThatIsRestartedOnDamagedFilesAndOfferToContinue() throws IOException {
+        try (EventOnFolders event = new EventOnFolders(home)) {
+            folder.write(folder.read().withRole(ComputerRole.CREATING));
+            EventOnFolders.Desk desk = event.resume(folder);
+            event.await("the event lists the computer", () -> folder.read().role() == ComputerRole.MEMBER);
+            desk.stop();
+            harm(saleLog(), Harm.CHANGED);
 
-        harm(saleLog(), Harm.CHANGED);
+            desk.start();
+            event.await("a step is offered", () -> desk.health().nextStep() == NextStep.CONTINUE);
 
-        assertThatThrownBy(() -> starter.prepare(1, true)).hasMessage("its files are damaged");
-        assertThat(folder.isStopRequested()).isTrue();
-        assertThat(log).singleElement().asString().contains("is lost, with its lots and bids");
+            assertThat(desk.health().protection().isBiddingPaused()).isTrue();
+        }
+        assertRefused(EventException.Kind.DAMAGED, "is lost, with its lots and bids");
     }
 
     @Test
@@ -401,17 +409,30 @@ class DamagedEventTest {
                 .doesNotContain("--moved");
     }
 
+    @Test
+    void shouldLetTheOthersRefillANodeLogThatHasLostItsEnd() throws Exception {
+        addAcceptor(ringLog());
+        loseTheLatestFact();
+
+        assertResumable();
+        assertThat(DamagedEvent.isRefilled(folder)).isTrue();
+        try (EventOnFolders event = new EventOnFolders(home)) {
+            event.resume(folder);
+        }
+
+        assertThat(new StoredDoubt(StoreContents.read(logs()).store()).trust())
+                .as("the trust in logs that may lack promises")
+                .isEqualTo(Trust.DOUBTFUL);
+    }
+
     @ParameterizedTest
     @EnumSource
-    void shouldSayThatTheOthersRefillALog(Harm harm) throws Exception {
+    void shouldKnowThatTheOthersRefillALog(Harm harm) throws Exception {
         addAcceptor(ringLog());
-        NodeStarter starter = new NodeStarter(folder, folder.read(), "loopback", false);
-        starter.prepare(1, true);
-        assertThat(LocalChecks.problems(folder)).noneMatch(problem -> problem.contains("were damaged"));
+        assertThat(DamagedEvent.isRefilled(folder)).isFalse();
 
         harm(saleLog(), harm);
-        starter.prepare(1, true);
 
-        assertThat(LocalChecks.problems(folder)).anyMatch(problem -> problem.contains("were damaged"));
+        assertThat(DamagedEvent.isRefilled(folder)).isTrue();
     }
 }

@@ -352,8 +352,11 @@ class HostedEventTest {
 
         second.house.changeEvent(new EventChange.RemoveComputer(first.id)).join();
 
-        assertThat(EventSentences.advice(second.await("A sale is paused: too few computers have an intact copy of it")))
-                .contains("gavel-node recover");
+        assertThat(EventSentences.advice(second.await("Too few computers have an intact copy: bidding is paused")))
+                .contains("can continue from the best copies");
+        second.run(event.await(ComputerRemoval.planContinuation(second.concurrentClient(""), second.id))
+                .join());
+        assertThat(takesABid(second)).isTrue();
     }
 
     @Test

@@ -35,6 +35,7 @@ final class SimulatedEvent {
     static final long PATIENCE_MS = 60_000;
 
     private static final int CHECKS_MAX = 100;
+    private static final long RESTART_MS = 1_000;
     private static final Phrase WORDS = Phrase.parse("amber kite lemon otter wire");
     private static final ClusterKey KEY = ClusterKey.of(WORDS, WorldSettings.DEFAULTS.cluster());
 
@@ -87,10 +88,21 @@ final class SimulatedEvent {
             id = new Uid(number);
             useKey();
             world.letNodesBootstrap(role == ComputerRole.CREATING);
+            world.nameComputer("laptop-" + number, id);
             world.startNode(node, "laptop-" + number);
+            supervise();
             house = client("");
             enrolment = new Enrolment(
                     id, Computer.Platform.WINDOWS, List.of(node), role, "Fair", "€", new PhotoHandover(null, null));
+        }
+
+        /** Starts the node again whenever it has exited for that purpose, as the background service does. */
+        private void supervise() {
+            if (process().hasAskedForRestart()) {
+                world.letNodesBootstrap(false);
+                switchOn();
+            }
+            world.in(RESTART_MS, this::supervise);
         }
 
         private void useKey() {

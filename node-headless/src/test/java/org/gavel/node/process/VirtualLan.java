@@ -179,8 +179,13 @@ final class VirtualLan implements AutoCloseable {
     Running start(int machine, List<String> jvmFlags, String line) throws IOException {
         List<String> flags = new ArrayList<>(JvmFlags.SMALL_FOOTPRINT);
         flags.addAll(jvmFlags);
+        return start(machine, ProcessCluster.program().command(flags, List.of(line.split(" "))));
+    }
+
+    /** Starts any program on a machine. */
+    Running start(int machine, List<String> program) throws IOException {
         List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name(machine)));
-        command.addAll(ProcessCluster.program().command(flags, List.of(line.split(" "))));
+        command.addAll(program);
         File out = Files.createTempFile(home, "out", ".txt").toFile();
         File err = Files.createTempFile(home, "err", ".txt").toFile();
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(out).redirectError(err);

@@ -1,0 +1,323 @@
+package org.gavel.node.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.process.Desks.ALONE;
+import static org.gavel.node.process.Desks.PAIR;
+import static org.gavel.node.process.Desks.PROTECTED;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.gavel.node.runtime.storage.FolderHarm;
+import org.gavel.node.runtime.storage.FolderHarm.Harm;
+import org.gavel.node.runtime.storage.FolderHarm.Target;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Damages, restores and loses the computers of an event on real processes, and then does only what Gavel advises. */
+@Tag("full")
+class EventRecoveryIT {
+    private static final String LEDGER = "ledger --event Fair";
+
+    @TempDir
+    Path home;
+
+    private Desks desks;
+
+    @BeforeEach
+    void connect() throws Exception {
+        desks = new Desks(home);
+    }
+
+    @AfterEach
+    void disconnect() throws IOException {
+        if (desks != null) {
+            desks.close();
+        }
+    }
+
+    private void harm(int desk, Target target, Harm harm) throws IOException {
+        FolderHarm.apply(target, harm, desks.data(desk), null);
+    }
+
+    @Test
+    void shouldWaitForTheComputerThatHasWhatARestoredFolderLacks() throws Exception {
+        desks.host(3);
+        Path copy = home.resolve("copy");
+        desks.stop(1);
+        Desks.copy(desks.folder(1), copy);
+        desks.resume(1);
+        desks.awaitStatus(1, PROTECTED);
+        desks.stop(3);
+        desks.bid(1, 150);
+        desks.charge(1);
+        desks.stop(1, 2);
+        Desks.copy(copy, desks.folder(1));
+
+        assertThat(desks.fail(1, "event resume Fair")).contains("--moved");
+        desks.succeed(1, "event resume Fair --moved");
+        desks.resume(3);
+
+        desks.awaitStatus(3, "bidding is paused", "Switch on Desk 2", "Desk 1: waiting for its copy");
+        desks.fail(3, desks.bidCommand(100) + " --timeout 5s");
+        desks.resume(2);
+        desks.awaitStatus(2, PROTECTED);
+        assertThat(desks.succeed(1, LEDGER)).contains("Raffle");
+        desks.assertContinuesFrom(1, 150);
+    }
+
+    @Test
+    void shouldListWhatOnlyAGivenUpComputerHasAndLetItRejoin() throws Exception {
+        desks.host(3);
+        desks.stop(3);
+        desks.bid(1, 150);
+        desks.charge(1);
+        desks.stop(1, 2);
+        desks.resume(3);
+        String paused = desks.awaitStatus(3, "will not come back");
+        assertThat(desks.follow(3, paused, "continue")).contains("Desk 1 and Desk 2 were removed", "Save a backup");
+        desks.assertContinuesFrom(3, 20);
+
+        desks.resume(1);
+
+        String returned = desks.awaitStatus(1, "150.00", "Raffle", "event rejoin");
+        desks.follow(1, returned, "rejoin");
+        desks.follow(1, desks.awaitStatus(1, PAIR, "150.00", "Raffle"), "dismiss");
+        assertThat(desks.awaitStatus(1, PAIR)).doesNotContain("150.00", "Raffle");
+        desks.assertContinuesFrom(1, 70);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldOfferToContinueWhenTwoOfThreeComputersHaveLogsThatAreCutShort() throws Exception {
+        desks.host(3);
+        desks.charge(1);
+        desks.bid(1, 150);
+        desks.stop(1, 2, 3);
+        for (int desk = 1; desk <= 2; desk++) {
+            harm(desk, Target.RING_LOG, Harm.CUT);
+            harm(desk, Target.AUCTION_LOG, Harm.CUT);
+        }
+
+        desks.resume(1, 2, 3);
+
+        desks.follow(1, desks.awaitStatus(1, "Too few computers have an intact copy"), "continue");
+        desks.awaitStatus(1, PROTECTED);
+        assertThat(desks.succeed(2, LEDGER)).contains("Raffle");
+        desks.assertContinuesFrom(2, 150);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldRefillAComputerWhoseIdentityIsEmpty() throws Exception {
+        desks.host(3);
+        desks.stop(2);
+        harm(2, Target.NODE_JSON, Harm.EMPTY);
+
+        assertThat(desks.succeed(2, "event resume Fair")).contains("damaged").doesNotContain("disk space");
+
+        desks.awaitStatus(2, PROTECTED, "Desk 2 (this computer): connected");
+        desks.stop(1);
+        desks.assertContinuesFrom(2, 20);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldSalvageALoneComputerWhoseIdentityIsEmpty() throws Exception {
+        desks.host(1);
+        desks.charge(1);
+        desks.stop(1);
+        harm(1, Target.NODE_JSON, Harm.EMPTY);
+
+        desks.follow(1, desks.fail(1, "event resume Fair"), "salvage");
+
+        desks.awaitStatus(1, ALONE, "Desk 1 (this computer): connected");
+        assertThat(desks.succeed(1, LEDGER)).contains("Raffle");
+        desks.assertContinuesFrom(1, 20);
+        desks.stop(1);
+        desks.resume(1);
+        desks.assertContinuesFrom(1, 70);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldEraseNamesFromTheLogsOfALostIdentity() throws Exception {
+        desks.host(2);
+        desks.succeed(1, "guests 47 Zenobia --event Fair");
+        desks.stop(2);
+        harm(2, Target.NODE_JSON, Harm.MISSING);
+        desks.resume(2);
+        desks.awaitStatus(2, PAIR, "Desk 2 (this computer): connected");
+        assertThat(filesWith("Zenobia", desks.folder(2))).isNotEmpty();
+        desks.succeed(1, "cancel lamp-1 --reason rehearsal --yes --as sam --event Fair");
+
+        desks.succeed(1, "erase-names --yes --event Fair");
+
+        assertThat(filesWith("Zenobia", desks.folder(1))).isEmpty();
+        assertThat(filesWith("Zenobia", desks.folder(2))).isEmpty();
+    }
+
+    private static List<Path> filesWith(String text, Path folder) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
+    }
+
+    @Test
+    @Tag("release")
+    void shouldAskAWipedComputerForTheOneThatIsOff() throws Exception {
+        desks.host(3);
+        desks.stop(1, 2);
+        Desks.delete(desks.data(2));
+
+        desks.resume(2);
+
+        assertThat(desks.awaitStatus(2, "Switch on Desk 1,", "Desk 2 (this computer): waiting for its copy"))
+                .doesNotContain("Switch on Desk 2");
+        desks.resume(1);
+        desks.awaitStatus(2, PROTECTED);
+        desks.assertContinuesFrom(2, 20);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldIgnoreAndNameAComputerOfAnotherVersion() throws Exception {
+        desks.host(3);
+        Matcher port =
+                Pattern.compile("10\\.77\\.0\\.3:(\\d+)").matcher(desks.succeed(1, "status --json --event Fair"));
+        assertThat(port.find()).isTrue();
+        desks.stop(3);
+
+        VirtualLan.Running other = desks.lan()
+                .start(
+                        3,
+                        List.of(
+                                ProcessHandle.current().info().command().orElseThrow(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                OtherVersionNode.class.getName(),
+                                desks.folder(3).getFileName().toString(),
+                                port.group(1)));
+
+        desks.awaitStatus(1, "Desk 3: another version", "Install the same version");
+        desks.charge(2);
+        desks.succeed(1, "checkout 47 --paid cash --event Fair");
+        desks.succeed(2, "event backup Fair " + home.resolve("fair.gavel"));
+        other.process().destroyForcibly().waitFor();
+        desks.resume(3);
+        desks.awaitStatus(3, PROTECTED);
+        desks.assertContinuesFrom(3, 20);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldTakeBidsAfterACloneHasComeAndGone() throws Exception {
+        desks.host(2);
+        desks.stop(2);
+        Desks.copy(desks.folder(2), desks.folder(3));
+        desks.resume(2);
+        desks.awaitStatus(2, PAIR);
+
+        desks.run(3, "event resume Fair --moved");
+
+        desks.awaitStatus(3, "The event ignores this computer");
+        desks.bid(1, 150);
+        desks.stop(3);
+        desks.awaitStatus(1, PAIR);
+        desks.assertContinuesFrom(2, 150);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldTakeBidsAfterACloneHasRunInPlaceOfItsOriginal() throws Exception {
+        desks.host(2);
+        desks.stop(2);
+        Desks.copy(desks.folder(2), desks.folder(3));
+        desks.succeed(3, "event resume Fair --moved");
+        desks.awaitStatus(1, PAIR);
+        desks.bid(1, 150);
+        desks.stop(3);
+
+        desks.resume(2);
+
+        desks.awaitStatus(1, PAIR);
+        desks.assertContinuesFrom(2, 150);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldLetAComputerThatDeletedTheEventReplaceItsFormerSelf() throws Exception {
+        desks.host(2);
+        desks.succeed(2, "event delete Fair --yes");
+
+        desks.run(2, desks.joinCommand());
+
+        String paused = desks.awaitStatus(2, "To replace Desk 2 with this computer");
+        assertThat(paused).doesNotContain("Switch on Desk 2");
+        desks.follow(2, paused, "continue");
+        desks.awaitStatus(2, PAIR, "(this computer): connected");
+        desks.assertContinuesFrom(2, 20);
+    }
+
+    @Test
+    @Tag("release")
+    void shouldWarnThatTheLedgerOfALoneComputerMayLackAPayment() throws Exception {
+        desks.host(3);
+        desks.charge(1);
+        desks.stop(3);
+        desks.succeed(1, "checkout 47 --paid cash --event Fair");
+        desks.stop(1, 2);
+
+        desks.resume(3);
+
+        ProcessCluster.Ended alone = desks.run(3, LEDGER);
+        assertThat(alone.out()).doesNotContain("cash");
+        assertThat(alone.err()).isNotEmpty();
+        desks.awaitStatus(3, "Resume the event on Desk 1 or Desk 2");
+        desks.resume(2);
+        desks.awaitStatus(3, "bidding continues");
+        ProcessCluster.Ended together = desks.run(3, LEDGER);
+        assertThat(together.out()).contains("cash");
+        assertThat(together.err()).isEmpty();
+    }
+
+    @Test
+    @Tag("release")
+    void shouldTellAHalfJoinedComputerThatItWasRemoved() throws Exception {
+        desks.host(3);
+        desks.stop(3);
+        // The service saves the role only after the event has admitted it, so a power cut before that leaves this.
+        Path saved = desks.folder(3).resolve("event.json");
+        assertThat(saved).content().contains("\"member\"");
+        Files.writeString(saved, Files.readString(saved).replace("\"member\"", "\"joining\""));
+        Files.writeString(desks.folder(3).resolve("listed"), "");
+        desks.awaitStatus(1, "Desk 3: not connected");
+        assertThat(desks.lan()
+                        .start(1, ProcessCluster.program()
+                                .command(List.of(), List.of("event", "remove-computer", "Fair", "Desk 3")))
+                        .ended()
+                        .out())
+                .contains("Desk 3 was removed");
+
+        assertThat(desks.succeed(3, "event resume Fair")).doesNotContain("Gavel stopped");
+
+        desks.follow(3, desks.awaitStatus(3, "was removed", "Nothing is missing"), "rejoin");
+        desks.awaitStatus(3, PROTECTED);
+        desks.assertContinuesFrom(3, 20);
+    }
+}
