@@ -9,6 +9,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebAddresses;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.RestoredBackup;
@@ -60,8 +61,17 @@ public interface EventAccess {
      */
     KnownEvent resumeCopy(String name) throws InterruptedException;
 
-    /** Continues what can be read of a damaged event, as a new event of this computer. */
+    /** Continues what can be read of a damaged event, under the same name. The damaged files are set aside. */
     KnownEvent salvage(String name) throws InterruptedException;
+
+    /** Lets a computer that has left the event store it again. Like {@link #join}, it need not be admitted yet. */
+    KnownEvent rejoin(String name) throws InterruptedException;
+
+    /** Compares this computer's unused logs with the event. The result is empty while the event is paused. */
+    Optional<Comparison> compare(String name) throws InterruptedException;
+
+    /** Records that the user has dealt with all that the comparison lists. */
+    void dismiss(String name, Comparison comparison);
 
     SavedBackup saveBackup(String name, Path file) throws InterruptedException;
 

@@ -23,6 +23,7 @@ import org.gavel.protocol.web.EventProfile;
  * @param health nothing until the event has answered for the first time, or has failed to
  * @param problems a message with its remedy for each problem that the protection does not describe
  * @param away the computers that have stayed away for so long that their removal is offered
+ * @param comparison what only this computer has
  */
 public record EventStatus(
         KnownEvent local,
@@ -30,7 +31,8 @@ public record EventStatus(
         EventProfile profile,
         Optional<EventHealth> health,
         List<String> problems,
-        Set<Uid> away) {
+        Set<Uid> away,
+        ComparisonState comparison) {
     private static final Protection CONNECTING = Protection.of(Protection.Kind.CONNECTING);
     private static final Protection STOPPED = Protection.of(Protection.Kind.STOPPED);
     private static final String PARTLY_RUNNING =
@@ -50,6 +52,26 @@ public record EventStatus(
         return local.isStopped() && !answers
                 ? STOPPED
                 : health.map(EventHealth::protection).orElse(CONNECTING);
+    }
+
+    /** Returns what would improve matters, or an empty string. */
+    public String advice() {
+        return currentHealth().map(EventSentences::advice).orElseGet(() -> EventSentences.advice(protection()));
+    }
+
+    /** Returns the label of the button that ends a pause, or an empty string if there is no such step. */
+    public String nextStep() {
+        return currentHealth().map(EventSentences::button).orElse("");
+    }
+
+    /** The last answer does not count once the event has been stopped here. */
+    private Optional<EventHealth> currentHealth() {
+        return health.filter(known -> known.protection().equals(protection()));
+    }
+
+    /** Returns what stands in for the event's data while {@link #isLoading} is true. */
+    public String placeholder() {
+        return nextStep().isEmpty() ? "Loading…" : "The event is paused";
     }
 
     /**
@@ -86,9 +108,12 @@ public record EventStatus(
 
     /** Returns what every screen must say while something is wrong. */
     public Optional<String> alarm() {
-        Protection protection = local.isStopped() ? STOPPED : protection();
-        return switch (protection.level()) {
-            case PAUSED, DEGRADED -> Optional.of(EventSentences.withAdvice(protection));
+        if (local.isStopped()) {
+            return Optional.of(EventSentences.withAdvice(STOPPED));
+        }
+        String pointer = nextStep().isEmpty() ? "" : " See the Overview.";
+        return switch (protection().level()) {
+            case PAUSED, DEGRADED -> Optional.of(EventSentences.of(protection()) + ". " + advice() + pointer);
             case PROTECTED, UNPROTECTED -> Optional.empty();
         };
     }

@@ -34,11 +34,12 @@ public final class EventWatcher {
     static final long AWAY_MS = 120_000;
 
     private static final String REMOVED =
-            "This computer was removed from the event while it was off. Leave it on: it leaves again within a minute, and then asks about its old copy.";
+            "This computer was removed from the event while it was off. Leave it on: it leaves again within a minute, and then shows whether its old copy has anything that the event lacks.";
 
     private final EventAccess access;
     private final Executor worker;
     private final Executor ui;
+    private final ComparisonWatcher comparison;
     private KnownEvent local;
     private String title;
     private String unreadable = "";
@@ -53,20 +54,25 @@ public final class EventWatcher {
     private boolean forgotten;
     private boolean namesSeen;
     private boolean namesErased;
-    /** The house whose answer is awaited, or null. The answer of any other house is out of date. */
+    private boolean isStale;
+    /** Identifies the question whose answer is awaited, or is null. The answer to any other is out of date. */
+    private CompletableFuture<EventHealth> question;
+
     private AuctionHouse asked;
 
-    /** @param worker runs the tasks that read files */
+    /** @param worker runs the tasks that block, each on a thread of its own */
     public EventWatcher(KnownEvent event, EventAccess access, Executor worker, Executor ui) {
         local = event;
         title = event.saved().title();
         this.access = access;
         this.worker = worker;
         this.ui = ui;
+        comparison = new ComparisonWatcher(access, worker, ui);
     }
 
     public EventStatus status() {
         List<String> problems = new ArrayList<>(local.problems());
+        local.unusedLogs().oldCopy().ifPresent(problems::remove); // The Overview has a panel for it.
         if (profile.computer(local.saved().computer())
                 .filter(own -> own.departure() == Departure.KEEP_COPIES)
                 .isPresent()) {
@@ -81,25 +87,32 @@ public final class EventWatcher {
             }
         });
         Set<Uid> away = new HashSet<>(awaySinceMs.keySet());
-        away.removeIf(computer -> checkedMs - awaySinceMs.get(computer) < AWAY_MS);
-        return new EventStatus(local, title, profile, health, List.copyOf(problems), away);
+        // A paused event offers its next step instead.
+        boolean isPaused =
+                health.filter(known -> known.protection().isBiddingPaused()).isPresent();
+        away.removeIf(computer -> isPaused || checkedMs - awaySinceMs.get(computer) < AWAY_MS);
+        return new EventStatus(local, title, profile, health, List.copyOf(problems), away, comparison.state());
     }
 
     /** Starts the checks that are due. */
     public void update(AuctionHouse house, ClusterView view, WebDirectory directory) {
         profile = directory.event().isEvent() ? directory.event() : profile;
-        if (view.isStale()) {
+        // The feed hears only the nodes of a ring. Others still answer a census, so the questions continue.
+        if (view.isStale() && !isStale && status().nextStep().isEmpty()) {
+            question = null;
             accept(unreachable());
         }
+        isStale = view.isStale();
         // The distance is used because the feed's clock is the wall clock, which can be set back.
         if (Math.abs(view.nowMs() - checkedMs) >= CHECK_MS) {
             checkedMs = view.nowMs();
             if (!reading) {
                 read();
             }
-            if (asked != house && !view.isStale()) {
+            if (question == null || asked != house) {
                 ask(house);
             }
+            comparison.update(local, checkedMs);
         }
     }
 
@@ -131,16 +144,20 @@ public final class EventWatcher {
 
     private void ask(AuctionHouse house) {
         asked = house;
-        access.health(house, local.saved().computer())
-                .whenCompleteAsync(
-                        (read, failure) -> {
-                            if (asked == house) {
-                                asked = null;
-                                accept(failure == null ? read : unreachable());
-                            }
-                        },
-                        ui);
-        house.ledger().thenAcceptAsync(this::onLedger, ui);
+        CompletableFuture<EventHealth> answer =
+                access.health(house, local.saved().computer());
+        question = answer;
+        answer.whenCompleteAsync(
+                (read, failure) -> {
+                    if (question == answer) {
+                        question = null;
+                        accept(failure == null ? read : unreachable());
+                    }
+                },
+                ui);
+        if (!isStale) {
+            house.ledger().thenAcceptAsync(this::onLedger, ui);
+        }
     }
 
     private void onLedger(Ledger ledger) {
@@ -157,15 +174,25 @@ public final class EventWatcher {
         return EventHealth.unreachable(profile, local.saved().computer());
     }
 
+    private static boolean isInterrupted(EventHealth health) {
+        return health.protection().isBiddingPaused()
+                || health.computers().stream().anyMatch(row -> row.own() && !row.connected());
+    }
+
     private void accept(EventHealth read) {
+        // A node sets logs aside, and an event loses entries, only during such an interruption.
+        if (health.filter(EventWatcher::isInterrupted).isPresent() && !isInterrupted(read)) {
+            comparison.invalidate();
+        }
         health = Optional.of(read);
         Map<EventProblem, Integer> counted = new LinkedHashMap<>();
         read.problems().forEach(finding -> counted.put(finding, findings.getOrDefault(finding, 0) + 1));
         findings = counted;
         // If this computer is the one that is cut off, removing the others would split the event.
         List<Uid> away = read.computers().stream()
-                .filter(row ->
-                        !row.connected() && !row.own() && read.protection().kind() != Protection.Kind.CUT_OFF)
+                .filter(row -> row.state().needsHelp()
+                        && !row.own()
+                        && read.protection().kind() != Protection.Kind.CUT_OFF)
                 .map(row -> row.computer().id())
                 .toList();
         awaySinceMs.keySet().retainAll(away);

@@ -13,7 +13,6 @@ import org.gavel.protocol.seal.Phrase;
  * @param running whether its background service runs on this computer
  * @param problems a message with its remedy for each problem of this computer
  * @param networks the networks that this computer is connected to
- * @param oldCopies whether this computer has left the event without deleting its copies
  */
 public record KnownEvent(
         SavedEvent saved,
@@ -22,8 +21,8 @@ public record KnownEvent(
         boolean running,
         List<String> problems,
         List<LocalNetwork> networks,
-        boolean oldCopies) {
-    /** Describes an event that this computer has not left with its copies. */
+        UnusedLogs unusedLogs) {
+    /** Describes an event of which this computer has no unused logs. */
     public KnownEvent(
             SavedEvent saved,
             Phrase passphrase,
@@ -31,11 +30,16 @@ public record KnownEvent(
             boolean running,
             List<String> problems,
             List<LocalNetwork> networks) {
-        this(saved, passphrase, bind, running, problems, networks, false);
+        this(saved, passphrase, bind, running, problems, networks, UnusedLogs.NONE);
     }
 
     public String name() {
         return saved.name();
+    }
+
+    /** Returns true if this computer has left the event without deleting its copy. */
+    public boolean hasOldCopy() {
+        return unusedLogs.oldCopy().isPresent();
     }
 
     /** Returns true if this computer should run its part of the event, but does not. */

@@ -4,12 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.BackupRestorer;
 import org.gavel.node.event.BackupSaver;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventClients;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
@@ -27,6 +29,7 @@ import org.gavel.protocol.wire.ClusterListing;
 /** The events in this user's folder, through the same code that the terminal uses. */
 public final class LocalEvents implements EventAccess {
     private final Events events;
+    private final AtomicInteger dismissals = new AtomicInteger();
 
     public LocalEvents(Events events) {
         this.events = events;
@@ -50,7 +53,7 @@ public final class LocalEvents implements EventAccess {
         return read(events.saved().find(name));
     }
 
-    private static KnownEvent read(EventFolder folder) {
+    private KnownEvent read(EventFolder folder) {
         return new KnownEvent(
                 folder.read(),
                 folder.passphrase(),
@@ -58,7 +61,10 @@ public final class LocalEvents implements EventAccess {
                 folder.isRunning(),
                 LocalChecks.problems(folder),
                 LocalNetwork.all(),
-                folder.hasOldCopies());
+                new UnusedLogs(
+                        folder.hasOldCopies() ? Optional.of(LocalChecks.oldCopy(folder)) : Optional.empty(),
+                        Comparison.isDue(folder),
+                        dismissals.get()));
     }
 
     @Override
@@ -102,7 +108,29 @@ public final class LocalEvents implements EventAccess {
     @Override
     public KnownEvent salvage(String name) throws InterruptedException {
         EventFolder folder = events.saved().find(name);
-        return read(events.salvage(folder, folder.read().network()));
+        events.salvage(folder, folder.read().network());
+        return read(folder);
+    }
+
+    @Override
+    public KnownEvent rejoin(String name) throws InterruptedException {
+        try {
+            events.rejoin(events.saved().find(name));
+            return find(name);
+        } catch (EventException e) {
+            return awaitingAdmission(name, e);
+        }
+    }
+
+    @Override
+    public Optional<Comparison> compare(String name) throws InterruptedException {
+        return Comparison.make(events.saved().find(name));
+    }
+
+    @Override
+    public void dismiss(String name, Comparison comparison) {
+        comparison.dismiss(events.saved().find(name));
+        dismissals.incrementAndGet();
     }
 
     @Override
@@ -128,7 +156,7 @@ public final class LocalEvents implements EventAccess {
                 .filter(folder -> failure.kind() == EventException.Kind.UNREACHABLE)
                 .filter(folder ->
                         folder.state().map(ServiceState::phase).equals(Optional.of(ServiceState.Phase.NOT_ADMITTED)))
-                .map(LocalEvents::read)
+                .map(this::read)
                 .orElseThrow(() -> failure);
     }
 

@@ -11,6 +11,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.event.ComparisonState;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
@@ -20,7 +21,6 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
@@ -116,11 +116,11 @@ public final class EndingDialogs {
         Optional<EventStatus> open =
                 desk.event().filter(status -> status.local().name().equals(event.name()));
         VBox controls = new VBox(GAP_PX);
-        if (event.oldCopies()) {
+        if (event.hasOldCopy()) {
             Button keep = new Button("Save the old copy as a backup…");
             keep.setId(DELETE + "-backup");
             keep.setOnAction(click -> new BackupDialogs(desk, desk.events().orElseThrow()).saveOldCopy(event));
-            controls.getChildren().addAll(warning(LocalChecks.OLD_COPIES), keep);
+            controls.getChildren().addAll(warning(event.unusedLogs().oldCopy().orElseThrow()), keep);
         } else {
             if (event.saved().runsNodes()) {
                 controls.getChildren()
@@ -138,6 +138,8 @@ public final class EndingDialogs {
         }
         controls.getChildren().add(passphraseReminder(event));
         otherVersion(event).ifPresent(text -> controls.getChildren().add(0, warning(text)));
+        missingWarning(event, open.map(EventStatus::comparison).orElse(ComparisonState.UNKNOWN))
+                .ifPresent(text -> controls.getChildren().add(0, warning(text)));
         EventAccess access = desk.events().orElseThrow();
         String title = PlainText.line(event.saved().title());
         confirm(
@@ -164,17 +166,23 @@ public final class EndingDialogs {
                                 desk.ui()));
     }
 
-    /** The question about old copies opens by itself, perhaps in front of guests, so there the words need a click. */
+    /** Says so if the deletion destroys, or may destroy, bids or payments that no other computer has. */
+    private static Optional<String> missingWarning(KnownEvent event, ComparisonState comparison) {
+        if (!comparison.missing().isEmpty()) {
+            return Optional.of("Only this computer has some bids or payments, which the Overview lists. Deleting the"
+                    + " event destroys that list, so first enter again what still matters.");
+        }
+        return event.unusedLogs().needComparison() && comparison.result().isEmpty()
+                ? Optional.of("This computer may have bids or payments that the event lacks. Its Overview lists them"
+                        + " while the event is running.")
+                : Optional.empty();
+    }
+
     private static VBox passphraseReminder(KnownEvent event) {
         Label words = Labels.wrapping(event.passphrase().toString(), "callout", "title");
         words.setId(DELETE + "-words");
         words.setMaxWidth(Double.MAX_VALUE);
-        Button reveal = new Button("Show the five words");
-        reveal.setId(DELETE + "-reveal");
-        reveal.setOnAction(pressed -> Visibility.show(!words.isVisible(), words));
-        Visibility.show(!event.oldCopies(), words);
-        Visibility.show(event.oldCopies(), reveal);
-        return new VBox(GAP_PX / 2, Labels.wrapping(EventSentences.keepPassphrase(), "strong"), reveal, words);
+        return new VBox(GAP_PX / 2, Labels.wrapping(EventSentences.keepPassphrase(), "strong"), words);
     }
 
     private static String otherCopies(EventStatus event) {

@@ -32,6 +32,7 @@ public final class HostingDialogs {
     public static final String HOST = "host-event";
     public static final String JOIN = "join-event";
     public static final String RESUME = "resume-event";
+    public static final String REJOIN = "rejoin-event";
     public static final String DAMAGED = "damaged-event";
     public static final String STOP = "stop-event";
 
@@ -153,7 +154,8 @@ public final class HostingDialogs {
         if (damage.kind() == EventException.Kind.DAMAGED) {
             text.getChildren()
                     .add(Labels.wrapping(
-                            "Either choice makes a restored event beside this one, so you can still try the other.",
+                            "If you continue, the event keeps its name, five words and codes, and the damaged files are"
+                                    + " set aside. You can still open a backup later, as a restored event beside this one.",
                             "strong"));
             overlay.addButton("Continue with what can be read", () -> salvage(event))
                     .setId(Ids.yes(DAMAGED));
@@ -181,6 +183,25 @@ public final class HostingDialogs {
                 Labels.wrapping("This computer then helps to protect the event, and should stay on until it is over."),
                 "Keep a copy",
                 () -> () -> access.join(listing, event.passphrase(), true, saved.network()));
+    }
+
+    /**
+     * Lets a computer with an old copy store the event again. The event stays open, with its list of what is missing.
+     */
+    public void rejoin(KnownEvent event) {
+        new TaskDialog<>(
+                        desk,
+                        REJOIN,
+                        "Rejoin " + event.saved().title(),
+                        Labels.wrapping("This computer gets the event from the others, and sets its old copy aside."
+                                + " Anything that is missing stays listed on the Overview."),
+                        new TaskDialog.Task<KnownEvent>(
+                                "Try again",
+                                STARTING,
+                                () -> () -> access.rejoin(event.name()),
+                                joined -> {},
+                                this::ready))
+                .start();
     }
 
     public void stop(EventStatus event) {

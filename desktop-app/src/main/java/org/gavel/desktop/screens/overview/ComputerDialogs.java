@@ -12,7 +12,6 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.event.ComputerRemoval;
-import org.gavel.node.client.event.StrandedSales;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.Removals;
 import org.gavel.protocol.web.Computer;
@@ -51,22 +50,29 @@ final class ComputerDialogs {
 
     void remove() {
         desk.notifyFailure(
-                Removals.plan(desk.house(), computer).thenAcceptAsync(this::confirm, desk.ui()),
+                Removals.plan(
+                                desk.house(),
+                                computer,
+                                desk.event().orElseThrow().local().saved().computer())
+                        .thenAcceptAsync(this::confirm, desk.ui()),
                 computer.name() + " cannot be removed now");
     }
 
     private void confirm(ComputerRemoval removal) {
-        boolean several = removal.computers().size() > 1;
+        if (removal.kind() == ComputerRemoval.Kind.GIVE_UP) {
+            new ContinuationDialogs(desk).confirm(removal);
+            return;
+        }
         Dialogs.Question question = new Dialogs.Question(
                 "computer-remove",
-                "Remove " + EventSentences.names(removal.computers()) + " permanently?",
+                Removals.question(removal),
                 Removals.consequences(removal)
                         + EventSentences.original(
                                         desk.event().orElseThrow().local().name())
                                 .map("\n\n"::concat)
                                 .orElse(""),
-                several ? "Remove them" : "Remove it",
-                several ? "Keep them" : "Keep it");
+                "Remove it",
+                "Keep it");
         CheckBox forget = new CheckBox("Make it forget the event");
         forget.setId("computer-remove-forget");
         forget.setSelected(true);
@@ -79,21 +85,14 @@ final class ComputerDialogs {
         Dialogs.confirm(desk, question, choice, () -> run(removal.forgetting(forget.isSelected())));
     }
 
-    private static Notice outcome(ComputerRemoval removal, StrandedSales sales) {
-        String text = Removals.outcome(removal, sales);
-        return sales.lost().isEmpty() && sales.unlisted().isEmpty()
-                ? Notice.of("The removal is complete", text)
-                : Notice.warning("A sale cannot continue", text);
-    }
-
     private void run(ComputerRemoval removal) {
         Removals.run(desk.house(), removal)
                 .whenCompleteAsync(
-                        (sales, failure) -> {
+                        (nothing, failure) -> {
                             if (failure != null) {
                                 desk.notify(Notice.warning("The removal is not complete", Failures.message(failure)));
                             } else if (removal.kind() != ComputerRemoval.Kind.HAND_OVER) {
-                                desk.notify(outcome(removal, sales));
+                                desk.notify(Notice.of("The removal is complete", Removals.outcome(removal)));
                             }
                         },
                         desk.ui());

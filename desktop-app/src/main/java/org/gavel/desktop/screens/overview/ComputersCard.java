@@ -21,6 +21,7 @@ import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
@@ -40,6 +41,7 @@ final class ComputersCard extends VBox {
     private Protection shownProtection;
     private String passphrase = "";
     private boolean revealed;
+    private boolean isPlanning;
 
     @FXML
     private Node callout;
@@ -52,6 +54,9 @@ final class ComputersCard extends VBox {
 
     @FXML
     private Label advice;
+
+    @FXML
+    private Button nextStep;
 
     @FXML
     private ProgressBar copying;
@@ -80,8 +85,17 @@ final class ComputersCard extends VBox {
         reveal.setOnAction(pressed -> reveal(!revealed));
         keepCopy.setOnAction(pressed -> new HostingDialogs(desk, desk.events().orElseThrow())
                 .keepCopy(desk.event().orElseThrow().local()));
+        nextStep.setOnAction(pressed -> planContinuation());
         Visibility.show(!desk.readOnly(), adding);
         reveal(false);
+    }
+
+    /** The button stays enabled meanwhile, so that it keeps the keyboard focus. */
+    private void planContinuation() {
+        if (!isPlanning) {
+            isPlanning = true;
+            new ContinuationDialogs(desk).begin().whenComplete((nothing, failure) -> isPlanning = false);
+        }
     }
 
     /** Shows or hides the passphrase. */
@@ -99,13 +113,16 @@ final class ComputersCard extends VBox {
                         ? "Closing this window leaves the event running."
                         : "This computer is only a desk or projector.");
         Visibility.show(!local.isStopped(), background);
-        Visibility.show(!local.saved().runsNodes() && !desk.readOnly(), keepCopy);
+        Visibility.show(!local.saved().runsNodes() && !local.hasOldCopy() && !desk.readOnly(), keepCopy);
         if (!event.protection().equals(shownProtection)) {
             show(event.protection());
         }
+        advice.setText(ReadingOrder.leftToRight(event.advice()));
+        nextStep.setText(isPlanning ? "Checking the copies…" : ReadingOrder.leftToRight(event.nextStep()));
+        Visibility.show(!event.nextStep().isEmpty() && !desk.readOnly(), nextStep);
         // Nobody needs more computers once the bidding is over.
         boolean needless = over && event.protection().level() == Protection.Level.UNPROTECTED;
-        Visibility.show(!advice.getText().isEmpty() && !needless, advice);
+        Visibility.show(!event.advice().isEmpty() && !needless, advice);
         List<EventHealth.Row> computers =
                 event.health().map(EventHealth::computers).orElse(List.of());
         if (!computers.equals(shown) || !event.away().equals(away)) {
@@ -135,10 +152,17 @@ final class ComputersCard extends VBox {
                 });
         sentence.setText(ReadingOrder.leftToRight(EventSentences.of(protection)));
         sentence.getStyleClass().setAll("label", "strong", tone + "-text");
-        advice.setText(EventSentences.advice(protection));
         PhotoCopies photos = protection.photos();
         Visibility.show(protection.kind() == Protection.Kind.COPYING && !photos.isComplete(), copying);
         copying.setProgress((double) photos.copied() / Math.max(1, photos.total()));
+    }
+
+    private static String dotStyle(ComputerState state) {
+        return switch (state) {
+            case CONNECTED -> "on";
+            case REFILLING -> "waiting";
+            case NOT_STORING, OTHER_VERSION, OFF -> "off";
+        };
     }
 
     private Node row(EventHealth.Row row) {
@@ -148,9 +172,9 @@ final class ComputersCard extends VBox {
         Label own = Labels.of(row.own() ? "This computer" : "", "small", "subtle");
         own.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(own, Priority.ALWAYS);
-        Label state = Labels.untruncated(row.connected() ? "Connected" : "Not connected", "small", "subtle");
+        Label state = Labels.untruncated(EventSentences.of(row.state()), "small", "subtle");
         Region dot = new Region();
-        dot.getStyleClass().addAll("dot", row.connected() ? "on" : "off");
+        dot.getStyleClass().addAll("dot", dotStyle(row.state()));
         state.setGraphic(dot);
         ComputerDialogs dialogs = new ComputerDialogs(desk, computer);
         MenuItem rename = new MenuItem("Rename…");

@@ -27,7 +27,9 @@ import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.SaleStep;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.catalogue.pictures.PictureFolder;
+import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
+import org.gavel.node.event.EventSentences;
 
 /** Does what the Overview's buttons and the files dropped on it ask for. */
 final class OverviewActions {
@@ -77,7 +79,8 @@ final class OverviewActions {
                 desk.event().orElseThrow().health().map(EventHealth::computers).orElse(List.of())) {
             String state = row.own()
                     ? "This computer."
-                    : row.connected() ? "Connected." : "Not connected. If you can, resume the event there first.";
+                    : EventSentences.of(row.state()) + "."
+                            + (row.state() == ComputerState.OFF ? " If you can, resume the event there first." : "");
             choices.add(
                     "Return " + row.computer().name() + "…", state, new ComputerDialogs(desk, row.computer())::remove);
         }

@@ -2,10 +2,8 @@ package org.gavel.desktop.screens.overview;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -26,9 +24,7 @@ import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.EventStatus;
-import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.SaleSummary;
-import org.gavel.desktop.screens.hosting.EndingDialogs;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.screens.ledger.EventTotals;
@@ -57,13 +53,13 @@ public final class OverviewScreen implements Screen {
     private static final double THREE_COLUMNS_EM = 78;
 
     private final SaleControls sales;
-    private final Set<String> askedAbout = new HashSet<>();
     private Desk desk;
     private LedgerModel source;
     private OverviewActions actions;
     private ReadyCard ready;
     private ComputersCard computers;
     private SalesCard salesCard;
+    private OldCopyPanel oldCopy;
     private List<String> shownProblems = List.of();
     private boolean inFront;
     private long ticks;
@@ -73,6 +69,9 @@ public final class OverviewScreen implements Screen {
 
     @FXML
     private ScrollPane scroll;
+
+    @FXML
+    private VBox page;
 
     @FXML
     private Node noEvent;
@@ -164,6 +163,8 @@ public final class OverviewScreen implements Screen {
         ready = new ReadyCard(desk.readOnly(), actions::run, this::refresh);
         computers = new ComputersCard(desk);
         salesCard = new SalesCard(desk, sales);
+        oldCopy = new OldCopyPanel(desk);
+        page.getChildren().add(page.getChildren().indexOf(grid), oldCopy);
         grid.getChildren().setAll(ready, computers, codeCard, salesCard, totalsCard);
         GridPane.setVgrow(ready, Priority.ALWAYS);
         root.widthProperty().addListener((property, before, now) -> arrange());
@@ -250,17 +251,18 @@ public final class OverviewScreen implements Screen {
             boolean known = !event.isLoading(desk.view().get().market());
             showProblems(event);
             if (ready.follow(ReadyStep.Stage.of(all)) == ReadyStep.Stage.PREPARATION) {
-                ready.show(ReadyStep.of(event, all, phones.directory()), known);
+                ready.show(ReadyStep.of(event, all, phones.directory()), known, event.placeholder());
             } else {
                 ready.show(
                         EveningSteps.of(
                                 event.local().name(), event.profile(), event.computersOff(), all, source.ledger()),
-                        known && source.isLoaded());
+                        known && source.isLoaded(),
+                        event.placeholder());
             }
-            askAboutOldCopies(event.local());
+            oldCopy.show(event);
             computers.show(event, BiddingState.of(all) == BiddingState.ENDED);
             showCode(event, phones);
-            salesCard.show(all, known);
+            salesCard.show(all, known, event.placeholder());
             showTotals(
                     known && source.isLoaded()
                             ? EventTotals.of(
@@ -269,21 +271,15 @@ public final class OverviewScreen implements Screen {
                                             .flatMap(sale -> sale.details().stream())
                                             .toList(),
                                     event.profile())
-                            : EventTotals.UNKNOWN);
+                            : EventTotals.UNKNOWN,
+                    event.placeholder());
         });
     }
 
-    /** Asks once. The Overview continues to name the copies among its problems. */
-    private void askAboutOldCopies(KnownEvent event) {
-        if (event.oldCopies() && !desk.readOnly() && askedAbout.add(event.name())) {
-            new EndingDialogs(desk).delete(event);
-        }
-    }
-
-    private void showTotals(EventTotals totals) {
+    private void showTotals(EventTotals totals, String placeholder) {
         raised.setText(totals.raised());
         String target = totals.goal().isEmpty() ? "" : "Goal " + totals.goal();
-        goal.setText(totals.equals(EventTotals.UNKNOWN) ? "Loading…" : target);
+        goal.setText(totals.equals(EventTotals.UNKNOWN) ? placeholder : target);
         progress.setProgress(totals.progress());
         Visibility.show(!totals.goal().isEmpty(), progress);
         leading.setText(totals.leading());

@@ -59,8 +59,15 @@ final class ReadyCard extends VBox {
         return stage;
     }
 
-    /** @param known false until the event has answered */
-    void show(List<ReadyStep> steps, boolean known) {
+    /**
+     * Shows the steps.
+     *
+     * @param known false until the event has answered
+     * @param placeholder what the card says until then
+     */
+    void show(List<ReadyStep> steps, boolean known, String placeholder) {
+        long done = steps.stream().filter(ReadyStep::done).count();
+        progress.setText(known ? done + " of " + steps.size() + " steps done" : placeholder);
         if (steps.equals(shown) && known == bars.isVisible()) {
             return;
         }
@@ -70,8 +77,6 @@ final class ReadyCard extends VBox {
         bars.setVisible(known);
         rows.forEach(row -> row.setVisible(known));
         shown = steps;
-        long done = steps.stream().filter(ReadyStep::done).count();
-        progress.setText(known ? done + " of " + steps.size() + " steps done" : "Loading…");
         // Once the last step is done, a step that was skipped is no longer the next one.
         ReadyStep next = steps.get(steps.size() - 1).done()
                 ? null

@@ -39,7 +39,7 @@ final class SalesCard extends VBox {
     private final PublishedPhotos photos;
     private final boolean readOnly;
     private final VBox rows = new VBox();
-    private final Label loading = Labels.of("Loading…", "subtle", "sale-row", "divided");
+    private final Label loading = Labels.of("", "subtle", "sale-row", "divided");
     private List<Line> shown;
 
     /**
@@ -77,7 +77,8 @@ final class SalesCard extends VBox {
     }
 
     /** @param known false until the event has listed its sales */
-    void show(List<SaleSummary> sales, boolean known) {
+    void show(List<SaleSummary> sales, boolean known, String placeholder) {
+        loading.setText(placeholder);
         Visibility.show(known, rows);
         Visibility.show(!known, loading);
         List<Line> lines = sales.stream().map(this::line).toList();

@@ -87,6 +87,7 @@ public final class EventBar {
             String title,
             BiddingState bidding,
             boolean loading,
+            String placeholder,
             boolean between,
             boolean projects,
             boolean running,
@@ -127,6 +128,7 @@ public final class EventBar {
                 event.title(),
                 BiddingState.of(all),
                 event.isLoading(desk.view().get().market()),
+                event.placeholder(),
                 BiddingState.of(all) == BiddingState.NOT_STARTED
                         && all.stream().anyMatch(sale -> sale.state() == BiddingState.ENDED),
                 all.stream().anyMatch(sale -> sale.details().isPresent()),
@@ -143,7 +145,7 @@ public final class EventBar {
         String state = content.between()
                 ? "No sale is open"
                 : "Bidding " + content.bidding().words().toLowerCase(Locale.ROOT);
-        bidding.setText(content.loading() ? "Loading…" : state);
+        bidding.setText(content.loading() ? content.placeholder() : state);
         bidding.getStyleClass().setAll("label", "chip", content.bidding().tone());
         projector.setDisable(!content.projects());
         user.setText(content.user().isEmpty() ? "Set your name" : content.user());
