@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.fxml.FXML;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -160,6 +161,8 @@ public final class OverviewScreen implements Screen {
         source = new LedgerModel(desk::house, desk.ui(), () -> {});
         actions = new OverviewActions(desk, sales, source);
         Fxml.load(this, "overview.fxml");
+        // With fitToHeight instead, no scroll bar appears if only the wrapping of its texts makes the page too tall.
+        page.minHeightProperty().bind(scroll.viewportBoundsProperty().map(Bounds::getHeight));
         ready = new ReadyCard(desk.readOnly(), actions::run, this::refresh);
         computers = new ComputersCard(desk);
         salesCard = new SalesCard(desk, sales);
