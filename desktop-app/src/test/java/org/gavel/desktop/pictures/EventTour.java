@@ -48,7 +48,7 @@ final class EventTour {
                 && label.getText().equals(text);
     }
 
-    private static FakeEvent prepared(Sample sample) {
+    static FakeEvent prepared(Sample sample) {
         FakeEvent event = new FakeEvent();
         event.announce();
         event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true), "lan"));

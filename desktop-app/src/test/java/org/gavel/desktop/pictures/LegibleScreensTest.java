@@ -62,6 +62,11 @@ class LegibleScreensTest {
     }
 
     @Test
+    void shouldFitAnEventInTrouble() {
+        RecoveryTour.run(WIDTH, HEIGHT, Sample.LONG, (state, app) -> check("recovery-" + state, app.scene(), () -> {}));
+    }
+
+    @Test
     void shouldFitTwelveNodes() {
         lab(12);
     }

@@ -99,6 +99,7 @@ class BackupWindowTest {
         press(Ids.no(BackupDialogs.OPEN));
         TestWindow.run(((ButtonBase) await(".start-choice", "Resume"))::fire);
         await(".label", "Bids may be lost.");
+        await(".label", "the event keeps its name");
 
         event.startWith(CompletableFuture.completedFuture(null));
         press(Ids.yes(HostingDialogs.DAMAGED));

@@ -17,12 +17,12 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TableView;
+import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.feed.Market;
-import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.LocalNetwork;
 import org.gavel.desktop.screens.hosting.BackupDialogs;
 import org.gavel.desktop.screens.hosting.EndingDialogs;
@@ -36,12 +36,17 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.event.ComputerState;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.wire.ClusterListing;
@@ -90,6 +95,10 @@ class EventWindowTest {
         await(selector + " shows " + text, () -> texts(selector).contains(text));
     }
 
+    private void awaitPart(String selector, String part) {
+        await(selector + " shows " + part, () -> texts(selector).stream().anyMatch(text -> text.contains(part)));
+    }
+
     private void press(String id) {
         await(
                 id,
@@ -129,7 +138,7 @@ class EventWindowTest {
                         () -> window.find("overview-copying", ProgressBar.class).getProgress()))
                 .isEqualTo(0.46);
 
-        event.disconnected.add(event.desk2().id());
+        event.states.put(event.desk2().id(), ComputerState.OFF);
         awaitText("#overview-remove-" + event.desk2().id(), "Not coming back? Remove it…");
     }
 
@@ -452,14 +461,108 @@ class EventWindowTest {
     }
 
     @Test
-    void shouldAskAboutTheCopiesOfAComputerThatWasRemovedWhileOff() {
+    void shouldOfferToContinueAPausedEventAndThenToSaveABackup() {
         openEvent();
-        KnownEvent known = event.remembered.get(0);
+        event.pause(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED), ComputerState.OFF, NextStep.GIVE_UP);
+        awaitText("#overview-computers", "Not connected");
+        awaitText("#overview-next-step", "It will not come back…");
+        press("overview-next-step");
+        awaitText("#continue-event", "Continue without Desk 2?");
+        press(Ids.no("continue-event"));
+        assertThat(event.continuation.confirmed).isEmpty();
 
-        event.remembered.set(
-                0, new KnownEvent(known.saved(), known.passphrase(), "lan", true, List.of(), List.of(), true));
+        press("overview-next-step");
+        press(Ids.yes("continue-event"));
+        awaitText("#continue-progress", "Please wait…");
+        await("the request", () -> !event.continuation.confirmed.isEmpty());
+        event.continuation.finish();
+        awaitPart("#continue-outcome", "Desk 2 was removed. The event continues.");
+        press(Ids.yes("continue-outcome"));
+        press(Ids.yes(BackupDialogs.SAVE));
+
+        await("the backup", () -> event.calls.stream().anyMatch(call -> call.startsWith("back up")));
+        assertThat(event.continuation.confirmed)
+                .extracting(Continuation.Request::asker)
+                .containsExactly(new Uid(1).toString());
+    }
+
+    @Test
+    void shouldSaySoIfTheEventRunsAgainBeforeTheButtonIsPressed() {
+        openEvent();
+        event.pause(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED), ComputerState.OFF, NextStep.GIVE_UP);
+        event.continuation.finish();
+
+        press("overview-next-step");
+
+        awaitPart(".toast", "The event is not paused");
+    }
+
+    @Test
+    void shouldShowTheNextStepInsteadOfLoadingWhileTheEventHasNoRing() {
+        openEvent();
+        assertThat(TestWindow.call(() -> texts("#overview-next-step"))).isEmpty();
+        event.answerWith(Market.NONE);
+        event.pause(event.withoutDesk2(Protection.Kind.STRANDED), ComputerState.REFILLING, NextStep.CONTINUE);
+        awaitText("#overview-next-step", "Continue with what is left…");
+        awaitText("#overview-computers", "Waiting for its copy");
+        await("no more loading", () -> !texts(".gavel").contains("Loading…"));
+
+        event.pause(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED), ComputerState.OFF, NextStep.REPLACE);
+
+        awaitText("#overview-next-step", "This computer replaces Desk 2…");
+        awaitPart("#overview-advice", "If Desk 2 is another computer");
+    }
+
+    @Test
+    void shouldListWhatIsMissingAfterRejoiningUntilItIsDealtWith() {
+        String bid = "'Silent sale', lot 3: Ada bid €150.00.";
+        openEvent();
+        event.keepOldCopy();
+        awaitText("#overview-old-copy", LocalChecks.OLD_COPIES);
+        awaitText("#overview-comparison", Comparison.UNKNOWN);
+        assertThat(TestWindow.call(() -> texts("#overview-problems, #delete-event, #overview-dismiss")))
+                .isEmpty();
+        event.lack(bid);
+        awaitText("#overview-comparison", Comparison.HEADING);
+        press("overview-delete");
+        awaitPart("#delete-event", "Only this computer has some bids or payments");
+        press(Ids.no(EndingDialogs.DELETE));
+
+        press("overview-rejoin");
+        awaitText("#overview-old-copy", "I have dealt with these");
+        assertThat(TestWindow.call(() -> texts("#overview-old-copy"))).doesNotContain("Rejoin", LocalChecks.OLD_COPIES);
+        String listed = TestWindow.call(
+                () -> window.find("overview-missing", TextArea.class).getText());
+        assertThat(listed).contains(bid);
+        press("overview-dismiss");
+
+        await("no panel", () -> texts("#overview-old-copy").isEmpty());
+        assertThat(event.calls).containsExactly("rejoin " + FakeEvent.NAME, "dismiss [" + bid + "]");
+    }
+
+    @Test
+    void shouldWarnBeforeDeletingAnOldCopyThatHasNotBeenCompared() {
+        event.remember(true, "lan");
+        event.keepOldCopy();
+        TestWindow.run(app::findClusters);
+        awaitText("#start-computer", FakeEvent.TITLE);
+
+        TestWindow.run(window.find("start-delete-" + FakeEvent.NAME, ButtonBase.class)::fire);
+
+        awaitPart("#delete-event", "may have bids or payments that the event lacks");
+    }
+
+    @Test
+    void shouldOfferToSaveTheOldCopyOfAComputerThatWasRemovedWhileOff() {
+        openEvent();
+        event.lack();
+        event.keepOldCopy();
+        awaitText("#overview-comparison", Comparison.NOTHING_MISSING);
+
+        press("overview-delete");
 
         awaitText("#delete-event", LocalChecks.OLD_COPIES);
+        assertThat(TestWindow.call(() -> texts("#delete-event"))).noneMatch(text -> text.contains("bids or payments"));
         press("delete-event-backup");
         press(Ids.yes(BackupDialogs.SAVE));
         awaitText("#backup-report", "This is the old copy.");

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
@@ -20,16 +21,21 @@ import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.model.event.LocalNetwork;
+import org.gavel.desktop.model.event.UnusedLogs;
 import org.gavel.desktop.shell.FeedSource;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventNetwork;
+import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.RestoredBackup;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
@@ -41,6 +47,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -74,8 +81,13 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public final List<FeedSettings> opened = new CopyOnWriteArrayList<>();
     public final List<FoundCluster> inReach = new CopyOnWriteArrayList<>();
     public final List<KnownEvent> remembered = new CopyOnWriteArrayList<>();
+    public final AtomicInteger comparisons = new AtomicInteger();
     public final FakeLedger books = new FakeLedger();
     public final Map<Integer, GuestContact> contacts = new ConcurrentHashMap<>();
+    /** The state of each computer that is not connected. */
+    public final Map<Uid, ComputerState> states = new ConcurrentHashMap<>();
+
+    public final FakeContinuation continuation = new FakeContinuation();
 
     private final Map<String, SaleInfo> sales = new LinkedHashMap<>();
     private final Map<String, AuctionListener> listeners = new HashMap<>();
@@ -85,7 +97,9 @@ public final class FakeEvent implements EventAccess, FeedSource {
     private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
     private EventProfile profile = EventProfile.NONE;
     private WebDirectory directory = WebDirectory.empty("7KQ2MXP4R9");
-    public final Set<Uid> disconnected = ConcurrentHashMap.newKeySet();
+    private NextStep nextStep = NextStep.NONE;
+    private boolean answers = true;
+    private Optional<Comparison> comparison = Optional.empty();
     private Protection protection = PROTECTED;
     private List<EventProblem> findings = List.of();
     private long version;
@@ -132,6 +146,54 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public synchronized void report(Protection now, EventProblem... problems) {
         protection = now;
         findings = List.of(problems);
+        nextStep = NextStep.NONE;
+    }
+
+    /** Pauses the event until the user takes this step. The computers that the protection names are in this state. */
+    public synchronized void pause(Protection now, ComputerState state, NextStep step) {
+        report(now);
+        nextStep = step;
+        states.clear();
+        now.computers().forEach(computer -> states.put(computer.id(), state));
+        continuation.pause(state == ComputerState.OFF ? now.computers() : List.of());
+    }
+
+    /** Chooses whether questions about the event's health are answered from now on, or are left waiting. */
+    public synchronized void answerHealth(boolean wanted) {
+        answers = wanted;
+    }
+
+    /** Sets this computer's role, and the logs that it no longer uses. */
+    public synchronized void keep(ComputerRole role, UnusedLogs logs) {
+        KnownEvent event = find(NAME);
+        remembered.set(
+                remembered.indexOf(event),
+                new KnownEvent(
+                        new SavedEvent(
+                                NAME,
+                                TITLE,
+                                "€",
+                                role,
+                                new Uid(1),
+                                EventNetwork.DEFAULT,
+                                event.saved().lastUsedMs(),
+                                0),
+                        event.passphrase(),
+                        event.bind(),
+                        role != ComputerRole.DESK,
+                        logs.oldCopy().stream().toList(),
+                        List.of(),
+                        logs));
+    }
+
+    /** Makes this a computer that was removed while it was off. */
+    public void keepOldCopy() {
+        keep(ComputerRole.DESK, new UnusedLogs(Optional.of(LocalChecks.OLD_COPIES), true, 0));
+    }
+
+    /** Sets what a comparison finds. Until then it has no result, as if the event were paused. */
+    public synchronized void lack(String... missing) {
+        comparison = Optional.of(new Comparison(List.of(missing), Set.of()));
     }
 
     public synchronized void change(EventChange change) {
@@ -219,7 +281,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
 
     private synchronized Object answer(String method, Object[] arguments) {
         return switch (method) {
-            case "webDirectory" -> CompletableFuture.completedFuture(directory);
+            case "webDirectory", "currentWebDirectory" -> CompletableFuture.completedFuture(directory);
             case "contacts", "visibleContacts" -> CompletableFuture.completedFuture(new GuestContacts(contacts));
             case "setContacts" -> {
                 ((Map<?, ?>) arguments[0])
@@ -238,6 +300,8 @@ public final class FakeEvent implements EventAccess, FeedSource {
                                 RefusalCode.NO_IDLE_NODES,
                                 "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes"));
             case "status" -> CompletableFuture.completedFuture(market().status());
+            case "census" -> CompletableFuture.completedFuture(continuation.census());
+            case "continueEvent" -> continuation.answer((Continuation.Request) arguments[0]);
             case "say" -> {
                 calls.add(arguments[0] + " " + ((SaleWord) arguments[1]).action());
                 yield ((SaleWord) arguments[1]).action() == SaleAction.CLERK
@@ -304,6 +368,27 @@ public final class FakeEvent implements EventAccess, FeedSource {
     }
 
     @Override
+    public KnownEvent rejoin(String name) throws InterruptedException {
+        calls.add("rejoin " + name);
+        Waiting.on(start);
+        keep(ComputerRole.MEMBER, new UnusedLogs(Optional.empty(), true, 0));
+        return find(name);
+    }
+
+    @Override
+    public synchronized Optional<Comparison> compare(String name) throws InterruptedException {
+        comparisons.incrementAndGet();
+        Waiting.on(start);
+        return comparison;
+    }
+
+    @Override
+    public void dismiss(String name, Comparison seen) {
+        calls.add("dismiss " + seen.missing());
+        keep(ComputerRole.MEMBER, new UnusedLogs(Optional.empty(), false, 1));
+    }
+
+    @Override
     public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
         started("back up " + name + " in " + file.getFileName());
         return new SavedBackup(file, 2, 0, List.of());
@@ -359,10 +444,14 @@ public final class FakeEvent implements EventAccess, FeedSource {
 
     @Override
     public synchronized CompletableFuture<EventHealth> health(AuctionHouse asked, Uid own) {
+        if (!answers) {
+            return new CompletableFuture<>();
+        }
         List<EventHealth.Row> rows = profile.computers().stream()
-                .map(one -> new EventHealth.Row(one, one.id().equals(own), !disconnected.contains(one.id())))
+                .map(one -> new EventHealth.Row(
+                        one, one.id().equals(own), states.getOrDefault(one.id(), ComputerState.CONNECTED)))
                 .toList();
-        return CompletableFuture.completedFuture(new EventHealth(protection, rows, findings));
+        return CompletableFuture.completedFuture(new EventHealth(protection, rows, findings, nextStep));
     }
 
     @Override

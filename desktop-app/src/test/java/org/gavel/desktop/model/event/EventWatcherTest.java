@@ -6,8 +6,11 @@ import java.util.concurrent.CompletionException;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventProblem;
+import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusalCode;
@@ -32,16 +35,80 @@ class EventWatcherTest {
     }
 
     @Test
-    void shouldOfferToRemoveAComputerOnlyWhileItStaysAwayAndThisOneIsConnected() {
-        event.disconnected.add(event.desk2().id());
+    void shouldOfferToRemoveAComputerOnlyWhileItNeedsHelpAndTheEventRuns() {
+        event.states.put(event.desk2().id(), ComputerState.OFF);
         event.report(event.withoutDesk2(Protection.Kind.VULNERABLE));
         for (long ms = 0; ms < EventWatcher.AWAY_MS; ms += EventWatcher.CHECK_MS) {
             assertThat(check().away()).isEmpty();
         }
         assertThat(check().away()).containsExactly(event.desk2().id());
 
+        event.report(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED));
+        assertThat(check().away()).isEmpty();
+        event.report(event.withoutDesk2(Protection.Kind.VULNERABLE));
+        assertThat(check().away()).containsExactly(event.desk2().id());
+
         event.report(Protection.of(Protection.Kind.CUT_OFF));
         assertThat(check().away()).isEmpty();
+    }
+
+    @Test
+    void shouldNotOfferToRemoveAComputerThatIsBeingRefilled() {
+        event.states.put(event.desk2().id(), ComputerState.REFILLING);
+        event.report(event.withoutDesk2(Protection.Kind.JOINING));
+        for (long ms = 0; ms <= 2 * EventWatcher.AWAY_MS; ms += EventWatcher.CHECK_MS) {
+            assertThat(check().away()).isEmpty();
+        }
+    }
+
+    @Test
+    void shouldKeepAskingAndOfferTheNextStepWhileNoNodeHasARing() {
+        check();
+        event.pause(event.withoutDesk2(Protection.Kind.STRANDED), ComputerState.REFILLING, NextStep.CONTINUE);
+        feed.pass(60_000);
+
+        assertThat(look().nextStep()).isEqualTo("Continue with what is left…");
+        assertThat(look().protection().kind()).isEqualTo(Protection.Kind.STRANDED);
+        assertThat(look().placeholder()).isEqualTo("The event is paused");
+    }
+
+    @Test
+    void shouldOfferNoStepOnceTheEventIsStoppedHere() {
+        event.pause(
+                Protection.of(
+                        Protection.Kind.STRANDED, event.directory().event().computers()),
+                ComputerState.REFILLING,
+                NextStep.CONTINUE);
+        assertThat(check().nextStep()).isNotEmpty();
+
+        event.remember(false, "lan");
+
+        assertThat(check().nextStep()).isEmpty();
+        assertThat(check().advice()).startsWith("Resume it");
+    }
+
+    @Test
+    void shouldGiveTheAdviceForAComputersStateInTheAlarm() {
+        event.pause(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED), ComputerState.OTHER_VERSION, NextStep.GIVE_UP);
+
+        assertThat(check().alarm().orElseThrow())
+                .contains("Desk 2 runs another version of Gavel")
+                .doesNotContain("Switch on")
+                .endsWith("See the Overview.");
+    }
+
+    @Test
+    void shouldCompareAgainAfterAPause() {
+        event.keepOldCopy();
+        event.lack();
+        assertThat(check().comparison().lines()).containsExactly(Comparison.NOTHING_MISSING);
+        event.report(event.withoutDesk2(Protection.Kind.BIDDING_PAUSED));
+        check();
+
+        event.lack("A bid.");
+        event.report(FakeEvent.PROTECTED);
+
+        assertThat(check().comparison().missing()).containsExactly("A bid.");
     }
 
     @Test
@@ -72,6 +139,7 @@ class EventWatcherTest {
     @Test
     void shouldNotWaitForATimeoutWhenNoNodeIsHeard() {
         check();
+        event.answerHealth(false);
         feed.pass(60_000);
         assertThat(EventSentences.of(look().protection()))
                 .isEqualTo("This computer reaches none of the others: bidding is paused here");

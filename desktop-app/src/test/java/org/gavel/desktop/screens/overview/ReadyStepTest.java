@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.event.BiddingState;
+import org.gavel.desktop.model.event.ComparisonState;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.testing.FakeEvent;
@@ -32,7 +33,8 @@ class ReadyStepTest {
                 event.directory().event(),
                 Optional.of(event.health(event.house(), new Uid(1)).join()),
                 List.of(),
-                Set.of());
+                Set.of(),
+                ComparisonState.UNKNOWN);
         return ReadyStep.of(status, sales, event.directory());
     }
 
