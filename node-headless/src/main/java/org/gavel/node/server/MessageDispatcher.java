@@ -10,7 +10,7 @@ import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.api.RingHealth;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.context.Restarts;
+import org.gavel.node.server.context.NodeRestarts;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
@@ -50,10 +50,10 @@ final class MessageDispatcher {
     private final LookupHandler lookups;
     private final RingHealth health;
     private final OwnCopy own;
-    private final Restarts restarts;
+    private final NodeRestarts restarts;
     private final Continuations continuations;
 
-    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api, Restarts restarts, OwnCopy own, Continuations continuations) {
+    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api, NodeRestarts restarts, OwnCopy own, Continuations continuations) {
         this.own = own;
         this.restarts = restarts;
         this.continuations = continuations;

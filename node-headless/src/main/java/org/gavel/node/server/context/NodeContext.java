@@ -17,10 +17,10 @@ import org.gavel.protocol.monitor.TraceKind;
  * @param database the way to the external catalogue, or null if the node has none
  */
 public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, StoredDoubt doubt,
-                          Restarts restarts) {
+                          NodeRestarts restarts) {
 
     public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, NodeControl control) {
-        this(settings, self, host, links, detector, database, new StoredDoubt(host.store()), new Restarts(host, control));
+        this(settings, self, host, links, detector, database, new StoredDoubt(host.store()), new NodeRestarts(host, control));
     }
     public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {

@@ -5,7 +5,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Store;
 
 /** Ends this node's part in its groups, until the next process takes it up (protocol.md sections 7 and 8). */
-public final class Restarts {
+public final class NodeRestarts {
     private enum Phase {
         RUNNING,
         /** The node has handed its copy over, and stores nothing that the copy would lack. */
@@ -17,7 +17,7 @@ public final class Restarts {
     private final NodeControl control;
     private Phase phase = Phase.RUNNING;
 
-    public Restarts(Host host, NodeControl control) {
+    public NodeRestarts(Host host, NodeControl control) {
         this.host = host;
         this.control = control;
     }
