@@ -131,9 +131,9 @@ public final class LocalChecks {
         return switch (problem) {
             case NONE -> "";
             case COPIED_FOLDER ->
-                "The event's data on this computer was copied, moved or restored, so it may lack bids. If no other"
-                    + " computer uses the original, resume the event and confirm that. This computer then votes again"
-                    + " once it has caught up from most of the others, or once all of them are on.";
+                "The event's data on this computer was copied, moved or restored, so it may lack bids. It counts"
+                        + " again only once it has caught up from most of the other computers, or once all of them are"
+                        + " on. If no other computer uses the original, resume the event and confirm that.";
             case NEWER_DATA -> "A newer version of Gavel has stored this event. Install that version on this computer.";
             case DISK ->
                 "Gavel cannot read or write the event's data on this computer. Free some disk space, or allow writing to "

@@ -226,11 +226,11 @@ final class EventOnFolders implements AutoCloseable {
 
         @Override
         public void restart(String reason) {
-            process.crash();
             world.in(CHECK_MS, () -> {
                 stop();
                 start();
             });
+            process.crash(); // This ends the step, so it comes last.
         }
 
         @Override

@@ -109,10 +109,13 @@ class HarmedFoldersTest {
         return event.answer(event.client("").ledger()).entries().equals(acknowledged.entries());
     }
 
-    private void assertRefilled(Desk harmed) throws IOException {
+    private void resume(Desk harmed) {
         DamagedEvent.requireResumable(
                 harmed.folder, List.of(new ClusterListing(harmed.folder.name(), 1, 1, true, true, "Fair")), false);
         desks.forEach(Desk::start);
+    }
+
+    private void assertRefilled(Desk harmed) throws IOException {
         awaitSettled();
         assertThat(hasLatestBid()).isTrue();
         assertThat(hasWholeLedger()).isTrue();
@@ -122,7 +125,9 @@ class HarmedFoldersTest {
     @ParameterizedTest(name = "{0} {1}")
     @MethodSource("harms")
     void shouldRefillOneOfThreeComputersSoThatAnotherMayFail(Target target, Harm harm) throws IOException {
-        assertRefilled(prepare(3, target, harm));
+        Desk harmed = prepare(3, target, harm);
+        resume(harmed);
+        assertRefilled(harmed);
 
         desks.get(1).stop();
 
@@ -133,6 +138,10 @@ class HarmedFoldersTest {
     @MethodSource("harms")
     void shouldRefillOneOfTwoComputersSoThatItCanContinueAlone(Target target, Harm harm) throws IOException {
         Desk harmed = prepare(2, target, harm);
+        resume(harmed);
+        if (target == Target.NODE_JSON && harm != Harm.OUTDATED) {
+            harmed.continueAsOffered(); // The node has a new ID, and the other one alone is no majority.
+        }
         assertRefilled(harmed);
 
         desks.remove(1).stop();

@@ -151,12 +151,12 @@ class EventRecoveryIT {
     @Test
     @Tag("release")
     void shouldEraseNamesFromTheLogsOfALostIdentity() throws Exception {
-        desks.host(2);
+        desks.host(3);
         desks.succeed(1, "guests 47 Zenobia --event Fair");
         desks.stop(2);
         harm(2, Target.NODE_JSON, Harm.MISSING);
         desks.resume(2);
-        desks.awaitStatus(2, PAIR, "Desk 2 (this computer): connected");
+        desks.awaitStatus(2, PROTECTED, "Desk 2 (this computer): connected");
         assertThat(filesWith("Zenobia", desks.folder(2))).isNotEmpty();
         desks.succeed(1, "cancel lamp-1 --reason rehearsal --yes --as sam --event Fair");
 
@@ -287,7 +287,7 @@ class EventRecoveryIT {
 
         ProcessCluster.Ended alone = desks.run(3, LEDGER);
         assertThat(alone.out()).doesNotContain("cash");
-        assertThat(alone.err()).isNotEmpty();
+        assertThat(alone.err()).contains("what was entered last may be missing");
         desks.awaitStatus(3, "Resume the event on Desk 1 or Desk 2");
         desks.resume(2);
         desks.awaitStatus(3, "bidding continues");
