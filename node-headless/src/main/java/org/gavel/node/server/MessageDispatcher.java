@@ -128,7 +128,7 @@ final class MessageDispatcher {
 
     void dispatch(PeerId from, Address address, long group, Message message) {
         NodeRef sender = sender(from, address);
-        if (restarts.isEnding() || isOfContinuation(sender, group, message) || !restarts.isRunning()) {
+        if (restarts.isEnding() || handleContinuation(sender, group, message) || !restarts.isRunning()) {
             return;
         }
         if (message instanceof Message.Heartbeat heartbeat) {
@@ -150,7 +150,7 @@ final class MessageDispatcher {
     }
 
     /** Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more. */
-    private boolean isOfContinuation(NodeRef sender, long group, Message message) {
+    private boolean handleContinuation(NodeRef sender, long group, Message message) {
         switch (message.type()) {
             case REQUEST -> {
                 return continuations.onRequest(sender, (Message.Request) message);

@@ -235,7 +235,8 @@ public final class ServerNode {
     private final class LinkEvents implements LinkListener {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
-            // Only a rollback or a clone revives such an incarnation, whose tokens would then disturb every election.
+            // Only a rollback or a clone revives such an incarnation. It would start elections that it cannot win,
+            // because the others send nothing to a dead node.
             if (context.hasFixedVoters() && group != Links.NODE_GROUP && context.health().of(from) == Health.CONFIRMED_DEAD) {
                 return;
             }

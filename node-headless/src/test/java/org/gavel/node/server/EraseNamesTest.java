@@ -164,4 +164,25 @@ class EraseNamesTest {
         cluster.run(30_000);
         assertErasedEverywhere();
     }
+
+    /** The logs may have bids that were placed after the erasure, and that no other node has. */
+    @Test
+    void shouldDeleteTheLogsOfANodeWithoutFactsOnlyIfTheyPrecedeTheErasure() {
+        cluster.start(5).settle();
+        finish(sell("first", "Anna Berger"));
+        List<Running> others =
+                cluster.alive().stream().filter(node -> node != cluster.inm()).toList();
+        others.get(0).host.powerOff();
+        await(clara.client.eraseNames());
+        others.get(1).host.powerOff();
+
+        for (Running damaged : others.subList(0, 2)) {
+            damaged.host.damageFacts();
+            cluster.restartWithDisk(damaged);
+        }
+        cluster.run(30_000);
+
+        assertThat(others.get(0).host.setAsideLogs()).isEmpty();
+        assertThat(others.get(1).host.setAsideLogs()).isNotEmpty();
+    }
 }

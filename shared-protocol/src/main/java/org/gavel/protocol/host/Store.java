@@ -56,6 +56,9 @@ public interface Store {
         return 0;
     }
 
+    /** Sets a copy of a log aside, and keeps the log in use. The copy is durable before any later write to that log. */
+    default void copyAside(long group) { }
+
     /** Reads what is readable of the logs that were set aside. It blocks, so it is only for a node that takes no bids. */
     default List<KeptLog> readSetAside() {
         return List.of();

@@ -7,9 +7,13 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.host.Store;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.Watchers;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * Removes the names from this node's disk and event history once the ring's state has none. It does so again after
@@ -56,7 +60,7 @@ public final class DiskEraser {
         auctions.all().forEach(auction -> kept.add(auction.number()));
         PersistentState stored = new PersistentState(context.host().store());
         // A log that was set aside after this erasure belongs to a later event, and waits for the next one.
-        if (!stored.hasErased(task.erasure())) {
+        if (!stored.hasErased(task.erasure()) && !hasSetAsideLogAfter(task.erasure())) {
             context.host().store().deleteSetAside();
         }
         context.host().store().purge(kept, () -> {
@@ -70,5 +74,25 @@ public final class DiskEraser {
                 .auctionOfGroup(auction.number())
                 .filter(DirectoryEntry::isBusy)
                 .isPresent();
+    }
+
+    /** A node that has started over, or has lost its facts, no longer remembers the erasures that it has completed. */
+    private boolean hasSetAsideLogAfter(String erasure) {
+        return context.host().store().readSetAside().stream()
+                .filter(kept -> kept.group() == Links.RING_GROUP)
+                .anyMatch(kept -> erasure.equals(firstErasureOf(kept.log())));
+    }
+
+    /** An erasure compacts the log, so one that is complete is in the snapshot with which the log begins. */
+    private static String firstErasureOf(Store.Recovered log) {
+        try {
+            RingState state = new RingState();
+            if (log.snapshot() != null) {
+                state.restore(SnapshotImage.decode(log.snapshot()).machine());
+            }
+            return state.erasure();
+        } catch (MalformedException e) {
+            return "";
+        }
     }
 }

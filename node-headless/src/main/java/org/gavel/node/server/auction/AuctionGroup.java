@@ -464,6 +464,11 @@ public final class AuctionGroup {
         }
 
         @Override
+        public boolean keepsReplacedCommands() {
+            return context.hasFixedVoters();
+        }
+
+        @Override
         public Trust trust() {
             return context.doubt().of(logId());
         }

@@ -127,8 +127,7 @@ public final class Membership {
         return lastView;
     }
 
-    /**
-     * The phase for people. A searching node that keeps a copy is 'bound': it waits for that copy's ring, and may do so for ever (docs/internals/decisions/0006). */
+    /** The phase for people. A searching node that keeps a copy is 'bound': it waits for that copy's ring, and may do so for ever (docs/internals/decisions/0006). */
     public String phaseWord() {
         return phase == Phase.SEARCHING && listener.boundTo() != 0 ? "bound" : phase.name().toLowerCase(Locale.ROOT);
     }

@@ -284,6 +284,11 @@ public final class RingGroup {
         }
 
         @Override
+        public boolean keepsReplacedCommands() {
+            return context.hasFixedVoters();
+        }
+
+        @Override
         public Trust trust() {
             return context.doubt().of(logId);
         }

@@ -95,20 +95,27 @@ public final class Continuations {
     }
 
     private void finish(NodeRef client, Message.Request message, Continuation.Request request, EventCopy copy) {
+        RestorableEvent event;
+        RemainingComputers computers;
+        Continuation outcome;
         try {
-            RestorableEvent event = copy.reconcile();
-            RemainingComputers computers = new RemainingComputers(event.ring().web().event(), request);
-            Continuation outcome = describe(copy.ring(), event, computers, request.copies().get(0).node());
-            reply(client, message, ReplyCode.OK, outcome.toJson().toString());
-            if (request.confirmed()) {
-                write(event, computers.profile(), request.copies());
-            }
+            event = copy.reconcile();
+            computers = new RemainingComputers(event.ring().web().event(), request);
+            outcome = describe(copy.ring(), event, computers, request.copies().get(0).node());
         } catch (MalformedException | IllegalArgumentException e) {
             reply(client, message, ReplyCode.REFUSED, e.getMessage());
+            return;
+        }
+        reply(client, message, ReplyCode.OK, outcome.toJson().toString());
+        if (request.confirmed()) {
+            write(event, computers.profile(), request.copies());
         }
     }
 
-    /** This node keeps its incarnation, because a new one would let a given-up computer count it as dead. */
+    /**
+     * This node keeps its incarnation. A new one would prove the old one dead, and the other of two computers would
+     * then be a quorum by itself, although it was given up (decision 0001).
+     */
     private void write(RestorableEvent event, EventProfile profile, List<CopyStatus> copies) {
         NodeRef self = context.links().current(context.self());
         long highestEpoch = copies.stream().mapToLong(CopyStatus::epoch).max().orElseThrow();

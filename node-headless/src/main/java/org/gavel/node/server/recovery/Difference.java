@@ -110,7 +110,7 @@ public final class Difference {
         List<Outcome> accepted = new ArrayList<>();
         ReplayedLog.replay(log, machine, (entry, json) -> {
             Outcome outcome = Outcome.of(json.json());
-            if (EventCopy.isAcceptedBid(outcome)) {
+            if (EventCopy.isAcceptedBid(outcome) || outcome.isAccepted() && outcome.purchased() > 0) {
                 accepted.add(outcome);
             }
         });
@@ -134,7 +134,7 @@ public final class Difference {
         Deque<Bid> latest = new ArrayDeque<>();
         for (int i = accepted.size() - 1; i >= 0; i--) {
             Outcome bid = accepted.get(i);
-            if (lacking.merge(bid.by(), -1L, Long::sum) >= 0 && !bid.isBuyNow()) {
+            if (lacking.merge(bid.by(), -1L, Long::sum) >= 0 && bid.isBid() && !bid.isBuyNow()) {
                 latest.addFirst(bid(copy, bid.lot(), bid.name(), Bid.Kind.BID, bid.amountCents()));
             }
         }
@@ -144,6 +144,12 @@ public final class Difference {
         bids.addAll(latest);
         if (copy.sale() == null) {
             compareStanding(copy, "", copy.standing(), current.map(AuctionSnapshot::standing));
+            compareMaximum(
+                    copy,
+                    "",
+                    copy.standing(),
+                    copy.highBid().maximumCents(),
+                    current.map(now -> new Lead(now.standing(), now.highBid().maximumCents(), now.phase().isOver())));
         }
         for (LotState lot : RestorableEvent.lotsOf(copy)) {
             compareLot(copy, lot, current.stream()
@@ -163,7 +169,10 @@ public final class Difference {
         return event.ring()
                 .auction(id)
                 .filter(entry -> entry.stage() == AuctionStage.FINISHED)
-                .filter(entry -> Outcome.of(entry.result()).priceCents() >= copy.standing().priceCents())
+                .map(entry -> Outcome.of(entry.result()))
+                .filter(result -> result.priceCents() >= copy.standing().priceCents())
+                .filter(result -> result.priceCents() >= copy.highBid().maximumCents()
+                        || result.winner().equals(copy.standing().leader().toString()))
                 .isPresent();
     }
 
@@ -178,17 +187,30 @@ public final class Difference {
         }
     }
 
+    /** Who leads a lot in the event, and up to which amount. */
+    private record Lead(Standing standing, long maximumCents, boolean isOver) {}
+
+    /** A lot that is over has dropped its maximum, which no longer matters if its guest has won. */
+    private void compareMaximum(AuctionSnapshot copy, String lot, Standing own, long cents, Optional<Lead> current) {
+        boolean isKept = current.filter(now -> Math.max(now.standing.priceCents(), now.maximumCents) >= cents
+                        || now.isOver && now.standing.leader().equals(own.leader()))
+                .isPresent();
+        if (cents > own.priceCents() && !isKept) {
+            bids.add(bid(copy, lot, own.leaderName(), Bid.Kind.MAXIMUM, cents));
+        }
+    }
+
     private void compareLot(AuctionSnapshot copy, LotState own, Optional<LotState> current) {
         String lot = own.lot().number();
         if (own.purchases().isEmpty()) {
             compareStanding(copy, lot, own.standing(), current.map(LotState::standing));
         }
-        boolean hasMaximum = current.filter(now -> now.phase().isOver()
-                        || Math.max(now.standing().priceCents(), now.maximumCents()) >= own.maximumCents())
-                .isPresent();
-        if (own.maximumCents() > own.standing().priceCents() && !hasMaximum) {
-            bids.add(bid(copy, lot, own.standing().leaderName(), Bid.Kind.MAXIMUM, own.maximumCents()));
-        }
+        compareMaximum(
+                copy,
+                lot,
+                own.standing(),
+                own.maximumCents(),
+                current.map(now -> new Lead(now.standing(), now.maximumCents(), now.phase().isOver())));
         Map<Uid, Long> boughtCents = new LinkedHashMap<>();
         own.purchases().orders().forEach(order -> boughtCents.merge(order.buyer(), order.totalCents(), Long::sum));
         current.stream()

@@ -71,7 +71,9 @@ final class Acceptance {
     // ---------------------------------------------------------------- promises
 
     void onPrepare(PeerId from, Message.Prepare m) {
-        refill.onAsked(m.epoch());
+        if (replica.knowsConfiguration() && !isPutOut(from.uid(), m)) {
+            refill.onAsked(m.epoch());
+        }
         if (!replica.knowsConfiguration() || m.epoch() < replica.promisedEpoch()
                 || m.epoch() == replica.promisedEpoch() && !replica.promisedTo().equals(from)) {
             refusePromise(from, m.epoch());

@@ -65,6 +65,14 @@ public interface GroupListener {
         return false;
     }
 
+    /**
+     * Returns true if a copy of the log is set aside before a leader replaces commands in it. After a rollback that nobody noticed, they may have been
+     * acknowledged.
+     */
+    default boolean keepsReplacedCommands() {
+        return false;
+    }
+
     /** Says whether this replica is known to have all that it has promised and acknowledged. */
     default Trust trust() {
         return Trust.TRUSTED;

@@ -21,7 +21,7 @@ final class Refill {
         askedEpoch = Math.max(askedEpoch, epoch);
     }
 
-    /** The replica may have forgotten that it promised a higher epoch than one that was won earlier. */
+    /** A doubtful replica may have forgotten a promise, so it follows only a leader that has asked this process. */
     boolean mayFollow(long epoch) {
         return epoch == askedEpoch || listener.trust() == Trust.TRUSTED;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.LongStream;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.PeerId;
@@ -180,9 +181,16 @@ final class Replica implements EntrySource {
             throw new InvariantViolation(InvariantViolation.COMMITTED_AGREE,
                     "group " + group + ": entry " + index + " is committed (commit index " + commitIndex + ") and was about to be replaced");
         }
+        keepCopyIfCommandsFrom(index);
         log.truncateFrom(index);
         configurations.truncateFrom(index);
         stored.truncateFrom(index);
+    }
+
+    private void keepCopyIfCommandsFrom(long index) {
+        if (listener.keepsReplacedCommands() && LongStream.rangeClosed(index, log.last()).anyMatch(i -> log.entry(i).kind() == LogEntry.Kind.COMMAND)) {
+            host.store().copyAside(group);
+        }
     }
 
     /** Hands what was appended since the last call to the store. */
@@ -333,6 +341,9 @@ final class Replica implements EntrySource {
         List<LogEntry> tail = new ArrayList<>();
         for (long i = image.index() + 1; tailFits && i <= log.last(); i++) {
             tail.add(log.entry(i));
+        }
+        if (!tailFits && knowsConfiguration()) {
+            keepCopyIfCommandsFrom(log.base() + 1);
         }
         adopt(image, true);
         keep(image);

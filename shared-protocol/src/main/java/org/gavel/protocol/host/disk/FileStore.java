@@ -430,6 +430,13 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     @Override
+    public void copyAside(long group) {
+        memory.recover(group)
+                .ifPresent(log -> enqueue(new Write(
+                        group, Mode.REWRITE, whole(log), null, 0, () -> LeftoverFiles.keepCopy(fileOf(group), disk))));
+    }
+
+    @Override
     public void startOver(Consumer<Store> content, Runnable onStored) {
         MemoryStore.Disk next = new MemoryStore.Disk();
         Store written = new MemoryStore(next, Runnable::run);

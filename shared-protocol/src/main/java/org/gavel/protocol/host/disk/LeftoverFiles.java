@@ -85,6 +85,15 @@ public final class LeftoverFiles {
         FileNames.delete(log);
     }
 
+    /** Adds a copy of a log that stays in use to those that are set aside. */
+    static void keepCopy(Path log, Fsync disk) throws IOException {
+        Path copy = Files.copy(log, log.resolveSibling(log.getFileName() + ".new"), StandardCopyOption.REPLACE_EXISTING);
+        try (FileChannel channel = FileNames.open(copy)) {
+            disk.force(copy, channel, true);
+        }
+        keep(copy, log.getParent(), disk);
+    }
+
     /** Keeps every log of a former store, and deletes that store's folder unless it holds other people's files. */
     public static void keepAll(Path former, Path directory, Fsync disk) throws IOException {
         for (Path log : find(former, FileStore.NAME, REPLACED, DAMAGED)) {

@@ -188,6 +188,12 @@ final class SimulatedStore implements Store {
     }
 
     @Override
+    public void copyAside(long group) {
+        underWay.add(NOTHING_LEFT);
+        later.accept(() -> memory.recover(group).ifPresent(log -> disk.setAside.put(SetAsideLog.of(group, --disk.lineages, log), log)));
+    }
+
+    @Override
     public void startOver(Consumer<Store> content, Runnable onStored) {
         underWay.add(NOTHING_LEFT);
         later.accept(() -> {

@@ -102,4 +102,19 @@ class PurgeTest {
         }
         assertThat(problems).isEmpty();
     }
+
+    @Test
+    void shouldKeepACopyOfEntriesThatAreReplacedRightAfterwards() throws Exception {
+        try (FileStore store = open()) {
+            store.storeEntries(1, 1, List.of(bytes("first"), bytes("Berger")), () -> {});
+            store.copyAside(1);
+            store.storeEntries(1, 2, List.of(bytes("Novak")), () -> {});
+        }
+
+        try (FileStore store = open()) {
+            assertThat(store.recover(1).orElseThrow().entries()).containsExactly(bytes("first"), bytes("Novak"));
+            assertThat(store.readSetAside()).singleElement().satisfies(kept -> assertThat(kept.log().entries())
+                    .containsExactly(bytes("first"), bytes("Berger")));
+        }
+    }
 }

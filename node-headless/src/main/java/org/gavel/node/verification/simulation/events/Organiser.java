@@ -142,6 +142,7 @@ final class Organiser {
         String what = "the removal (" + removal.kind() + ") of " + removed + " on " + desk;
         venue.world().network().note(what + " is confirmed");
         boolean continues = removal.kind() == ComputerRemoval.Kind.GIVE_UP;
+        removal.continuation().filter(plan -> !venue.mayHaveLostEntries()).ifPresent(this::requireBestCopies);
         boolean isInterrupted = continues && interruption.getAsBoolean();
         Optional<SimulatedNode> writer = removal.continuation()
                 .flatMap(plan -> venue.world().livingNodes().stream()
@@ -195,6 +196,25 @@ final class Organiser {
         return lacksLogs
                 || !venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
                         .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one));
+    }
+
+    /** As long as there is one history, the question must show all that any node of the plan has. */
+    private void requireBestCopies(ComputerRemoval.Plan plan) {
+        for (SimulatedNode node : venue.world().livingNodes()) {
+            if (plan.request().copies().stream().noneMatch(copy -> copy.nodeId().equals(node.uid()))) {
+                continue;
+            }
+            NodeInspection inside = node.inside();
+            boolean lacksEntries = inside.ringState() != null
+                    && inside.ringState().ledger().size() > plan.outcome().ledgerEntries()
+                    && !inside.ringGroup().isQuorumReachable();
+            boolean lacksBids = plan.outcome().sales().stream().anyMatch(sale -> inside.auction(sale.auctionId())
+                    .filter(own -> own.machine().state().standing().bids() > sale.bids() && !own.group().isQuorumReachable())
+                    .isPresent());
+            if (lacksEntries || lacksBids) {
+                throw violation(node + " has more than the continuation would keep");
+            }
+        }
     }
 
     /** The event must continue with at least the bids and the ledger that the question has shown. */

@@ -289,4 +289,25 @@ class DoubtfulDataTest {
                         node.inside().ringGroup() == null ? 0 : node.inside().ringGroup().committedIndex()))
                 .toList();
     }
+
+    /** The second computer has stored the bid, but has lost power before it heard that the bid was committed. */
+    @Test
+    void shouldKeepAnAcknowledgedBidThatALaterLeaderReplaces() {
+        Evening evening = Evening.on(3, 1);
+        evening.awaitVotes();
+        SimulatedComputer first = evening.desks.get(0);
+        evening.faults.backUp(first);
+        evening.desks.get(2).stop();
+        evening.world.run(10_000);
+        List<String> waiting = evening.sales.beginBidsAndPayment(first, RESUME_MS);
+        assertThat(evening.world.runUntil(() -> !waiting.contains(Evening.SALE), RESUME_MS)).isTrue();
+        evening.desks.subList(0, 2).forEach(SimulatedComputer::cutPower);
+        evening.faults.restore(first, false);
+        List.of(first, evening.desks.get(2)).forEach(SimulatedComputer::switchOn);
+        evening.assertWorks(first, RESUME_MS);
+
+        settle(evening);
+
+        assertThat(evening.desks.get(1).node().host().setAsideLogs()).isNotEmpty();
+    }
 }
