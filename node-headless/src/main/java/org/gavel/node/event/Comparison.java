@@ -76,7 +76,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
         } catch (IOException | MalformedException e) {
             throw new EventException(
                     EventException.Kind.LOCAL,
-                    "This computer's old copy cannot be compared with the event (" + e.getMessage() + "). Check the disk, and the bills.",
+                    "This computer's old copy cannot be compared with the event (" + e.getMessage()
+                            + "). Check the disk, and the bills.",
                     e);
         }
     }
@@ -85,7 +86,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
     public List<String> lines() {
         return missing.isEmpty()
                 ? List.of(NOTHING_MISSING)
-                : Stream.concat(Stream.of(HEADING), missing.stream().map("• "::concat)).toList();
+                : Stream.concat(Stream.of(HEADING), missing.stream().map("• "::concat))
+                        .toList();
     }
 
     /** Records that the user has dealt with all that is listed. */
@@ -127,7 +129,9 @@ public record Comparison(List<String> missing, Set<String> seen) {
         List<Store.KeptLog> unused = new ArrayList<>(StoreContents.readSetAside(logs(folder)));
         if (folder.hasOldCopies()) {
             StoreContents last = StoreContents.read(logs(folder));
-            last.groups().forEach(group -> unused.add(new Store.KeptLog(group, last.store().recover(group).orElseThrow())));
+            last.groups()
+                    .forEach(group -> unused.add(
+                            new Store.KeptLog(group, last.store().recover(group).orElseThrow())));
         }
         return unused;
     }
@@ -138,7 +142,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
         difference.bids().forEach(bid -> sentences.put(key(bid.toString()), PlainText.line(describe(bid))));
         Map<List<LedgerEntry>, Ledger> ledgers = new IdentityHashMap<>();
         for (Difference.Entry missing : difference.entries()) {
-            Ledger ledger = ledgers.computeIfAbsent(missing.ledger(), entries -> Ledger.of(event.sales(), entries, event.checkedIn()));
+            Ledger ledger = ledgers.computeIfAbsent(
+                    missing.ledger(), entries -> Ledger.of(event.sales(), entries, event.checkedIn()));
             LedgerEntry entry = missing.entry();
             sentences.put(
                     key(entry.toString()),

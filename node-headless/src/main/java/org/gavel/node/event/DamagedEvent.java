@@ -38,7 +38,9 @@ final class DamagedEvent {
     private final List<FolderCheck.Finding> damage;
 
     private DamagedEvent(EventFolder folder, StoreContents files, FolderCheck check) throws MalformedException {
-        damage = check.findings().stream().filter(finding -> !NO_DAMAGE.contains(finding.kind())).toList();
+        damage = check.findings().stream()
+                .filter(finding -> !NO_DAMAGE.contains(finding.kind()))
+                .toList();
         this.folder = folder;
         this.files = files;
         stored = new StoredEvent(files);
@@ -79,7 +81,10 @@ final class DamagedEvent {
         }
     }
 
-    /** Returns true if files are damaged or gone. A computer that merely lags behind lacks only sales it has never served. */
+    /**
+     * Returns true if files are damaged or gone. A computer that merely lags behind lacks only sales it has never
+     * served.
+     */
     static boolean isRefilled(EventFolder folder) {
         return find(folder)
                 .filter(found -> !found.damage.isEmpty() || !NodeDataDirectory.hasIdentity(folder.nodeData()))
@@ -88,7 +93,8 @@ final class DamagedEvent {
 
     private static DamagedEvent read(EventFolder folder, Path nodeData) {
         try {
-            return new DamagedEvent(folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)), FolderCheck.of(nodeData, ""));
+            return new DamagedEvent(
+                    folder, StoreContents.read(nodeData.resolve(NodeDataDirectory.LOGS)), FolderCheck.of(nodeData, ""));
         } catch (NewerFormatException | NodeDataDirectory.RefusedException e) {
             throw new EventException(
                     EventException.Kind.LOCAL,
@@ -159,9 +165,11 @@ final class DamagedEvent {
                             ? "No damage was found in the sales, guests and payments."
                             : "The guests, the payments and any other sales can be read.");
         }
-        if (damage.stream().anyMatch(finding -> finding.kind() == FolderCheck.Kind.CUT_SHORT
-                && finding.file().endsWith(FileStore.FACTS_FILE))) {
-            sentences.add("The file " + FileStore.FACTS_FILE + " has lost its end or is an older copy, so the latest changes may be lost.");
+        if (damage.stream()
+                .anyMatch(finding -> finding.kind() == FolderCheck.Kind.CUT_SHORT
+                        && finding.file().endsWith(FileStore.FACTS_FILE))) {
+            sentences.add("The file " + FileStore.FACTS_FILE
+                    + " has lost its end or is an older copy, so the latest changes may be lost.");
         }
         return String.join(" ", sentences);
     }

@@ -40,8 +40,7 @@ final class EventNodes implements AutoCloseable, NodeSupervisor.Listener {
     /** Starts the nodes, and returns at once. */
     EventNodes(EventFolder folder, SavedEvent event, String bind, boolean moved, Consumer<String> log) {
         this.log = log;
-        supervisor =
-                new NodeSupervisor(new NodeStarter(folder, event, bind, moved), RestartPolicy.ALWAYS, this, log);
+        supervisor = new NodeSupervisor(new NodeStarter(folder, event, bind, moved), RestartPolicy.ALWAYS, this, log);
         extras = new ExtraNodeFolders(folder.nodeData());
         nodes.put(FIRST, new Node());
         extras.numbers().forEach(number -> nodes.put(number, new Node()));

@@ -17,7 +17,6 @@ import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
 public final class EventSentences {
-    
 
     private EventSentences() {}
 
@@ -59,7 +58,8 @@ public final class EventSentences {
                         + " check the network, and that the firewalls there and here allow Gavel.";
             case PAGES_BLOCKED -> "Check that the firewall there allows Gavel.";
             case STRANDED -> "All computers are on, so the event can continue from the best copies that they have.";
-            case NO_COPY -> "Resume the event on its other computers. If none is left, open a backup, or continue with what is left.";
+            case NO_COPY ->
+                "Resume the event on its other computers. If none is left, open a backup, or continue with what is left.";
             case COPYING ->
                 protection.photos().isComplete() ? "This takes less than a minute." : "Leave all computers on.";
             case JOINING -> "This takes a few seconds while the event is running there.";
@@ -87,7 +87,8 @@ public final class EventSentences {
         }
         boolean isSwitchedOn = health.computers().stream()
                 .filter(row -> awaited.contains(row.computer()))
-                .anyMatch(row -> row.state() == ComputerState.OTHER_VERSION || row.state() == ComputerState.NOT_STORING);
+                .anyMatch(
+                        row -> row.state() == ComputerState.OTHER_VERSION || row.state() == ComputerState.NOT_STORING);
         return isSwitchedOn ? String.join(" ", remedies(health)) : advice(health.protection());
     }
 
@@ -117,10 +118,14 @@ public final class EventSentences {
     private static List<String> remedies(EventHealth health) {
         return health.computers().stream()
                 .flatMap(row -> switch (row.state()) {
-                    case NOT_STORING -> Stream.of(row.computer().name()
-                            + " answers, but does not store the bids. Stop the event there, check its disk, and resume it.");
-                    case OTHER_VERSION -> Stream.of(row.computer().name()
-                            + " runs another version of Gavel, and is ignored. Install the same version on all computers.");
+                    case NOT_STORING ->
+                        Stream.of(
+                                row.computer().name()
+                                        + " answers, but does not store the bids. Stop the event there, check its disk, and resume it.");
+                    case OTHER_VERSION ->
+                        Stream.of(
+                                row.computer().name()
+                                        + " runs another version of Gavel, and is ignored. Install the same version on all computers.");
                     case OFF -> Stream.of("Switch on " + row.computer().name() + ", and resume the event there.");
                     case CONNECTED, REFILLING -> Stream.<String>empty();
                 })
@@ -191,7 +196,9 @@ public final class EventSentences {
     /** Joins any number of names. */
     public static String list(List<String> names) {
         int last = names.size() - 1;
-        return last <= 0 ? String.join("", names) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+        return last <= 0
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
     private static String progress(PhotoCopies photos) {

@@ -72,7 +72,6 @@ public final class EventService {
                 try (StayAwake awake = new StayAwake(false)) {
                     while (isWanted()) {
                         runOn(networks.bind(), awake);
-                        
                     }
                 }
             }
@@ -132,7 +131,9 @@ public final class EventService {
                 leaveAsTwin();
                 return;
             }
-            if (latestEnrolment != null && !nodes.ids().isEmpty() && !latestEnrolment.isOf(nodes.ids().get(0))) {
+            if (latestEnrolment != null
+                    && !nodes.ids().isEmpty()
+                    && !latestEnrolment.isOf(nodes.ids().get(0))) {
                 return; // The node has lost its identity, and the new one must be listed.
             }
             awake.keepDisplayOn(selling);

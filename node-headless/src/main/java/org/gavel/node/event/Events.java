@@ -196,14 +196,13 @@ public final class Events {
                 requireRoom(profile);
                 LocalChecks.requireRoomAndPort(folder, network);
             }
-            
+
             ComputerRole role = withNodes ? ComputerRole.JOINING : ComputerRole.DESK;
             service.stop(folder);
             folder.create(
                     newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),
                     passphrase);
             folder.clearNotices();
-            
         }
         resume(folder, network, false);
         return folder;
@@ -352,7 +351,11 @@ public final class Events {
     /** Lets a desk keep a copy of its event, whether or not it has had one before. */
     public void rejoin(EventFolder folder) throws InterruptedException {
         SavedEvent event = folder.read();
-        join(new ClusterListing(event.name(), 0, 0, true, true, event.title()), folder.passphrase(), true, event.network());
+        join(
+                new ClusterListing(event.name(), 0, 0, true, true, event.title()),
+                folder.passphrase(),
+                true,
+                event.network());
     }
 
     /** An event and its restored backup accept the same printed codes, so they would split the bids between them. */

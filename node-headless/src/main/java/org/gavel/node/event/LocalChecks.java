@@ -141,8 +141,7 @@ public final class LocalChecks {
             case PORT ->
                 "Gavel cannot use this computer's network. Close other programs or restart the computer." + details;
             case REFUSED ->
-                "The other computers have refused this one. Delete the event here, and join it again."
-                        + details;
+                "The other computers have refused this one. Delete the event here, and join it again." + details;
             case TWIN -> TWIN;
             case CANNOT_SEND ->
                 "This computer cannot send to the network. " + Firewalls.sendingAdvice(Computer.Platform.current());

@@ -15,8 +15,7 @@ import org.gavel.node.text.SystemText;
  *
  * @param moved whether the user has confirmed a moved folder, which does not extend to a restart
  */
-record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean moved)
-        implements NodeSupervisor.Starter {
+record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean moved) implements NodeSupervisor.Starter {
     @Override
     public Process start(int number, boolean restart) throws IOException {
         return prepare(number, restart).start();
@@ -52,7 +51,8 @@ record NodeStarter(EventFolder folder, SavedEvent event, String bind, boolean mo
         }
         if (number == EventNodes.FIRST) {
             options.add("--event-computer=" + event.computer());
-            options.add("--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
+            options.add(
+                    "--web=" + WebPorts.choose(event.name(), folder.siblings().all(message -> {}), bind));
         }
         return options;
     }

@@ -62,7 +62,8 @@ public final class Removals {
                         ? removal.run(house, Removals::after)
                         : attemptsLeft == 0
                                 ? CompletableFuture.<Void>failedFuture(failure)
-                                : after(PLAN_PAUSE_MS).thenCompose(nothing -> continueOncePaused(house, own, attemptsLeft - 1)))
+                                : after(PLAN_PAUSE_MS)
+                                        .thenCompose(nothing -> continueOncePaused(house, own, attemptsLeft - 1)))
                 .thenCompose(next -> next);
     }
 
@@ -81,13 +82,15 @@ public final class Removals {
                 names
                         + " stops counting among the event's computers. No bid or payment is lost. It keeps its copy, with the"
                         + " guests' names, until you delete the event there.";
-            case GIVE_UP -> (removal.computers().isEmpty()
-                            ? "The event continues from the most complete copies that its computers can read."
-                            : "The event continues without " + names + ". Do this only if nobody is using Gavel there,"
-                                    + " or the event splits in two. The latest bids and payments may exist only there."
-                                    + " If you can, resume the event there instead. If it returns later, it shows you"
-                                    + " what is missing.")
-                    + describe(removal, "will continue");
+            case GIVE_UP ->
+                (removal.computers().isEmpty()
+                                ? "The event continues from the most complete copies that its computers can read."
+                                : "The event continues without " + names
+                                        + ". Do this only if nobody is using Gavel there,"
+                                        + " or the event splits in two. The latest bids and payments may exist only there."
+                                        + " If you can, resume the event there instead. If it returns later, it shows you"
+                                        + " what is missing.")
+                        + describe(removal, "will continue");
         };
     }
 
@@ -105,19 +108,26 @@ public final class Removals {
             return consequences(removal);
         }
         int count = removal.computers().size();
-        return (count == 0 ? "" : EventSentences.names(removal.computers()) + (count == 1 ? " was" : " were") + " removed. ")
+        return (count == 0
+                        ? ""
+                        : EventSentences.names(removal.computers()) + (count == 1 ? " was" : " were") + " removed. ")
                 + "The event continues." + describe(removal, "continues")
-                + (removal.kind() == ComputerRemoval.Kind.GIVE_UP ? "\n\nSave a backup now, because fewer copies are left." : "");
+                + (removal.kind() == ComputerRemoval.Kind.GIVE_UP
+                        ? "\n\nSave a backup now, because fewer copies are left."
+                        : "");
     }
 
     /** Gives each sale, and the ledger, a paragraph of its own. */
     private static String describe(ComputerRemoval removal, String continues) {
         List<String> paragraphs = new ArrayList<>();
         removal.continuation().map(ComputerRemoval.Plan::outcome).ifPresent(kept -> {
-            kept.sales().forEach(sale -> paragraphs.add("'" + sale.title() + "' " + continues + ". " + sale.describe()));
+            kept.sales()
+                    .forEach(sale -> paragraphs.add("'" + sale.title() + "' " + continues + ". " + sale.describe()));
             kept.lost()
-                    .forEach(sale -> paragraphs.add("'" + sale.title()
-                            + "' cannot continue, because no computer that is on has a copy of it. Its bids are lost."));
+                    .forEach(
+                            sale -> paragraphs.add(
+                                    "'" + sale.title()
+                                            + "' cannot continue, because no computer that is on has a copy of it. Its bids are lost."));
             paragraphs.add("The history of guests, charges and payments has " + kept.ledgerEntries()
                     + (kept.ledgerEntries() == 1 ? " entry." : " entries."));
         });
@@ -154,10 +164,12 @@ public final class Removals {
             case PAUSED -> "Too few computers would be left. Switch on or remove " + names + " first.";
             case STRANDED -> "Too few computers have an intact copy of the event. Continue with what is left first.";
             case RUNNING -> "The event is not paused, so there is nothing to continue.";
-            case CHANGED -> "Nothing was changed, because a computer has come or gone since you were asked. Look again.";
+            case CHANGED ->
+                "Nothing was changed, because a computer has come or gone since you were asked. Look again.";
             case RECONNECTING -> "The computers are reconnecting. Try again in a few seconds.";
             case UNFINISHED ->
-                "The event has not confirmed " + (names.isEmpty() ? "that it continues" : "the removal of " + names) + ". Nothing is lost. Check that the other computers are on and connected, and try again.";
+                "The event has not confirmed " + (names.isEmpty() ? "that it continues" : "the removal of " + names)
+                        + ". Nothing is lost. Check that the other computers are on and connected, and try again.";
         };
     }
 }

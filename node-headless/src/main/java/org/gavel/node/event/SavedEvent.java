@@ -41,7 +41,8 @@ public record SavedEvent(
     }
 
     SavedEvent asNewDesk() {
-        return new SavedEvent(name, title, currency, ComputerRole.DESK, EventClients.newId(), network, lastUsedMs, webPort);
+        return new SavedEvent(
+                name, title, currency, ComputerRole.DESK, EventClients.newId(), network, lastUsedMs, webPort);
     }
 
     SavedEvent describedAs(String otherTitle, String otherCurrency) {

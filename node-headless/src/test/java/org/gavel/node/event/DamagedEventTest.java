@@ -263,7 +263,9 @@ class DamagedEventTest {
     @Test
     void shouldReadTheLogsThatANodeHasAlreadySetAside() throws Exception {
         harm(logs().resolve(FileStore.FACTS_FILE), Harm.CHANGED);
-        open(logs()).close();
+        try (EventOnFolders event = new EventOnFolders(home)) {
+            event.resume(folder);
+        }
         assertThat(salvage("can be read with 1 bid;").auctionsRunning()).hasSize(2);
     }
 

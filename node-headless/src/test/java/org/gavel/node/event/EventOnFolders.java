@@ -22,7 +22,6 @@ import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.runtime.identity.NodeIdentity;
 import org.gavel.node.runtime.storage.FolderHost;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-
 import org.gavel.node.server.ServerNode;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSettings;

@@ -214,7 +214,8 @@ class HostedEventTest {
         third.switchOff();
         event.world.run(15_000);
 
-        assertThatThrownBy(() -> Removals.plan(first.house, second.computer(), first.id).join())
+        assertThatThrownBy(() ->
+                        Removals.plan(first.house, second.computer(), first.id).join())
                 .hasMessageContaining("Switch on or remove Desk 3 first");
     }
 
@@ -281,9 +282,7 @@ class HostedEventTest {
         assertThat(Removals.consequences(removal)).contains("will continue", "has 1 bid", "2,000", "by bidder 200000");
         second.run(removal);
 
-        assertThat(Removals.outcome(removal))
-                .startsWith("Desk 1 was removed.")
-                .contains("has 1 bid");
+        assertThat(Removals.outcome(removal)).startsWith("Desk 1 was removed.").contains("has 1 bid");
         assertThat(takesABid(second)).isTrue();
         second.await(ALONE);
         event.world.run(5_000);
@@ -488,7 +487,8 @@ class HostedEventTest {
     void shouldKeepTheOnlyComputer() {
         Laptop first = host(11);
 
-        assertThatThrownBy(() -> Removals.plan(first.house, first.computer(), first.id).join())
+        assertThatThrownBy(() ->
+                        Removals.plan(first.house, first.computer(), first.id).join())
                 .hasMessageContaining("only computer");
         assertThatThrownBy(() -> first.house
                         .changeEvent(

@@ -49,8 +49,10 @@ final class Desks implements AutoCloseable {
 
     /** Creates the event on this many computers, with the auction lamp-1 and a bid of 20.00. */
     void host(int computers) throws IOException, InterruptedException {
-        Path passphrase = Path.of(JsonParser.parseString(
-                        succeed(1, "event create Fair --currency EUR --json").lines().findFirst().orElseThrow())
+        Path passphrase = Path.of(JsonParser.parseString(succeed(1, "event create Fair --currency EUR --json")
+                        .lines()
+                        .findFirst()
+                        .orElseThrow())
                 .getAsJsonObject()
                 .get("passphraseFile")
                 .getAsString());

@@ -108,7 +108,8 @@ class EventRecoveryIT {
             harm(desk, Target.AUCTION_LOG, Harm.CUT);
         }
 
-        desks.resume(1, 2, 3);
+        desks.resume(3); // A computer that cannot read who the others are asks for them to be resumed first.
+        desks.resume(1, 2);
 
         desks.follow(1, desks.awaitStatus(1, "Too few computers have an intact copy"), "continue");
         desks.awaitStatus(1, PROTECTED);
@@ -308,8 +309,10 @@ class EventRecoveryIT {
         Files.writeString(desks.folder(3).resolve("listed"), "");
         desks.awaitStatus(1, "Desk 3: not connected");
         assertThat(desks.lan()
-                        .start(1, ProcessCluster.program()
-                                .command(List.of(), List.of("event", "remove-computer", "Fair", "Desk 3")))
+                        .start(
+                                1,
+                                ProcessCluster.program()
+                                        .command(List.of(), List.of("event", "remove-computer", "Fair", "Desk 3")))
                         .ended()
                         .out())
                 .contains("Desk 3 was removed");

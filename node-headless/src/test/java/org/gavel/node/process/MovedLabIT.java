@@ -18,7 +18,8 @@ class MovedLabIT {
     Path home;
 
     private void start(Desks desks, int node, String folder, String options) throws IOException {
-        desks.lan().start(node, List.of(), "node --bind lan --founders 3 --data " + home.resolve(folder + node) + options);
+        desks.lan()
+                .start(node, List.of(), "node --bind lan --founders 3 --data " + home.resolve(folder + node) + options);
     }
 
     @Test

@@ -77,7 +77,9 @@ abstract class EventCommand implements Callable<Integer> {
         if (folder.hasOldCopies()) {
             advise(folder, Comparison.make(folder)).forEach(context.lines()::err);
         } else if (folder.notices().contains(LocalChecks.OLD_COPIES)) {
-            context.lines().err("In a minute, 'gavel-node event status " + event.name() + "' lists any bid or payment that only this computer has.");
+            context.lines()
+                    .err("In a minute, 'gavel-node event status " + event.name()
+                            + "' lists any bid or payment that only this computer has.");
         }
         if (event.runsNodes()) {
             LocalChecks.beforeQuitting(Computer.Platform.current()).ifPresent(context.lines()::err);

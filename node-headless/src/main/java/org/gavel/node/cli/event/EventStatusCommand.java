@@ -31,16 +31,18 @@ final class EventStatusCommand extends SavedEventCommand {
         EventHealth health = read(folder);
         List<String> problems = new ArrayList<>(LocalChecks.problems(folder));
         health.problems().forEach(problem -> problems.add(EventSentences.of(problem)));
-        
+
         Protection protection = health.protection();
         Optional<Comparison> comparison = Optional.empty();
         if (Comparison.isDue(folder)) {
             comparison = protection.isBiddingPaused() ? comparison : Comparison.make(folder);
-            if (folder.hasOldCopies() || comparison.filter(found -> !found.missing().isEmpty()).isPresent()) {
+            if (folder.hasOldCopies()
+                    || comparison.filter(found -> !found.missing().isEmpty()).isPresent()) {
                 problems.addAll(advise(folder, comparison));
             }
         }
-        List<String> lines = new ArrayList<>(List.of((EventSentences.of(protection) + ". " + EventSentences.advice(health)).strip()));
+        List<String> lines = new ArrayList<>(
+                List.of((EventSentences.of(protection) + ". " + EventSentences.advice(health)).strip()));
         for (EventHealth.Row row : health.computers()) {
             lines.add("  " + row.computer().name() + (row.own() ? " (this computer)" : "") + ": "
                     + EventSentences.of(row.state()).toLowerCase(Locale.ROOT));
@@ -68,12 +70,22 @@ final class EventStatusCommand extends SavedEventCommand {
                         "nextStep",
                         health.nextStep().word(),
                         "missing",
-                        comparison.map(found -> Json.array(found.missing(), line -> line)).orElse(null)),
+                        comparison
+                                .map(found -> Json.array(found.missing(), line -> line))
+                                .orElse(null)),
                 lines.toArray(String[]::new));
     }
 
     private static JsonObject rowJson(EventHealth.Row row) {
-        return Json.object("name", row.computer().name(), "own", row.own(), "connected", row.connected(), "state", row.state().word());
+        return Json.object(
+                "name",
+                row.computer().name(),
+                "own",
+                row.own(),
+                "connected",
+                row.connected(),
+                "state",
+                row.state().word());
     }
 
     private static EventHealth read(EventFolder folder) throws InterruptedException {

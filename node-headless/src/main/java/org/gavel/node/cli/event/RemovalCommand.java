@@ -38,8 +38,14 @@ abstract class RemovalCommand extends SavedEventCommand {
             print(
                     Json.object(
                             "removed", Json.array(removal.computers(), Computer::name),
-                            "recovered", Json.array(kept.map(Continuation::sales).orElse(List.of()), SurvivingReplica::auctionId),
-                            "lost", Json.array(kept.map(Continuation::lost).orElse(List.of()), Continuation.LostSale::auctionId),
+                            "recovered",
+                                    Json.array(
+                                            kept.map(Continuation::sales).orElse(List.of()),
+                                            SurvivingReplica::auctionId),
+                            "lost",
+                                    Json.array(
+                                            kept.map(Continuation::lost).orElse(List.of()),
+                                            Continuation.LostSale::auctionId),
                             "unlisted", new JsonArray()),
                     Removals.outcome(removal).lines().toArray(String[]::new));
         }

@@ -78,7 +78,9 @@ abstract class SavedEventCommand extends EventCommand {
     }
 
     /** Gives a desk a copy of its event again. */
-    @Command(name = "rejoin", description = "Makes a computer that was removed, or is only a desk, store the event again.")
+    @Command(
+            name = "rejoin",
+            description = "Makes a computer that was removed, or is only a desk, store the event again.")
     static final class Rejoin extends SavedEventCommand {
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
@@ -90,7 +92,8 @@ abstract class SavedEventCommand extends EventCommand {
     /** Stops listing what the event lacks. */
     @Command(
             name = "dismiss",
-            description = "Stops listing the bids and payments that only this computer has, once you have dealt with them.")
+            description =
+                    "Stops listing the bids and payments that only this computer has, once you have dealt with them.")
     static final class Dismiss extends SavedEventCommand {
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
@@ -101,7 +104,10 @@ abstract class SavedEventCommand extends EventCommand {
             shown.dismiss(folder);
             print(
                     Json.object("dismissed", Json.array(shown.missing(), line -> line)),
-                    Stream.concat(Stream.of("Gavel no longer lists " + (shown.missing().isEmpty() ? "anything." : "these:")), shown.missing().stream())
+                    Stream.concat(
+                                    Stream.of("Gavel no longer lists "
+                                            + (shown.missing().isEmpty() ? "anything." : "these:")),
+                                    shown.missing().stream())
                             .toArray(String[]::new));
         }
     }
