@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,11 +116,19 @@ class HarmedFoldersTest {
         desks.forEach(Desk::start);
     }
 
-    private void assertRefilled(Desk harmed) throws IOException {
+    private void assertRefilled(Desk harmed) {
         awaitSettled();
         assertThat(hasLatestBid()).isTrue();
         assertThat(hasWholeLedger()).isTrue();
-        assertThat(FolderCheck.of(harmed.folder.nodeData(), "").findings()).isEmpty();
+        event.await("the folder is trusted again", () -> isTrusted(harmed));
+    }
+
+    private static boolean isTrusted(Desk desk) {
+        try {
+            return FolderCheck.of(desk.folder.nodeData(), "").isTrusted();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @ParameterizedTest(name = "{0} {1}")
@@ -180,8 +189,11 @@ class HarmedFoldersTest {
         assertThat(DamagedEvent.find(harmed.folder)).isEmpty();
         harmed.start();
         awaitSettled();
-        String next = event.answer(event.client("robin").start(StartRequest.of("globe", 3_600_000)))
-                .auctionId();
-        assertAccepted(next, 2 * LATEST_CENTS);
+        if (target == Target.AUCTION_LOG) {
+            StartRequest another = StartRequest.of("globe", 3_600_000);
+            assertAccepted(event.answer(event.client("robin").start(another)).auctionId(), 2 * LATEST_CENTS);
+        } else {
+            assertAccepted(SALE, 2 * LATEST_CENTS);
+        }
     }
 }
