@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.runtime.storage.FolderHarm;
 import org.gavel.node.runtime.storage.FolderHarm.Harm;
@@ -199,9 +197,6 @@ class EventRecoveryIT {
     @Tag("release")
     void shouldIgnoreAndNameAComputerOfAnotherVersion() throws Exception {
         desks.host(3);
-        Matcher port =
-                Pattern.compile("10\\.77\\.0\\.3:(\\d+)").matcher(desks.succeed(1, "status --json --event Fair"));
-        assertThat(port.find()).isTrue();
         desks.stop(3);
 
         VirtualLan.Running other = desks.lan()
@@ -212,8 +207,7 @@ class EventRecoveryIT {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 OtherVersionNode.class.getName(),
-                                desks.folder(3).getFileName().toString(),
-                                port.group(1)));
+                                desks.folder(3).getFileName().toString()));
 
         desks.awaitStatus(1, "Desk 3: another version", "Install the same version");
         desks.charge(2);
