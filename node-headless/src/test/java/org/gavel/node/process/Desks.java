@@ -49,6 +49,14 @@ final class Desks implements AutoCloseable {
 
     /** Creates the event on this many computers, with the auction lamp-1 and a bid of 20.00. */
     void host(int computers) throws IOException, InterruptedException {
+        create(computers);
+        succeed(1, "start lamp --start-price 10 --duration 60m --house --as sam --event Fair");
+        bid(1, 20);
+        awaitStatus(1, List.of(ALONE, PAIR, PROTECTED).get(computers - 1));
+    }
+
+    /** Creates the event on this many computers, without an auction. */
+    void create(int computers) throws IOException, InterruptedException {
         Path passphrase = Path.of(JsonParser.parseString(succeed(1, "event create Fair --currency EUR --json")
                         .lines()
                         .findFirst()
@@ -58,12 +66,10 @@ final class Desks implements AutoCloseable {
                 .getAsString());
         folderInMachine = home.resolve("machine-1").relativize(passphrase.getParent());
         Files.copy(passphrase, home.resolve("words.txt"));
-        succeed(1, "start lamp --start-price 10 --duration 60m --house --as sam --event Fair");
         for (int desk = 2; desk <= computers; desk++) {
             succeed(desk, joinCommand());
         }
         awaitStatus(1, List.of(ALONE, PAIR, PROTECTED).get(computers - 1));
-        bid(1, 20);
     }
 
     String joinCommand() {

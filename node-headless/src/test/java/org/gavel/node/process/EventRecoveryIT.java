@@ -150,14 +150,13 @@ class EventRecoveryIT {
     @Test
     @Tag("release")
     void shouldEraseNamesFromTheLogsOfALostIdentity() throws Exception {
-        desks.host(3);
+        desks.create(3);
         desks.succeed(1, "guests 47 Zenobia --event Fair");
         desks.stop(2);
         harm(2, Target.NODE_JSON, Harm.MISSING);
         desks.resume(2);
         desks.awaitStatus(2, PROTECTED, "Desk 2 (this computer): connected");
         assertThat(filesWith("Zenobia", desks.folder(2))).isNotEmpty();
-        desks.succeed(1, "cancel lamp-1 --reason rehearsal --yes --as sam --event Fair");
 
         desks.succeed(1, "erase-names --yes --event Fair");
 
