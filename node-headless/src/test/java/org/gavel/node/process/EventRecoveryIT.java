@@ -11,8 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.runtime.storage.FolderHarm;
 import org.gavel.node.runtime.storage.FolderHarm.Harm;
@@ -108,7 +106,8 @@ class EventRecoveryIT {
             harm(desk, Target.AUCTION_LOG, Harm.CUT);
         }
 
-        desks.resume(1, 2, 3);
+        desks.resume(3); // A computer that cannot read who the others are asks for them to be resumed first.
+        desks.resume(1, 2);
 
         desks.follow(1, desks.awaitStatus(1, "Too few computers have an intact copy"), "continue");
         desks.awaitStatus(1, PROTECTED);
@@ -151,14 +150,13 @@ class EventRecoveryIT {
     @Test
     @Tag("release")
     void shouldEraseNamesFromTheLogsOfALostIdentity() throws Exception {
-        desks.host(3);
+        desks.create(3);
         desks.succeed(1, "guests 47 Zenobia --event Fair");
         desks.stop(2);
         harm(2, Target.NODE_JSON, Harm.MISSING);
         desks.resume(2);
         desks.awaitStatus(2, PROTECTED, "Desk 2 (this computer): connected");
         assertThat(filesWith("Zenobia", desks.folder(2))).isNotEmpty();
-        desks.succeed(1, "cancel lamp-1 --reason rehearsal --yes --as sam --event Fair");
 
         desks.succeed(1, "erase-names --yes --event Fair");
 
@@ -198,9 +196,6 @@ class EventRecoveryIT {
     @Tag("release")
     void shouldIgnoreAndNameAComputerOfAnotherVersion() throws Exception {
         desks.host(3);
-        Matcher port =
-                Pattern.compile("10\\.77\\.0\\.3:(\\d+)").matcher(desks.succeed(1, "status --json --event Fair"));
-        assertThat(port.find()).isTrue();
         desks.stop(3);
 
         VirtualLan.Running other = desks.lan()
@@ -211,8 +206,7 @@ class EventRecoveryIT {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 OtherVersionNode.class.getName(),
-                                desks.folder(3).getFileName().toString(),
-                                port.group(1)));
+                                desks.folder(3).getFileName().toString()));
 
         desks.awaitStatus(1, "Desk 3: another version", "Install the same version");
         desks.charge(2);
@@ -308,8 +302,10 @@ class EventRecoveryIT {
         Files.writeString(desks.folder(3).resolve("listed"), "");
         desks.awaitStatus(1, "Desk 3: not connected");
         assertThat(desks.lan()
-                        .start(1, ProcessCluster.program()
-                                .command(List.of(), List.of("event", "remove-computer", "Fair", "Desk 3")))
+                        .start(
+                                1,
+                                ProcessCluster.program()
+                                        .command(List.of(), List.of("event", "remove-computer", "Fair", "Desk 3")))
                         .ended()
                         .out())
                 .contains("Desk 3 was removed");
