@@ -322,8 +322,8 @@ public final class Events {
         }
     }
 
-    /** Continues a damaged event with what can be read, and returns once it runs in the background. */
-    public void salvage(EventFolder folder, EventNetwork network) throws InterruptedException {
+    /** Continues a damaged event with what can be read. Once it runs in the background, this says what it has kept. */
+    public String salvage(EventFolder folder, EventNetwork network) throws InterruptedException {
         if (folder.isRunning()) {
             throw new EventException(
                     EventException.Kind.REFUSED, "The event is running on this computer. Stop it first.");
@@ -344,7 +344,7 @@ public final class Events {
         folder.clearNotices();
         service.start(folder, false);
         try (GavelClient client = EventClients.open(folder)) {
-            Waiting.on(Removals.continueOncePaused(client, folder.read().computer()));
+            return Removals.outcome(Waiting.on(Removals.continueOncePaused(client, folder.read().computer())));
         }
     }
 

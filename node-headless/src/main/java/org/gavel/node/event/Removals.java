@@ -52,16 +52,16 @@ public final class Removals {
     }
 
     /** Continues an event whose node has just started, and may need a moment to find that it has no quorum. */
-    static CompletableFuture<Void> continueOncePaused(AuctionHouse house, Uid own) {
+    static CompletableFuture<ComputerRemoval> continueOncePaused(AuctionHouse house, Uid own) {
         return worded(continueOncePaused(house, own, PLAN_ATTEMPTS));
     }
 
-    private static CompletableFuture<Void> continueOncePaused(AuctionHouse house, Uid own, int attemptsLeft) {
+    private static CompletableFuture<ComputerRemoval> continueOncePaused(AuctionHouse house, Uid own, int attemptsLeft) {
         return ComputerRemoval.planContinuation(house, own)
                 .handle((removal, failure) -> failure == null
-                        ? removal.run(house, Removals::after)
+                        ? removal.run(house, Removals::after).thenApply(nothing -> removal)
                         : attemptsLeft == 0
-                                ? CompletableFuture.<Void>failedFuture(failure)
+                                ? CompletableFuture.<ComputerRemoval>failedFuture(failure)
                                 : after(PLAN_PAUSE_MS)
                                         .thenCompose(nothing -> continueOncePaused(house, own, attemptsLeft - 1)))
                 .thenCompose(next -> next);
@@ -88,8 +88,8 @@ public final class Removals {
                                 : "The event continues without " + names
                                         + ". Do this only if nobody is using Gavel there,"
                                         + " or the event splits in two. The latest bids and payments may exist only there."
-                                        + " If you can, resume the event there instead. If it returns later, it shows you"
-                                        + " what is missing.")
+                                        + " If you can, resume the event there instead. A computer that returns later shows you"
+ + " what is missing.")
                         + describe(removal, "will continue");
         };
     }
@@ -113,7 +113,7 @@ public final class Removals {
                         : EventSentences.names(removal.computers()) + (count == 1 ? " was" : " were") + " removed. ")
                 + "The event continues." + describe(removal, "continues")
                 + (removal.kind() == ComputerRemoval.Kind.GIVE_UP
-                        ? "\n\nSave a backup now, because fewer copies are left."
+                        ? "\n\nSave a backup now."
                         : "");
     }
 

@@ -178,6 +178,11 @@ public final class MemoryStore implements Store {
     }
 
     @Override
+    public Set<Long> groups() {
+        return disk.groups();
+    }
+
+    @Override
     public Optional<Recovered> recover(long group) {
         return Optional.ofNullable(disk.groups.get(group)).map(GroupLog::recovered);
     }

@@ -78,6 +78,9 @@ public interface Store {
     /** Drops every group except these, and removes all bytes that were superseded, such as entries before a snapshot and former facts. */
     void purge(Set<Long> keptGroups, Runnable onStored);
 
+    /** Returns the groups that have a log in use. */
+    Set<Long> groups();
+
     /** What a group's last start left, or empty. The last entry may be torn: its process ended within the write, and has acknowledged nothing of it. */
     Optional<Recovered> recover(long group);
 

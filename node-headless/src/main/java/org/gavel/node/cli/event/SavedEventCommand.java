@@ -72,8 +72,8 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            events.salvage(folder, where.changing(folder.read().network()));
-            printStarted(folder, toJson(folder), "Check the bids and the bills, and then save a backup.");
+            String outcome = events.salvage(folder, where.changing(folder.read().network()));
+            printStarted(folder, toJson(folder), outcome.lines().toArray(String[]::new));
         }
     }
 

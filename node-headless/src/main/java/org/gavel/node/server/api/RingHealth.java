@@ -203,6 +203,10 @@ public final class RingHealth {
         if (missing.isEmpty()) {
             return current.ring().isPaused() ? notice + " (" + current.ring().pausedSentence() + ")" : notice;
         }
+        if (current.ring().group().hasDoubtfulAcceptor()) {
+            return notice + "; moved or damaged data has no vote yet, so switch on "
+                    + MissingNodes.all(missing, current.ring().state());
+        }
         String needed = nodesToSwitchOn();
         return notice + (needed == null
                         ? "; waiting for "

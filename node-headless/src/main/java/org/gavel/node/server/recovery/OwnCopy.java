@@ -68,6 +68,7 @@ public final class OwnCopy {
         if (context.doubt().trust() != Trust.TRUSTED
                 && isMember()
                 && logs().allMatch(log -> context.doubt().of(log.logId()) == Trust.TRUSTED)) {
+            setUnusedLogsAside();
             context.doubt().lift();
         }
         if (isWorking()) {
@@ -75,6 +76,14 @@ public final class OwnCopy {
         }
         long oldestMs = context.host().nowMs() - context.settings().timeouts().silenceMs();
         unstored.values().removeIf(announced -> announced.lastMs < oldestMs);
+    }
+
+    /** An outdated {@code node.log} does not name every log, and such a log must still be compared with the event. */
+    private void setUnusedLogsAside() {
+        Store store = context.host().store();
+        store.groups().stream()
+                .filter(group -> group != Links.RING_GROUP && auctions.byNumber(group) == null)
+                .forEach(group -> store.setAside(group, group, () -> {}));
     }
 
     private boolean isWorking() {
@@ -152,10 +161,9 @@ public final class OwnCopy {
         Store store = context.host().store();
         EventCopy copy = new EventCopy();
         store.readSetAside().forEach(log -> copy.add(log, 0));
-        store.recover(Links.RING_GROUP).ifPresent(log -> copy.add(new Store.KeptLog(Links.RING_GROUP, log), 0));
-        for (AuctionGroup auction : auctions.all()) {
-            store.recover(auction.number())
-                    .ifPresent(log -> copy.add(new Store.KeptLog(auction.number(), log), auction.clock().nowMs()));
+        for (long group : store.groups()) {
+            AuctionGroup auction = auctions.byNumber(group);
+            copy.add(new Store.KeptLog(group, store.recover(group).orElseThrow()), auction == null ? 0 : auction.clock().nowMs());
         }
         return copy;
     }

@@ -71,6 +71,13 @@ final class Reachability {
                         quorum.reached(c.acceptors(), isUp.and(a -> countsDoubtful || trustOf(a) == Trust.TRUSTED)));
     }
 
+    /** Returns true if an acceptor that is running is known to be doubtful. */
+    boolean hasDoubtfulAcceptor() {
+        return replica.configurations().all().stream()
+                .flatMap(c -> c.acceptors().stream())
+                .anyMatch(a -> trustOf(a) != Trust.TRUSTED && links.isUp(a));
+    }
+
     private Trust trustOf(Acceptor acceptor) {
         return acceptor.logId() == replica.logId() ? listener.trust() : links.trustOf(acceptor.logId());
     }

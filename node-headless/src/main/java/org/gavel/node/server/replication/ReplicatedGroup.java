@@ -118,6 +118,11 @@ public final class ReplicatedGroup implements EntrySource {
         return roles.reach().isQuorumReachable(Set.of());
     }
 
+    /** Returns true if an acceptor that is running is known to be doubtful. */
+    public boolean hasDoubtfulAcceptor() {
+        return roles.reach().hasDoubtfulAcceptor();
+    }
+
     /** Returns the highest index that is on this node's disk. */
     public long storedIndex() {
         return replica.storedIndex();

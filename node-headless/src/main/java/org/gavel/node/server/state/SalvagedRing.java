@@ -1,6 +1,7 @@
 package org.gavel.node.server.state;
 
 import com.google.gson.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -29,11 +30,18 @@ public final class SalvagedRing {
         }
         ring.apply(new RingCommand.Founded().toBytes());
         keepPaddles(ring.paddles(), auctions);
-        for (AuctionState auction : auctions) {
-            if (ring.auction(auction.terms().auctionId()).isEmpty()) {
-                relist(ring, auction.terms());
-            }
+        List<AuctionTerms> unlisted = auctions.stream()
+                .map(AuctionState::terms)
+                .filter(terms -> ring.auction(terms.auctionId()).isEmpty())
+                .sorted(Comparator.comparingLong(SalvagedRing::number))
+                .toList();
+        for (AuctionTerms terms : unlisted) {
+            relist(ring, terms);
         }
+    }
+
+    private static long number(AuctionTerms terms) {
+        return CatalogueItem.available(terms.item()).claimedBy(terms.auctionId()).auctionNumber();
     }
 
     /** No new guest may get a paddle that has bid. Paddles are allotted in order, so the gaps are reserved. */
@@ -58,7 +66,7 @@ public final class SalvagedRing {
     public static boolean belongsTo(RingState ring, long group, AuctionTerms terms) {
         return ring.auction(terms.auctionId())
                 .map(entry -> entry.assignment().group() == group && !entry.stage().isOver())
-                .orElseGet(() -> CatalogueItem.available(terms.item()).claimedBy(terms.auctionId()).auctionNumber()
+                .orElseGet(() -> number(terms)
                                 > ring.toJson().get("auctionsStarted").getAsLong()
                         && ring.auctionsRunning().stream().noneMatch(entry -> entry.itemId().equals(terms.item().id())));
     }

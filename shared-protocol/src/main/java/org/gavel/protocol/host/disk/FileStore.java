@@ -485,6 +485,11 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     @Override
+    public Set<Long> groups() {
+        return mirror.groups();
+    }
+
+    @Override
     public Optional<Recovered> recover(long group) {
         return memory.recover(group);
     }

@@ -219,6 +219,11 @@ final class SimulatedStore implements Store {
     }
 
     @Override
+    public Set<Long> groups() {
+        return disk.groups();
+    }
+
+    @Override
     public Optional<Recovered> recover(long group) {
         byte[] tail = disk.torn.get(group);
         if (tail == null) {

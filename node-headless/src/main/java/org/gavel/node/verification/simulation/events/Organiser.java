@@ -14,6 +14,7 @@ import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.RemovalException;
+import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;

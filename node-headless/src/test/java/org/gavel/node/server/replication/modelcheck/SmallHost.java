@@ -235,6 +235,11 @@ final class SmallHost implements Host, Links, Store {
     }
 
     @Override
+    public Set<Long> groups() {
+        throw new UnsupportedOperationException("the model checker does not restart nodes");
+    }
+
+    @Override
     public void startOver(Consumer<Store> content, Runnable onStored) {
         throw new UnsupportedOperationException("the model checker does not restart nodes");
     }
