@@ -344,7 +344,8 @@ public final class Events {
         folder.clearNotices();
         service.start(folder, false);
         try (GavelClient client = EventClients.open(folder)) {
-            return Removals.outcome(Waiting.on(Removals.continueOncePaused(client, folder.read().computer())));
+            return Removals.outcome(
+                    Waiting.on(Removals.continueOncePaused(client, folder.read().computer())));
         }
     }
 

@@ -56,7 +56,8 @@ public final class Removals {
         return worded(continueOncePaused(house, own, PLAN_ATTEMPTS));
     }
 
-    private static CompletableFuture<ComputerRemoval> continueOncePaused(AuctionHouse house, Uid own, int attemptsLeft) {
+    private static CompletableFuture<ComputerRemoval> continueOncePaused(
+            AuctionHouse house, Uid own, int attemptsLeft) {
         return ComputerRemoval.planContinuation(house, own)
                 .handle((removal, failure) -> failure == null
                         ? removal.run(house, Removals::after).thenApply(nothing -> removal)
@@ -89,7 +90,7 @@ public final class Removals {
                                         + ". Do this only if nobody is using Gavel there,"
                                         + " or the event splits in two. The latest bids and payments may exist only there."
                                         + " If you can, resume the event there instead. A computer that returns later shows you"
- + " what is missing.")
+                                        + " what is missing.")
                         + describe(removal, "will continue");
         };
     }
@@ -112,9 +113,7 @@ public final class Removals {
                         ? ""
                         : EventSentences.names(removal.computers()) + (count == 1 ? " was" : " were") + " removed. ")
                 + "The event continues." + describe(removal, "continues")
-                + (removal.kind() == ComputerRemoval.Kind.GIVE_UP
-                        ? "\n\nSave a backup now."
-                        : "");
+                + (removal.kind() == ComputerRemoval.Kind.GIVE_UP ? "\n\nSave a backup now." : "");
     }
 
     /** Gives each sale, and the ledger, a paragraph of its own. */

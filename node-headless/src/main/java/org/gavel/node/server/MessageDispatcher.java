@@ -53,7 +53,14 @@ final class MessageDispatcher {
     private final NodeRestarts restarts;
     private final Continuations continuations;
 
-    MessageDispatcher(RingParticipant participant, Auctions auctions, FailureDetector detector, NodeApi api, NodeRestarts restarts, OwnCopy own, Continuations continuations) {
+    MessageDispatcher(
+            RingParticipant participant,
+            Auctions auctions,
+            FailureDetector detector,
+            NodeApi api,
+            NodeRestarts restarts,
+            OwnCopy own,
+            Continuations continuations) {
         this.own = own;
         this.restarts = restarts;
         this.continuations = continuations;
@@ -149,7 +156,9 @@ final class MessageDispatcher {
         }
     }
 
-    /** Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more. */
+    /**
+     * Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more.
+     */
     private boolean handleContinuation(NodeRef sender, long group, Message message) {
         switch (message.type()) {
             case REQUEST -> {

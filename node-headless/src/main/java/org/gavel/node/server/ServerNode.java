@@ -92,7 +92,8 @@ public final class ServerNode {
         gate = new InboundGate(links, api.health()::listing, context);
         ownCopy = new OwnCopy(context, participant, auctions, control.computer());
         continuations = new Continuations(context, participant, auctions, ownCopy);
-        dispatcher = new MessageDispatcher(participant, auctions, detector, api, context.restarts(), ownCopy, continuations);
+        dispatcher =
+                new MessageDispatcher(participant, auctions, detector, api, context.restarts(), ownCopy, continuations);
     }
 
     public DatagramReceiver receiver() {
@@ -237,7 +238,9 @@ public final class ServerNode {
         public void onMessage(PeerId from, Address address, long group, Message message) {
             // Only a rollback or a clone revives such an incarnation. It would start elections that it cannot win,
             // because the others send nothing to a dead node.
-            if (context.hasFixedVoters() && group != Links.NODE_GROUP && context.health().of(from) == Health.CONFIRMED_DEAD) {
+            if (context.hasFixedVoters()
+                    && group != Links.NODE_GROUP
+                    && context.health().of(from) == Health.CONFIRMED_DEAD) {
                 return;
             }
             detector.heard(from);
@@ -289,8 +292,9 @@ public final class ServerNode {
         @Override
         public void onTwin(Address at, boolean isSenior) {
             if (!isSenior) {
-                control.onTwin("the node at " + at + " runs on a copy of this node's data folder, or on its original, and was"
-                        + " started first; delete the folder that is the copy");
+                control.onTwin(
+                        "the node at " + at + " runs on a copy of this node's data folder, or on its original, and was"
+                                + " started first; delete the folder that is the copy");
             }
         }
 

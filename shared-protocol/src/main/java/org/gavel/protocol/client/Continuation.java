@@ -68,7 +68,8 @@ public record Continuation(
                 in.list(
                         "lost",
                         SALES_MAX,
-                        sale -> new LostSale(sale.text("auctionId", TEXT_CHARS_MAX), sale.text("title", TEXT_CHARS_MAX))),
+                        sale -> new LostSale(
+                                sale.text("auctionId", TEXT_CHARS_MAX), sale.text("title", TEXT_CHARS_MAX))),
                 (int) in.number("ledgerEntries"));
     }
 

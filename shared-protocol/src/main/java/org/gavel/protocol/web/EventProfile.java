@@ -88,12 +88,15 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
                 fields, computers.stream().map(one -> one.withoutNodes(retired)).toList());
     }
 
-    /** Returns the change that records computers as removed while off. The earliest give way if the names do not fit. */
+    /**
+     * Returns the change that records computers as removed while off. The earliest give way if the names do not fit.
+     */
     public EventChange notingRemovedWhileOff(List<Computer> removed) {
-        List<String> names = new ArrayList<>(
-                Stream.concat(get(EventField.REMOVED_WHILE_OFF).lines(), removed.stream().map(Computer::name))
-                        .distinct()
-                        .toList());
+        List<String> names = new ArrayList<>(Stream.concat(
+                        get(EventField.REMOVED_WHILE_OFF).lines(),
+                        removed.stream().map(Computer::name))
+                .distinct()
+                .toList());
         while (String.join("\n", names).length() > EventField.REMOVED_WHILE_OFF.charsMax()) {
             names.remove(0);
         }

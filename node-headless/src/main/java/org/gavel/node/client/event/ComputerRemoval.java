@@ -62,10 +62,12 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
 
     private static <T> CompletableFuture<T> withComputers(
             AuctionHouse house, BiFunction<Presence, List<Computer>, CompletableFuture<T>> then) {
-        return house.census().thenApply(Presence::new).thenCompose(presence -> (presence.census().status().isEmpty()
-                        ? completedFuture(presence.lastProfile())
-                        : house.currentWebDirectory().thenApply(WebDirectory::event))
-                .thenCompose(profile -> then.apply(presence, presence.computers(profile))));
+        return house.census()
+                .thenApply(Presence::new)
+                .thenCompose(presence -> (presence.census().status().isEmpty()
+                                ? completedFuture(presence.lastProfile())
+                                : house.currentWebDirectory().thenApply(WebDirectory::event))
+                        .thenCompose(profile -> then.apply(presence, presence.computers(profile))));
     }
 
     /**
@@ -75,8 +77,10 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
      */
     public static CompletableFuture<ComputerRemoval> plan(AuctionHouse house, Computer chosen, Uid own) {
         return withComputers(house, (presence, all) -> {
-            Predicate<Computer> answers = one -> presence.isUp(one) || presence.copyOf(one).isPresent();
-            if (answers.test(chosen) && all.stream().filter(answers).allMatch(one -> one.id().equals(chosen.id()))) {
+            Predicate<Computer> answers =
+                    one -> presence.isUp(one) || presence.copyOf(one).isPresent();
+            if (answers.test(chosen)
+                    && all.stream().filter(answers).allMatch(one -> one.id().equals(chosen.id()))) {
                 throw new RemovalException(Obstacle.ONLY_COMPUTER, List.of(chosen));
             }
             if (!presence.lacksQuorum()) {
@@ -85,7 +89,8 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
             if (answers.test(chosen)) {
                 List<Computer> off = all.stream().filter(answers.negate()).toList();
                 throw off.isEmpty()
-                        ? new RemovalException(presence.isStuck() ? Obstacle.STRANDED : Obstacle.RECONNECTING, List.of(chosen))
+                        ? new RemovalException(
+                                presence.isStuck() ? Obstacle.STRANDED : Obstacle.RECONNECTING, List.of(chosen))
                         : new RemovalException(Obstacle.PAUSED, off);
             }
             return giveUp(house, presence, all, own);
@@ -128,7 +133,9 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
     private static CompletableFuture<ComputerRemoval> giveUp(
             AuctionHouse house, Presence presence, List<Computer> all, Uid own) {
         if (presence.census().copies().isEmpty()
-                || all.stream().anyMatch(one -> presence.isUp(one) && presence.copyOf(one).isEmpty())) {
+                || all.stream()
+                        .anyMatch(one ->
+                                presence.isUp(one) && presence.copyOf(one).isEmpty())) {
             throw new RemovalException(Obstacle.RECONNECTING, List.of());
         }
         // The writer is the event's only voter for a moment, so it should be one that stays and has a sound disk.
@@ -137,14 +144,16 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
                 .thenComparing(copy -> copy.computer().isEmpty())
                 .thenComparing(CopyStatus::state);
         Continuation.Request request = new Continuation.Request(
-                presence.census().copies().stream().sorted(writerFirst).toList(), all.stream().anyMatch(one -> one.id().equals(own)) ? "" : own.toString(), false);
+                presence.census().copies().stream().sorted(writerFirst).toList(),
+                all.stream().anyMatch(one -> one.id().equals(own)) ? "" : own.toString(),
+                false);
         return house.continueEvent(request).thenApply(outcome -> {
             // The best log may already have unlisted a computer whose vote the event was waiting for.
             Stream<Computer> awaited = all.stream()
                     .filter(one -> presence.copyOf(one).isEmpty())
                     .filter(one -> outcome.givenUp().stream()
-                            .noneMatch(known -> known.id().equals(one.id())
-                                    || !Collections.disjoint(known.nodes(), one.nodes())));
+                            .noneMatch(known ->
+                                    known.id().equals(one.id()) || !Collections.disjoint(known.nodes(), one.nodes())));
             return new ComputerRemoval(
                     Kind.GIVE_UP,
                     Stream.concat(outcome.givenUp().stream(), awaited).toList(),

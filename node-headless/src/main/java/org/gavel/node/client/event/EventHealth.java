@@ -54,10 +54,11 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
 
     /** Asks the event and its page servers. It fails if no node of the event answers. */
     public static CompletableFuture<EventHealth> read(AuctionHouse house, Uid own, PageServers pages) {
-        return house.census().thenCompose(census -> census.status().isEmpty()
-                ? completedFuture(of(census, WebDirectory.EMPTY, Map.of(), own))
-                : house.webDirectory().thenCompose(directory -> pages.storedPictures(directory)
-                        .thenApply(answers -> of(census, directory, answers, own))));
+        return house.census()
+                .thenCompose(census -> census.status().isEmpty()
+                        ? completedFuture(of(census, WebDirectory.EMPTY, Map.of(), own))
+                        : house.webDirectory().thenCompose(directory -> pages.storedPictures(directory)
+                                .thenApply(answers -> of(census, directory, answers, own))));
     }
 
     /**
@@ -66,8 +67,7 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
      * @param answers the picture IDs at each web address that has just answered this computer
      * @param own this computer's ID
      */
-    public static EventHealth of(
-            Census census, WebDirectory directory, Map<String, Set<String>> answers, Uid own) {
+    public static EventHealth of(Census census, WebDirectory directory, Map<String, Set<String>> answers, Uid own) {
         Presence presence = new Presence(census);
         List<Computer> computers =
                 presence.computers(census.status().isPresent() ? directory.event() : presence.lastProfile());
@@ -98,7 +98,9 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
                         && PhotoCopies.answeringUrl(directory, one, answers).isEmpty())
                 .toList();
         PhotoCopies photos = PhotoCopies.count(
-                directory, rows.stream().filter(Row::connected).map(Row::computer).toList(), answers);
+                directory,
+                rows.stream().filter(Row::connected).map(Row::computer).toList(),
+                answers);
         Protection protection = Protection.judge(presence, computers, withoutPage, photos, own);
         return new EventHealth(protection, rows, List.copyOf(problems), nextStep(protection, census, rows, own));
     }
@@ -108,11 +110,12 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
                 && census.copies().stream().anyMatch(copy -> copy.computer().equals(own.toString()));
         return switch (protection.kind()) {
             case STRANDED, NO_COPY -> NextStep.CONTINUE;
-            case BIDDING_PAUSED, CUT_OFF -> rows.stream()
-                            .filter(row -> protection.computers().contains(row.computer()))
-                            .allMatch(row -> row.state() == ComputerState.NOT_STORING)
-                    ? NextStep.CONTINUE
-                    : isNewcomer && protection.computers().size() == 1 ? NextStep.REPLACE : NextStep.GIVE_UP;
+            case BIDDING_PAUSED, CUT_OFF ->
+                rows.stream()
+                                .filter(row -> protection.computers().contains(row.computer()))
+                                .allMatch(row -> row.state() == ComputerState.NOT_STORING)
+                        ? NextStep.CONTINUE
+                        : isNewcomer && protection.computers().size() == 1 ? NextStep.REPLACE : NextStep.GIVE_UP;
             default -> NextStep.NONE;
         };
     }

@@ -82,10 +82,10 @@ record Presence(ClusterStatus status, Census census) {
         if (own != null && !isMember(computer)) {
             return ComputerState.REFILLING; // The ring has yet to admit it, or to take back what it remembers.
         }
-        boolean refuses = missing(computer).stream().map(Presence::machine).anyMatch(machine -> census.otherVersions()
-                .stream()
-                .map(MachineId::of)
-                .anyMatch(machine::equals));
+        boolean refuses = missing(computer).stream()
+                .map(Presence::machine)
+                .anyMatch(machine ->
+                        census.otherVersions().stream().map(MachineId::of).anyMatch(machine::equals));
         return own == null && refuses ? ComputerState.OTHER_VERSION : ComputerState.OFF;
     }
 
@@ -169,7 +169,9 @@ record Presence(ClusterStatus status, Census census) {
 
     /** Returns true if the ring or a sale takes no changes. */
     boolean isPaused() {
-        return !isWritable() || isAnySalePaused() || isStuck() && !sales().stream().allMatch(this::hasQuorum);
+        return !isWritable()
+                || isAnySalePaused()
+                || isStuck() && !sales().stream().allMatch(this::hasQuorum);
     }
 
     /** Returns true if the event is paused, and is not merely electing a leader. */

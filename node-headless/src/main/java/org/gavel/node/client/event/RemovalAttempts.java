@@ -43,8 +43,10 @@ final class RemovalAttempts {
 
     CompletableFuture<Void> run() {
         return switch (removal.kind()) {
-            case HAND_OVER -> repeat(() -> house.currentWebDirectory().thenCompose(directory -> markAsLeaving(directory.event())));
-            case UNLIST -> repeat(() -> unlist().thenCompose(nothing -> house.status()).thenAccept(this::requireVoteGone));
+            case HAND_OVER ->
+                repeat(() -> house.currentWebDirectory().thenCompose(directory -> markAsLeaving(directory.event())));
+            case UNLIST ->
+                repeat(() -> unlist().thenCompose(nothing -> house.status()).thenAccept(this::requireVoteGone));
             case GIVE_UP -> continueEvent(removal.continuation().orElseThrow().request());
         };
     }
@@ -76,8 +78,10 @@ final class RemovalAttempts {
 
     private CompletableFuture<Void> unlist() {
         return house.currentWebDirectory()
-                .thenCompose(directory -> house.changeEvent(directory.event().notingRemovedWhileOff(removal.computers())))
-                .thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(removal.computers().get(0).id())));
+                .thenCompose(
+                        directory -> house.changeEvent(directory.event().notingRemovedWhileOff(removal.computers())))
+                .thenCompose(nothing -> house.changeEvent(new EventChange.RemoveComputer(
+                        removal.computers().get(0).id())));
     }
 
     /** Until the ring has a manager, a computer that has just returned may answer with what it knew long ago. */
@@ -89,7 +93,8 @@ final class RemovalAttempts {
 
     /** The request is sent once. The writer restarts right after it, so only a refusal is a sure answer. */
     private CompletableFuture<Void> continueEvent(Continuation.Request planned) {
-        long epoch = planned.copies().stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
+        long epoch =
+                planned.copies().stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
         return house.census().thenCompose(census -> {
             if (!new Presence(census).isPaused() || !peers(census.copies()).equals(peers(planned.copies()))) {
                 throw new RemovalException(Obstacle.CHANGED, removal.computers());

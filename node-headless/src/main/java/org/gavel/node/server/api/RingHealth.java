@@ -208,7 +208,8 @@ public final class RingHealth {
                     + MissingNodes.all(missing, current.ring().state());
         }
         String needed = nodesToSwitchOn();
-        return notice + (needed == null
+        return notice
+                + (needed == null
                         ? "; waiting for "
                                 + MissingNodes.all(missing, current.ring().state())
                         : "; switch on " + needed);
@@ -258,7 +259,9 @@ public final class RingHealth {
 
     /** Returns true if the ring has no working manager although a majority of its members is reachable. */
     boolean isElecting() {
-        return !isManagerWithQuorum() && current.ring().group().isQuorumReachable() && 2 * missing(current.view()).size() < current.view().size();
+        return !isManagerWithQuorum()
+                && current.ring().group().isQuorumReachable()
+                && 2 * missing(current.view()).size() < current.view().size();
     }
 
     boolean isManagerWithQuorum() {

@@ -66,7 +66,9 @@ public interface NodeControl {
         throw contradiction;
     }
 
-    /** Reports that another process with this node's ID is running, and has the earlier claim. The process must exit. */
+    /**
+     * Reports that another process with this node's ID is running, and has the earlier claim. The process must exit.
+     */
     default void onTwin(String sentence) {
         onRefused(sentence);
     }

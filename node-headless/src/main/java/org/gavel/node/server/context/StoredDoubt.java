@@ -22,10 +22,12 @@ public final class StoredDoubt {
 
     public StoredDoubt(Store store) {
         this.store = store;
-        store.fact(KEY).map(text -> List.of(text.split(PersistentState.SEPARATOR))).ifPresent(words -> {
-            trust = words.get(0).equals(Trust.CONFIRMED.word()) ? Trust.CONFIRMED : Trust.DOUBTFUL;
-            refilled.addAll(words.subList(1, words.size()));
-        });
+        store.fact(KEY)
+                .map(text -> List.of(text.split(PersistentState.SEPARATOR)))
+                .ifPresent(words -> {
+                    trust = words.get(0).equals(Trust.CONFIRMED.word()) ? Trust.CONFIRMED : Trust.DOUBTFUL;
+                    refilled.addAll(words.subList(1, words.size()));
+                });
     }
 
     /**

@@ -87,7 +87,11 @@ public final class Continuations {
                 // A future would swallow an unexpected exception, which must end the node.
                 .whenComplete((copy, failure) -> context.host().atEndOfPass(() -> {
                     if (failure != null) {
-                        reply(client, message, ReplyCode.REFUSED, failure.getCause().getMessage());
+                        reply(
+                                client,
+                                message,
+                                ReplyCode.REFUSED,
+                                failure.getCause().getMessage());
                     } else {
                         finish(client, message, request, copy);
                     }
@@ -101,7 +105,8 @@ public final class Continuations {
         try {
             event = copy.reconcile();
             computers = new RemainingComputers(event.ring().web().event(), request);
-            outcome = describe(copy.ring(), event, computers, request.copies().get(0).node());
+            outcome = describe(
+                    copy.ring(), event, computers, request.copies().get(0).node());
         } catch (MalformedException | IllegalArgumentException e) {
             reply(client, message, ReplyCode.REFUSED, e.getMessage());
             return;
@@ -119,7 +124,7 @@ public final class Continuations {
     private void write(RestorableEvent event, EventProfile profile, List<CopyStatus> copies) {
         NodeRef self = context.links().current(context.self());
         long highestEpoch = copies.stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
-        
+
         context.restarts().startOver("this node continues the event in a new generation", store -> {
             PersistentState.incarnation(store, self.incarnation());
             event.writeGeneration(store, self, profile, highestEpoch, context::randomId);
@@ -143,10 +148,13 @@ public final class Continuations {
                     item.sale() == null ? "" : item.sale().currency()));
         }
         List<Continuation.LostSale> lost = before.auctionsRunning().stream()
-                .filter(sale -> sales.stream().noneMatch(kept -> kept.auctionId().equals(sale.auctionId())))
-                .map(sale -> new Continuation.LostSale(sale.auctionId(), sale.assignment().item().title()))
+                .filter(sale ->
+                        sales.stream().noneMatch(kept -> kept.auctionId().equals(sale.auctionId())))
+                .map(sale -> new Continuation.LostSale(
+                        sale.auctionId(), sale.assignment().item().title()))
                 .toList();
-        return new Continuation(computers.givenUp(), sales, lost, event.ring().ledger().size());
+        return new Continuation(
+                computers.givenUp(), sales, lost, event.ring().ledger().size());
     }
 
     /** Starts over if the event has continued in a generation that this node's logs do not belong to. */
@@ -162,7 +170,9 @@ public final class Continuations {
         }
     }
 
-    /** Starts over if this node keeps a sale's log from another history than the ring's, which no leader would replace. */
+    /**
+     * Starts over if this node keeps a sale's log from another history than the ring's, which no leader would replace.
+     */
     public void beat() {
         boolean isForeign = context.hasFixedVoters()
                 && current.membership().phase() == Membership.Phase.MEMBER
@@ -178,7 +188,8 @@ public final class Continuations {
         return current.ring()
                 .state()
                 .auctionOfGroup(sale.number())
-                .filter(entry -> !EpochGeneration.isHigher(sale.group().lastEpoch(), entry.group().epoch()))
+                .filter(entry -> !EpochGeneration.isHigher(
+                        sale.group().lastEpoch(), entry.group().epoch()))
                 .isEmpty();
     }
 

@@ -29,8 +29,8 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The bids and the entries of the ledger that some logs have, and that the event lacks (protocol.md section 8). A log may
- * end with some that were never confirmed, and those are listed too.
+ * The bids and the entries of the ledger that some logs have, and that the event lacks (protocol.md section 8). A log
+ * may end with some that were never confirmed, and those are listed too.
  */
 public final class Difference {
     /**
@@ -38,7 +38,8 @@ public final class Difference {
      *
      * @param lot the lot's number, or an empty string in a single auction
      */
-    public record Bid(String auctionId, String title, String lot, String bidder, Kind kind, long cents, String currency) {
+    public record Bid(
+            String auctionId, String title, String lot, String bidder, Kind kind, long cents, String currency) {
         /** What the guest did. */
         public enum Kind {
             BID,
@@ -149,13 +150,19 @@ public final class Difference {
                     "",
                     copy.standing(),
                     copy.highBid().maximumCents(),
-                    current.map(now -> new Lead(now.standing(), now.highBid().maximumCents(), now.phase().isOver())));
+                    current.map(now -> new Lead(
+                            now.standing(),
+                            now.highBid().maximumCents(),
+                            now.phase().isOver())));
         }
         for (LotState lot : RestorableEvent.lotsOf(copy)) {
-            compareLot(copy, lot, current.stream()
-                    .flatMap(state -> RestorableEvent.lotsOf(state).stream())
-                    .filter(same -> same.lot().number().equals(lot.lot().number()))
-                    .findFirst());
+            compareLot(
+                    copy,
+                    lot,
+                    current.stream()
+                            .flatMap(state -> RestorableEvent.lotsOf(state).stream())
+                            .filter(same -> same.lot().number().equals(lot.lot().number()))
+                            .findFirst());
         }
     }
 
@@ -210,7 +217,8 @@ public final class Difference {
                 lot,
                 own.standing(),
                 own.maximumCents(),
-                current.map(now -> new Lead(now.standing(), now.maximumCents(), now.phase().isOver())));
+                current.map(now ->
+                        new Lead(now.standing(), now.maximumCents(), now.phase().isOver())));
         Map<Uid, Long> boughtCents = new LinkedHashMap<>();
         own.purchases().orders().forEach(order -> boughtCents.merge(order.buyer(), order.totalCents(), Long::sum));
         current.stream()
@@ -218,7 +226,8 @@ public final class Difference {
                 .forEach(order -> boughtCents.merge(order.buyer(), -order.totalCents(), Long::sum));
         copy.participants().stream()
                 .filter(buyer -> boughtCents.getOrDefault(buyer.uid(), 0L) > 0)
-                .forEach(buyer -> bids.add(bid(copy, lot, buyer.name(), Bid.Kind.PURCHASE, boughtCents.get(buyer.uid()))));
+                .forEach(buyer ->
+                        bids.add(bid(copy, lot, buyer.name(), Bid.Kind.PURCHASE, boughtCents.get(buyer.uid()))));
     }
 
     private static Bid bid(AuctionSnapshot copy, String lot, String bidder, Bid.Kind kind, long cents) {

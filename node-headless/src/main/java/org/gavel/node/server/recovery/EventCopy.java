@@ -87,7 +87,10 @@ public final class EventCopy {
         return ring;
     }
 
-    /** Returns one consistent state. A sale of which nothing is left is cancelled, and one that the ring lacks is listed. */
+    /**
+     * Returns one consistent state. A sale of which nothing is left is cancelled, and one that the ring lacks is
+     * listed.
+     */
     public RestorableEvent reconcile() throws MalformedException {
         RingState ring = ring();
         Map<String, AuctionState> states = new TreeMap<>();

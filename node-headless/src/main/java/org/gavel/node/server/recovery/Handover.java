@@ -70,7 +70,8 @@ public final class Handover {
         }
     }
 
-    private CompletableFuture<byte[]> fetch(NodeRef node, long transfer, boolean suspends, ByteArrayOutputStream bytes) {
+    private CompletableFuture<byte[]> fetch(
+            NodeRef node, long transfer, boolean suspends, ByteArrayOutputStream bytes) {
         return calls.ask(node, KIND, GSON.toJson(new Question(transfer, bytes.size(), suspends)), PIECE_WAIT_MS)
                 .thenCompose(body -> {
                     Piece piece = ReplyJson.read(body, Piece.class);

@@ -116,7 +116,8 @@ public final class OwnCopy {
         Announced announced = unstored.get(log.logId());
         return announced != null
                 && log.storedIndex() < announced.index
-                && announced.lastMs - announced.sinceMs >= context.settings().timeouts().silenceMs();
+                && announced.lastMs - announced.sinceMs
+                        >= context.settings().timeouts().silenceMs();
     }
 
     public CopyStatus.State state() {
@@ -133,7 +134,15 @@ public final class OwnCopy {
         NodeRef self = context.links().current(context.self());
         long nowMs = context.host().nowMs();
         CopyStatus status = new CopyStatus(
-                new NodeInfo(self.uid().toString(), self.name(), self.address().toString(), "", null, self.incarnation(), 0, null),
+                new NodeInfo(
+                        self.uid().toString(),
+                        self.name(),
+                        self.address().toString(),
+                        "",
+                        null,
+                        self.incarnation(),
+                        0,
+                        null),
                 computer.isNobody() ? "" : computer.toString(),
                 state(),
                 logs().mapToLong(ReplicatedGroup::highestEpoch).max().orElse(0),
@@ -147,7 +156,8 @@ public final class OwnCopy {
     private Optional<String> setAsideProfile() {
         if (setAsideProfile == null) {
             try {
-                setAsideProfile = Optional.ofNullable(read().ring().web().event().toJson())
+                setAsideProfile = Optional.ofNullable(
+                                read().ring().web().event().toJson())
                         .map(event -> Json.object("event", event).toString());
             } catch (MalformedException | UncheckedIOException e) {
                 setAsideProfile = Optional.empty();
@@ -163,7 +173,9 @@ public final class OwnCopy {
         store.readSetAside().forEach(log -> copy.add(log, 0));
         for (long group : store.groups()) {
             AuctionGroup auction = auctions.byNumber(group);
-            copy.add(new Store.KeptLog(group, store.recover(group).orElseThrow()), auction == null ? 0 : auction.clock().nowMs());
+            copy.add(
+                    new Store.KeptLog(group, store.recover(group).orElseThrow()),
+                    auction == null ? 0 : auction.clock().nowMs());
         }
         return copy;
     }

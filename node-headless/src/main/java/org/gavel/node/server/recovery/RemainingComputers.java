@@ -20,27 +20,32 @@ final class RemainingComputers {
                 .toList();
         profile = new EventProfile(
                         before.fields(),
-                        before.computers().stream().filter(one -> !givenUp.contains(one)).toList())
+                        before.computers().stream()
+                                .filter(one -> !givenUp.contains(one))
+                                .toList())
                 .with(before.notingRemovedWhileOff(givenUp));
         CopyStatus writer = request.copies().get(0);
         for (CopyStatus copy : request.copies()) {
-            boolean isNewcomer = !copy.computer().isEmpty()
-                    && copy.computer().equals(request.newcomer());
+            boolean isNewcomer = !copy.computer().isEmpty() && copy.computer().equals(request.newcomer());
             if (copy == writer || isNewcomer) {
                 giveVote(copy);
             }
             if (isNewcomer && givenUp.size() == 1) {
-                profile = profile.with(new EventChange.RenameComputer(Uid.parseHex(copy.computer()), givenUp.get(0).name()));
+                profile = profile.with(new EventChange.RenameComputer(
+                        Uid.parseHex(copy.computer()), givenUp.get(0).name()));
             }
         }
     }
 
     /** Lists the computer with this node. One that was leaving stays, because the event now depends on it. */
     private void giveVote(CopyStatus copy) {
-        Optional<Computer> listed = profile.computers().stream().filter(copy::isOf).findFirst();
+        Optional<Computer> listed =
+                profile.computers().stream().filter(copy::isOf).findFirst();
         if (listed.filter(computer -> computer.votesWith(copy.nodeId())).isEmpty()) {
             profile = profile.with(new EventChange.PutComputer(
-                    copy.computer().isEmpty() ? listed.map(Computer::id).orElse(copy.nodeId()) : Uid.parseHex(copy.computer()),
+                    copy.computer().isEmpty()
+                            ? listed.map(Computer::id).orElse(copy.nodeId())
+                            : Uid.parseHex(copy.computer()),
                     listed.map(Computer::platform).orElse(Computer.Platform.current()),
                     List.of(copy.nodeId())));
         }

@@ -43,16 +43,16 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The checked state of an event, from which one node can continue it (protocol.md section 8). That node
- * finds on its disk what it would have stored as the ring's only member and the only replica of every sale, so a
- * restore needs no protocol of its own.
+ * The checked state of an event, from which one node can continue it (protocol.md section 8). That node finds on its
+ * disk what it would have stored as the ring's only member and the only replica of every sale, so a restore needs no
+ * protocol of its own.
  */
 public final class RestorableEvent {
     /** A sale that has begun and is not over, or a single auction, which cannot have a break. */
     public record OpenSale(String id, String title, boolean isSale, boolean paused) {}
 
     private final EventSnapshot snapshot;
-    
+
     /** The logs from which the states were taken, by group. A backup has none. */
     private final Map<Long, EventCopy.Log> sources;
 
@@ -224,7 +224,10 @@ public final class RestorableEvent {
     void writeGeneration(Store store, NodeRef node, EventProfile profile, long highestEpoch, LongSupplier random) {
         LongSupplier ids = () -> random.getAsLong() | 1;
         ViewId before = saved.view().id();
-        long logged = sources.values().stream().mapToLong(log -> log.end().epoch()).max().orElse(0);
+        long logged = sources.values().stream()
+                .mapToLong(log -> log.end().epoch())
+                .max()
+                .orElse(0);
         ViewId view = new ViewId(
                 before.isNone() ? ids.getAsLong() : before.foundation(),
                 EpochGeneration.above(Math.max(highestEpoch, logged), random.getAsLong()),
@@ -232,7 +235,8 @@ public final class RestorableEvent {
         write(store, node, view, profile, ids, () -> {});
     }
 
-    private void write(Store store, NodeRef node, ViewId id, EventProfile profile, LongSupplier ids, Runnable onStored) {
+    private void write(
+            Store store, NodeRef node, ViewId id, EventProfile profile, LongSupplier ids, Runnable onStored) {
         Member member = new Member(node, ids.getAsLong());
         RingView view = new RingView(id, List.of(member), node.uid());
         RingState ring = RestoredRing.of(saved, view, profile, auction -> new Acceptor(node, ids.getAsLong()));
@@ -263,7 +267,13 @@ public final class RestorableEvent {
         List<NodeRef> members = entry.group().members();
         long epoch = view.id().epoch();
         beginLog(auction.group(), auction.index(), view.id(), acceptor)
-                .write(store, terms.group(), acceptor, GroupMembers.payload(members), auction.timeMs(), auction.state());
+                .write(
+                        store,
+                        terms.group(),
+                        acceptor,
+                        GroupMembers.payload(members),
+                        auction.timeMs(),
+                        auction.state());
         served.enter(
                 view.id().foundation(),
                 terms.group(),

@@ -60,7 +60,10 @@ final class Reachability {
         return forgotten;
     }
 
-    /** Returns true if the reachable replicas form a quorum in every configuration when the given log IDs are not counted. */
+    /**
+     * Returns true if the reachable replicas form a quorum in every configuration when the given log IDs are not
+     * counted.
+     */
     boolean isQuorumReachable(Set<Long> without) {
         Quorum quorum = new Quorum(links.ended(), without, lostLogIds());
         Predicate<Acceptor> isUp = a -> a.logId() == replica.logId() || links.isUp(a);

@@ -23,13 +23,15 @@ public final class RestoredRing {
      * @param profile the event's settings and computers from now on
      * @param acceptor gives each unfinished auction its only acceptor, which is also its auctioneer
      */
-    public static RingState of(RingState saved, RingView view, EventProfile profile, Function<DirectoryEntry, Acceptor> acceptor) {
+    public static RingState of(
+            RingState saved, RingView view, EventProfile profile, Function<DirectoryEntry, Acceptor> acceptor) {
         JsonObject json = saved.toJson();
         json.add("view", view.toJson());
         json.remove("machines");
         json.add("auctions", Json.array(saved.auctions(), auction -> {
-            DirectoryEntry staffed =
-                    auction.stage().isOver() ? auction.asFreed() : led(auction, acceptor.apply(auction), view.id().epoch());
+            DirectoryEntry staffed = auction.stage().isOver()
+                    ? auction.asFreed()
+                    : led(auction, acceptor.apply(auction), view.id().epoch());
             return Json.add(staffed.toJson(), "group", groupNumber(auction, saved.view(), view));
         }));
         if (!profile.equals(saved.web().event())) {
@@ -50,7 +52,9 @@ public final class RestoredRing {
         return restored;
     }
 
-    /** In another ring, the numbers keep the order of the starts, and leave the generations of the earlier ring behind. */
+    /**
+     * In another ring, the numbers keep the order of the starts, and leave the generations of the earlier ring behind.
+     */
     private static long groupNumber(DirectoryEntry auction, RingView before, RingView now) {
         if (before.id().foundation() == now.id().foundation()) {
             return auction.assignment().group();

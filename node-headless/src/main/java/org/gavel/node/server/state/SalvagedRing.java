@@ -41,7 +41,9 @@ public final class SalvagedRing {
     }
 
     private static long number(AuctionTerms terms) {
-        return CatalogueItem.available(terms.item()).claimedBy(terms.auctionId()).auctionNumber();
+        return CatalogueItem.available(terms.item())
+                .claimedBy(terms.auctionId())
+                .auctionNumber();
     }
 
     /** No new guest may get a paddle that has bid. Paddles are allotted in order, so the gaps are reserved. */
@@ -65,10 +67,12 @@ public final class SalvagedRing {
     /** Returns true if the ring lists the auction of this group as unfinished, or is older than its start. */
     public static boolean belongsTo(RingState ring, long group, AuctionTerms terms) {
         return ring.auction(terms.auctionId())
-                .map(entry -> entry.assignment().group() == group && !entry.stage().isOver())
-                .orElseGet(() -> number(terms)
-                                > ring.toJson().get("auctionsStarted").getAsLong()
-                        && ring.auctionsRunning().stream().noneMatch(entry -> entry.itemId().equals(terms.item().id())));
+                .map(entry ->
+                        entry.assignment().group() == group && !entry.stage().isOver())
+                .orElseGet(() ->
+                        number(terms) > ring.toJson().get("auctionsStarted").getAsLong()
+                                && ring.auctionsRunning().stream().noneMatch(entry -> entry.itemId()
+                                        .equals(terms.item().id())));
     }
 
     /** Lists an auction whose start the ring has lost. It keeps its ID, and later auctions count on from there. */
@@ -90,7 +94,8 @@ public final class SalvagedRing {
         JsonObject json = ring.toJson();
         json.getAsJsonArray("items")
                 .asList()
-                .removeIf(known -> known.equals(ring.item(terms.item().id()).map(CatalogueItem::toJson).orElse(null)));
+                .removeIf(known -> known.equals(
+                        ring.item(terms.item().id()).map(CatalogueItem::toJson).orElse(null)));
         json.getAsJsonArray("items").add(item.toJson());
         json.getAsJsonArray("auctions")
                 .add(new DirectoryEntry(assignment, nobody, AuctionStage.RUNNING, false, "", "").toJson());

@@ -22,7 +22,8 @@ public final class StoredLogs {
         Store disk = host.diskContents();
         return Stream.concat(
                         host.storedGroups().stream()
-                                .map(group -> new Store.KeptLog(group, disk.recover(group).orElseThrow())),
+                                .map(group -> new Store.KeptLog(
+                                        group, disk.recover(group).orElseThrow())),
                         disk.readSetAside().stream())
                 .toList();
     }
@@ -34,7 +35,9 @@ public final class StoredLogs {
                     kept.log(),
                     kept.group() == Links.RING_GROUP ? new RingState() : new AuctionMachine(),
                     (entry, outcome) -> entries.accept(entry, outcome.json()));
-            return kept.log().snapshot() == null ? null : SnapshotImage.decode(kept.log().snapshot());
+            return kept.log().snapshot() == null
+                    ? null
+                    : SnapshotImage.decode(kept.log().snapshot());
         } catch (MalformedException e) {
             throw new IllegalStateException("a stored log cannot be read: " + e.getMessage(), e);
         }

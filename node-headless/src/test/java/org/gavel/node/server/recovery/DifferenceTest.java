@@ -33,7 +33,8 @@ class DifferenceTest {
     private static final Uid ANN = new Uid(2);
     private static final Uid BOB = new Uid(3);
 
-    private final World world = new World(1, WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(1));
+    private final World world =
+            new World(1, WorldSettings.DEFAULTS.asEvent().withLasting(true).withFounders(1));
     private AuctionHouse clerk;
     private AuctionHouse ann;
     private AuctionHouse bob;

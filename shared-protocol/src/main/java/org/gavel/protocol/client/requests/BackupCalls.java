@@ -42,7 +42,6 @@ public final class BackupCalls {
     private final Host host;
     private final DirectCalls direct;
     private final Supplier<CompletableFuture<ClusterStatus>> status;
-    
 
     public BackupCalls(Host host, DirectCalls direct, Supplier<CompletableFuture<ClusterStatus>> status) {
         this.host = host;

@@ -52,13 +52,14 @@ public final class CensusCalls {
     public CompletableFuture<Census> take() {
         CompletableFuture<Census> result = new CompletableFuture<>();
         CompletableFuture<ClusterStatus> asked = status.get();
-        Host.Cancellable timeout = host.schedule(STATUS_WAIT_MS, () -> new Round(null).run().thenAccept(found -> {
-            if (!asked.isDone()
-                    && !found.copies().isEmpty()
-                    && found.copies().stream().allMatch(copy -> copy.state() == CopyStatus.State.NO_MEMBER)) {
-                result.complete(found);
-            }
-        }));
+        Host.Cancellable timeout =
+                host.schedule(STATUS_WAIT_MS, () -> new Round(null).run().thenAccept(found -> {
+                    if (!asked.isDone()
+                            && !found.copies().isEmpty()
+                            && found.copies().stream().allMatch(copy -> copy.state() == CopyStatus.State.NO_MEMBER)) {
+                        result.complete(found);
+                    }
+                }));
         asked.whenComplete((cluster, failure) -> {
             timeout.cancel();
             if (!result.isDone()) {
@@ -104,7 +105,9 @@ public final class CensusCalls {
 
         CompletableFuture<Census> run() {
             rounds.put(request.requestId(), this);
-            members().filter(node -> !node.isMissing()).forEach(node -> links.send(node.ref(), Links.NODE_GROUP, request));
+            members()
+                    .filter(node -> !node.isMissing())
+                    .forEach(node -> links.send(node.ref(), Links.NODE_GROUP, request));
             broadcast(BROADCASTS);
             return result;
         }
@@ -124,10 +127,8 @@ public final class CensusCalls {
 
         /** Of two nodes with one ID, the later one is a clone that the event ignores. */
         void add(CopyStatus copy) {
-            copies.merge(
-                    copy.nodeId(),
-                    copy,
-                    BinaryOperator.minBy(Comparator.comparingLong(one -> one.node().incarnation())));
+            copies.merge(copy.nodeId(), copy, BinaryOperator.minBy(Comparator.comparingLong(one -> one.node()
+                    .incarnation())));
             if (cluster.filter(known -> known.quorums().writable()).isPresent()
                     && members().allMatch(node -> copies.containsKey(Uid.parseHex(node.uid())))) {
                 finish();

@@ -87,7 +87,8 @@ public final class LeftoverFiles {
 
     /** Adds a copy of a log that stays in use to those that are set aside. */
     static void keepCopy(Path log, Fsync disk) throws IOException {
-        Path copy = Files.copy(log, log.resolveSibling(log.getFileName() + ".new"), StandardCopyOption.REPLACE_EXISTING);
+        Path copy =
+                Files.copy(log, log.resolveSibling(log.getFileName() + ".new"), StandardCopyOption.REPLACE_EXISTING);
         try (FileChannel channel = FileNames.open(copy)) {
             disk.force(copy, channel, true);
         }

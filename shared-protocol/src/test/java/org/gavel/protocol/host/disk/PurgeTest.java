@@ -113,7 +113,8 @@ class PurgeTest {
 
         try (FileStore store = open()) {
             assertThat(store.recover(1).orElseThrow().entries()).containsExactly(bytes("first"), bytes("Novak"));
-            assertThat(store.readSetAside()).singleElement().satisfies(kept -> assertThat(kept.log().entries())
+            assertThat(store.readSetAside()).singleElement().satisfies(kept -> assertThat(
+                            kept.log().entries())
                     .containsExactly(bytes("first"), bytes("Berger")));
         }
     }

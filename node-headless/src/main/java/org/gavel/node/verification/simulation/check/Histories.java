@@ -12,9 +12,9 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
- * Finds the history to which a committed entry belongs, in a world where a group can have several. A continuation begins
- * one with the log that it has adopted. Apart from that, a history may fork only after a fault that no node can detect.
- * Each history has its own reference model, so every invariant goes on being checked.
+ * Finds the history to which a committed entry belongs, in a world where a group can have several. A continuation
+ * begins one with the log that it has adopted. Apart from that, a history may fork only after a fault that no node can
+ * detect. Each history has its own reference model, so every invariant goes on being checked.
  */
 final class Histories {
     /** Creates a history, whose model has applied the earlier entries. */
@@ -61,7 +61,8 @@ final class Histories {
                 .findFirst()
                 .or(() -> logs.stream()
                         .filter(log -> log.lastIndex() == entry.index() - 1
-                                && (entry.index() == 1 || log.predecessorOf(entry).isPresent()))
+                                && (entry.index() == 1
+                                        || log.predecessorOf(entry).isPresent()))
                         .findFirst());
         if (fitting.isPresent()) {
             return fitting.get();
@@ -73,7 +74,11 @@ final class Histories {
                         InvariantNames.LOGS_AGREE, key + ": " + entry + " follows nothing that was ever committed"));
         long base = entry.index() - 1;
         return world.mayHaveTwoHistories()
-                ? begin(key, parent.upTo(base), base, parent.predecessorOf(entry).orElse(0))
+                ? begin(
+                        key,
+                        parent.upTo(base),
+                        base,
+                        parent.predecessorOf(entry).orElse(0))
                 : parent;
     }
 
@@ -114,6 +119,7 @@ final class Histories {
                         .map(Known::log)
                         .filter(log -> log.passesThrough(first.index(), first.checksum()))
                         .findFirst()
-                        .map(log -> Stream.concat(log.upTo(first.index()).stream(), tail.stream()).toList());
+                        .map(log -> Stream.concat(log.upTo(first.index()).stream(), tail.stream())
+                                .toList());
     }
 }

@@ -18,7 +18,9 @@ import org.gavel.protocol.identity.Uid;
 final class DiskFaults {
     private static final long CLONE_MS_MAX = 20_000;
 
-    /** A computer's folder at an earlier time, and how many changes of voters had been made by then, or -1 during one. */
+    /**
+     * A computer's folder at an earlier time, and how many changes of voters had been made by then, or -1 during one.
+     */
     private record Backup(Uid node, DiskImage disk, int changes) {}
 
     private final Venue venue;
@@ -54,7 +56,8 @@ final class DiskFaults {
                 StoredDoubt.raise(host.diskContents(), false, () -> {});
             }
         });
-        world.network().note(computer + " has lost " + (file < groups.size() ? "log " + groups.get(file) : "its facts"));
+        world.network()
+                .note(computer + " has lost " + (file < groups.size() ? "log " + groups.get(file) : "its facts"));
         computer.markAsDamaged();
     }
 
@@ -76,8 +79,12 @@ final class DiskFaults {
     void backUp(SimulatedComputer computer) {
         backups.put(
                 computer,
-                new Backup(computer.node().uid(), computer.node().host().copyDisk(),
- venue.electorate().isChanging() ? -1 : venue.electorate().changes()));
+                new Backup(
+                        computer.node().uid(),
+                        computer.node().host().copyDisk(),
+                        venue.electorate().isChanging()
+                                ? -1
+                                : venue.electorate().changes()));
     }
 
     boolean hasBackup(SimulatedComputer computer) {
@@ -92,7 +99,9 @@ final class DiskFaults {
     void restore(SimulatedComputer computer, boolean detected) {
         Backup backup = backups.get(computer);
         // Even a backup that is known as one can win, if it has other voters, or if other copies are outdated too.
-        if (!detected || venue.electorate().isChanging() || backup.changes != venue.electorate().changes()) {
+        if (!detected
+                || venue.electorate().isChanging()
+                || backup.changes != venue.electorate().changes()) {
             world.allowTwoHistories();
             venue.electorate().onRecovery();
         }

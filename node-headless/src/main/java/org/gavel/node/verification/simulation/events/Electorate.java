@@ -96,7 +96,8 @@ final class Electorate {
                     .filter(leader -> hasChanged(leader.committedConfiguration(), computer, group))
                     .isPresent());
             if (isDone
-                    && !computer.isRejoining() && !computer.isCloned()
+                    && !computer.isRejoining()
+                    && !computer.isCloned()
                     && computer.isRemoved()
                             != manager.ringState()
                                     .web()
@@ -128,7 +129,8 @@ final class Electorate {
         return computer.isRemoved()
                 ? votes == 0
                 : votes == 1
-                        && (!computer.isDamaged() || first.isAlive() && first.inside().copyState() == CopyStatus.State.CURRENT)
+                        && (!computer.isDamaged()
+                                || first.isAlive() && first.inside().copyState() == CopyStatus.State.CURRENT)
                         && group.apply(first.inside())
                                 .filter(own -> configuration.contains(first.uid(), own.logId()))
                                 .isPresent();

@@ -91,7 +91,7 @@ public final class EventScenario {
     public EventScenario(World world, long seed, Consumer<String> coverage) {
         this.seed = seed;
         world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        
+
         venue = new Venue(world, coverage);
         sales = new Sales(venue);
         organiser = new Organiser(venue);
@@ -220,16 +220,18 @@ public final class EventScenario {
             case DAMAGE -> disturb(this::hasOwnDisk, one -> damage(one, random), random);
             case WIPE -> disturb(one -> hasOwnDisk(one) && venue.canSpare(one), one -> wipe(one, random), random);
             case BACKUP -> disturb(this::hasOwnDisk, disks::backUp, random);
-            case ROLLBACK -> disturb(
-                    one -> hasOwnDisk(one) && disks.hasBackup(one) && venue.canSpare(one),
-                    one -> rollBack(one, random),
-                    random);
-            case CLONE -> disturb(
-                    one -> hasOwnDisk(one) && one.isWorking() && venue.canSpare(one),
-                    one -> disks.runClone(one, random),
-                    random);
-            case OTHER_VERSION -> disturb(
-                    one -> one.canResume() && !one.runsOtherVersion(), SimulatedComputer::runOtherVersion, random);
+            case ROLLBACK ->
+                disturb(
+                        one -> hasOwnDisk(one) && disks.hasBackup(one) && venue.canSpare(one),
+                        one -> rollBack(one, random),
+                        random);
+            case CLONE ->
+                disturb(
+                        one -> hasOwnDisk(one) && one.isWorking() && venue.canSpare(one),
+                        one -> disks.runClone(one, random),
+                        random);
+            case OTHER_VERSION ->
+                disturb(one -> one.canResume() && !one.runsOtherVersion(), SimulatedComputer::runOtherVersion, random);
             case ADVICE -> followAdvice(random);
             case BLACKOUT -> blackOut();
             case NETWORK_FAULT ->
@@ -289,13 +291,17 @@ public final class EventScenario {
     private boolean followAdvice(SplittableRandom random) {
         Optional<SimulatedComputer> desk = venue.pick(
                 one -> one.isWorking()
-                        && one.report().filter(report -> report.health().nextStep() != NextStep.NONE).isPresent(),
+                        && one.report()
+                                .filter(report -> report.health().nextStep() != NextStep.NONE)
+                                .isPresent(),
                 random);
         desk.ifPresent(organiser::continueEvent);
         return desk.isPresent();
     }
 
-    /** Cuts the power of a computer during one continuation in three.  Its steps follow a census, in quick succession. */
+    /**
+     * Cuts the power of a computer during one continuation in three. Its steps follow a census, in quick succession.
+     */
     private boolean interrupt(SplittableRandom random) {
         boolean interrupts = random.nextInt(3) == 0;
         if (interrupts) {

@@ -53,9 +53,10 @@ final class LossCheck {
         List<Contents> before = readDisks();
         fault.run();
         List<Contents> after = readDisks();
-        bids.removeIf(bid -> before.stream().anyMatch(log -> log.has(bid)) && after.stream().noneMatch(log -> log.has(bid)));
-        reasons.removeIf(reason ->
-                before.stream().anyMatch(log -> log.has(reason)) && after.stream().noneMatch(log -> log.has(reason)));
+        bids.removeIf(bid ->
+                before.stream().anyMatch(log -> log.has(bid)) && after.stream().noneMatch(log -> log.has(bid)));
+        reasons.removeIf(reason -> before.stream().anyMatch(log -> log.has(reason))
+                && after.stream().noneMatch(log -> log.has(reason)));
     }
 
     /** What one log shows, as text that this check searches without the product's own comparison. */
@@ -63,7 +64,8 @@ final class LossCheck {
         boolean has(Bid bid) {
             String name = "\"" + bid.bidder + "\"";
             return bid.index <= snapshotIndex
-                    ? snapshot.contains("\"" + bid.sale + "\"") && snapshot.contains(name + ",\"bids\":")
+                    ? snapshot.contains("\"" + bid.sale + "\"")
+                            && snapshot.contains(name + ",\"bids\":")
                             && !snapshot.contains(name + ",\"bids\":0")
                     : entries.getOrDefault(bid.index, "").contains("\"amountCents\":" + bid.cents + ",");
         }
@@ -96,7 +98,8 @@ final class LossCheck {
     void judge() {
         SimulatedNode manager = venue.world().manager();
         manager.inside().ringState().ledger().all().forEach(entry -> reasons.remove(entry.reason()));
-        List<Bid> missing = bids.stream().filter(bid -> !isInEvent(bid) && !isShown(bid)).toList();
+        List<Bid> missing =
+                bids.stream().filter(bid -> !isInEvent(bid) && !isShown(bid)).toList();
         if (!missing.isEmpty() || !reasons.isEmpty()) {
             throw venue.violation(
                     InvariantNames.NOTHING_LOST_SILENTLY,

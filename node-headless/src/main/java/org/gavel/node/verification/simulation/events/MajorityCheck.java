@@ -36,7 +36,8 @@ final class MajorityCheck {
     void look() {
         world.in(LOOK_MS, this::look);
         sales.forgetLostSales();
-        venue.computers(one -> !one.isWorking() || one.node().inside().isSuspended()).forEach(SimulatedComputer::onSilent);
+        venue.computers(one -> !one.isWorking() || one.node().inside().isSuspended())
+                .forEach(SimulatedComputer::onSilent);
         venue.electorate().update();
         venue.computers(SimulatedComputer::isWorking)
                 .forEach(computer -> computer.overview().ifPresent(this::check));

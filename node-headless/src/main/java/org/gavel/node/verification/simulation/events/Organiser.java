@@ -82,7 +82,8 @@ final class Organiser {
             continueEvent(report.computer());
         } else if (!health.protection().isBiddingPaused()) {
             health.computers().stream()
-                    .filter(row -> row.state() == ComputerState.OFF && !venue.behind(row.computer()).isOn())
+                    .filter(row -> row.state() == ComputerState.OFF
+                            && !venue.behind(row.computer()).isOn())
                     .findFirst()
                     .ifPresent(row -> remove(report.computer(), row.computer()));
         }
@@ -91,11 +92,15 @@ final class Organiser {
     /** Reads what a computer says about the logs that it no longer uses. Returns false if the event did not answer. */
     boolean readDifference(SimulatedComputer computer) {
         SimulatedHost disk = computer.node().host();
-        List<Store.KeptLog> logs = computer.hasOldCopy() ? StoredLogs.of(disk) : disk.diskContents().readSetAside();
+        List<Store.KeptLog> logs = computer.hasOldCopy()
+                ? StoredLogs.of(disk)
+                : disk.diskContents().readSetAside();
         if (logs.isEmpty()) {
             return true;
         }
-        SimulatedComputer desk = computer.isOn() ? computer : venue.computers(SimulatedComputer::isOn).get(0);
+        SimulatedComputer desk = computer.isOn()
+                ? computer
+                : venue.computers(SimulatedComputer::isOn).get(0);
         AuctionHouse house = desk.open("");
         CompletableFuture<EventSnapshot> event = house.eventSnapshot();
         venue.await(event::isDone, PLAN_MS);
@@ -145,14 +150,14 @@ final class Organiser {
         boolean continues = removal.kind() == ComputerRemoval.Kind.GIVE_UP;
         removal.continuation().filter(plan -> !venue.mayHaveLostEntries()).ifPresent(this::requireBestCopies);
         boolean isInterrupted = continues && interruption.getAsBoolean();
-        Optional<SimulatedNode> writer = removal.continuation()
-                .flatMap(plan -> venue.world().livingNodes().stream()
-                        .filter(node -> node.uid().equals(plan.request().copies().get(0).nodeId()))
-                        .findFirst());
+        Optional<SimulatedNode> writer = removal.continuation().flatMap(plan -> venue.world().livingNodes().stream()
+                .filter(node -> node.uid().equals(plan.request().copies().get(0).nodeId()))
+                .findFirst());
         if (continues) {
             venue.onContinuation();
             venue.electorate().onRecovery();
-            writer.ifPresent(node -> markOnceWritten(node, removed, venue.world().nowMs() + 2 * Continuation.REPLY_WAIT_MS));
+            writer.ifPresent(
+                    node -> markOnceWritten(node, removed, venue.world().nowMs() + 2 * Continuation.REPLY_WAIT_MS));
         } else {
             removed.forEach(SimulatedComputer::markAsRemoved);
         }
@@ -210,7 +215,8 @@ final class Organiser {
                     && inside.ringState().ledger().size() > plan.outcome().ledgerEntries()
                     && !inside.ringGroup().isQuorumReachable();
             boolean lacksBids = plan.outcome().sales().stream().anyMatch(sale -> inside.auction(sale.auctionId())
-                    .filter(own -> own.machine().state().standing().bids() > sale.bids() && !own.group().isQuorumReachable())
+                    .filter(own -> own.machine().state().standing().bids() > sale.bids()
+                            && !own.group().isQuorumReachable())
                     .isPresent());
             if (lacksEntries || lacksBids) {
                 throw violation(node + " has more than the continuation would keep");

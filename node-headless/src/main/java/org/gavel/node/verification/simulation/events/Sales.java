@@ -62,8 +62,7 @@ final class Sales {
     boolean start(SimulatedComputer desk) {
         AuctionHouse house = desk.open("clerk " + ++started);
         SaleLot lot = new SaleLot(LOT, LotTexts.of("Lamp", ""), STEP_CENTS, STEP_CENTS, 0, 0, 0, 0, 0);
-        CompletableFuture<String> opened = house.startSale(
-                        SaleRequest.of("sale" + started, "Sale", TERMS))
+        CompletableFuture<String> opened = house.startSale(SaleRequest.of("sale" + started, "Sale", TERMS))
                 .thenCompose(sale -> house.say(sale.auctionId(), SaleWord.lots(List.of(lot)))
                         .thenCompose(listed -> house.say(sale.auctionId(), SaleWord.begin()))
                         .thenApply(begun -> sale.auctionId()));
@@ -86,7 +85,10 @@ final class Sales {
 
     private static boolean lacks(NodeInspection node, String sale) {
         return node.isManager()
-                        && node.ringState().auction(sale).filter(entry -> !entry.stage().isOver()).isEmpty()
+                        && node.ringState()
+                                .auction(sale)
+                                .filter(entry -> !entry.stage().isOver())
+                                .isEmpty()
                 || node.auction(sale)
                         .filter(AuctionGroup::isAuctioneer)
                         .map(replica -> replica.machine().state().snapshot().sale())
@@ -112,7 +114,8 @@ final class Sales {
         List<String> waiting = new ArrayList<>();
         AuctionHouse house = beginBids(computer, waiting, BID_MS);
         venue.await(() -> Collections.disjoint(waiting, open) || !computer.isOpen(house), BID_MS);
-        List<String> silent = computer.isOpen(house) ? waiting.stream().filter(open::contains).toList() : List.of();
+        List<String> silent =
+                computer.isOpen(house) ? waiting.stream().filter(open::contains).toList() : List.of();
         computer.close(house);
         return silent;
     }
@@ -150,14 +153,19 @@ final class Sales {
         String bidder = "bidder " + ++bidders;
         AuctionHouse house = computer.open(bidder);
         waiting.addAll(open);
-        open
-                .forEach(sale ->
-                        bid(computer, house, bidder, sale, waiting, venue.world().nowMs() + limitMs));
+        open.forEach(sale ->
+                bid(computer, house, bidder, sale, waiting, venue.world().nowMs() + limitMs));
         return house;
     }
 
     /** A bid that fails is followed by a higher one, because the first may still take effect. */
-    private void bid(SimulatedComputer computer, AuctionHouse house, String bidder, String sale, List<String> waiting, long endMs) {
+    private void bid(
+            SimulatedComputer computer,
+            AuctionHouse house,
+            String bidder,
+            String sale,
+            List<String> waiting,
+            long endMs) {
         long cents = offerCents += STEP_CENTS;
         Runnable again = () -> computer.timer(RETRY_MS).thenRun(() -> {
             if (!open.contains(sale)) {

@@ -66,7 +66,8 @@ final class SimulatedComputer {
         public String toString() {
             return computer + " says " + protection().kind() + " of "
                     + health.computers().stream()
-                            .map(row -> row.computer().name() + (row.connected() ? "" : " (" + row.state().word() + ")"))
+                            .map(row -> row.computer().name()
+                                    + (row.connected() ? "" : " (" + row.state().word() + ")"))
                             .toList();
         }
     }
@@ -232,7 +233,8 @@ final class SimulatedComputer {
 
     /** Returns true if this is the computer that the event lists, or an unlisted one that still has a vote. */
     boolean is(Computer listed) {
-        return listed.id().equals(id) || listed.nodes().stream().anyMatch(node -> nodeIds.contains(node) || formerNodeIds.contains(node));
+        return listed.id().equals(id)
+                || listed.nodes().stream().anyMatch(node -> nodeIds.contains(node) || formerNodeIds.contains(node));
     }
 
     List<SimulatedNode> nodes() {
@@ -355,7 +357,8 @@ final class SimulatedComputer {
     void runOtherVersion() {
         world.network().note(machine + " runs another version");
         SimulatedHost host = world.network().newHost(machine + "-old", machine);
-        byte[] refusal = DatagramCodec.refusal(DatagramCodec.clusterId(world.settings().cluster()), "another version");
+        byte[] refusal =
+                DatagramCodec.refusal(DatagramCodec.clusterId(world.settings().cluster()), "another version");
         refusal[2] = DatagramCodec.VERSION - 1;
         DatagramCodec.protect(refusal, refusal.length);
         otherVersion = host.start(new DatagramReceiver() {
@@ -541,7 +544,11 @@ final class SimulatedComputer {
             return;
         }
         stoppedNodes = enrolment.stoppedNodes();
-        nodeIds.stream().skip(1).filter(stoppedNodes::contains).filter(deletedNodes::add).forEach(venue::delete);
+        nodeIds.stream()
+                .skip(1)
+                .filter(stoppedNodes::contains)
+                .filter(deletedNodes::add)
+                .forEach(venue::delete);
         nodes().stream()
                 .filter(node -> node.isAlive() && stoppedNodes.contains(node.uid()))
                 .forEach(SimulatedNode::terminate);

@@ -68,7 +68,8 @@ class DoubtfulDataTest {
         evening.world.run(20_000);
 
         assertThat(evening.sales.bidFrom(evening.desks.get(2))).containsExactly(Evening.SALE);
-        assertThat(evening.await(evening.desks.get(2), Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 2");
+        assertThat(evening.await(evening.desks.get(2), Protection.Kind.BIDDING_PAUSED))
+                .containsExactly("Desk 2");
 
         evening.desks.get(1).switchOn();
         evening.awaitVotes();
@@ -86,7 +87,8 @@ class DoubtfulDataTest {
 
         settle(evening);
 
-        assertThat(evening.desks).anyMatch(desk -> !desk.node().host().setAsideLogs().isEmpty());
+        assertThat(evening.desks)
+                .anyMatch(desk -> !desk.node().host().setAsideLogs().isEmpty());
     }
 
     @Test
@@ -100,7 +102,8 @@ class DoubtfulDataTest {
             desk.markAsDamaged();
         }
         evening.desks.subList(0, 2).forEach(SimulatedComputer::switchOn);
-        assertThat(evening.await(evening.desks.get(0), Protection.Kind.BIDDING_PAUSED)).containsExactly("Desk 3");
+        assertThat(evening.await(evening.desks.get(0), Protection.Kind.BIDDING_PAUSED))
+                .containsExactly("Desk 3");
 
         evening.desks.get(2).switchOn();
         evening.awaitVotes();
@@ -118,7 +121,8 @@ class DoubtfulDataTest {
         evening.desks.subList(0, 2).forEach(desk -> evening.faults.damage(desk, 0, 3));
         evening.desks.forEach(SimulatedComputer::switchOn);
 
-        assertThat(evening.await(evening.desks.get(0), Protection.Kind.STRANDED)).containsExactly("Desk 1", "Desk 2");
+        assertThat(evening.await(evening.desks.get(0), Protection.Kind.STRANDED))
+                .containsExactly("Desk 1", "Desk 2");
         assertThat(health(evening.desks.get(0)).nextStep()).isEqualTo(NextStep.CONTINUE);
         evening.organiser.continueEvent(evening.desks.get(0));
 
@@ -153,7 +157,9 @@ class DoubtfulDataTest {
         evening.organiser.continueEvent(newcomer);
 
         evening.await(newcomer, Protection.Kind.TWO_COMPUTERS);
-        assertThat(health(newcomer).computers()).extracting(row -> row.computer().name()).containsExactly("Desk 1", "Desk 2");
+        assertThat(health(newcomer).computers())
+                .extracting(row -> row.computer().name())
+                .containsExactly("Desk 1", "Desk 2");
         assertThat(evening.contents()).isEqualTo(contents);
     }
 
@@ -185,7 +191,9 @@ class DoubtfulDataTest {
         Evening evening = Evening.on(3, 1);
         SimulatedComputer first = evening.desks.get(0);
         evening.await(first, Protection.Kind.PROTECTED);
-        evening.world.network().dropWhen(sent -> sent.from() == first.node().host() && isData(sent, evening.desks.get(2)));
+        evening.world
+                .network()
+                .dropWhen(sent -> sent.from() == first.node().host() && isData(sent, evening.desks.get(2)));
         evening.assertWorks(first, 2_000);
 
         evening.await(first, Protection.Kind.VULNERABLE);
@@ -219,8 +227,12 @@ class DoubtfulDataTest {
         evening.world.run(100);
 
         Difference missing = difference(evening, stale, returning);
-        assertThat(missing.bids()).extracting(Difference.Bid::bidder, Difference.Bid::cents).containsExactly(Tuple.tuple("bidder 2", 200L));
-        assertThat(missing.entries()).extracting(entry -> entry.entry().number()).containsExactly(5, 6, 7);
+        assertThat(missing.bids())
+                .extracting(Difference.Bid::bidder, Difference.Bid::cents)
+                .containsExactly(Tuple.tuple("bidder 2", 200L));
+        assertThat(missing.entries())
+                .extracting(entry -> entry.entry().number())
+                .containsExactly(5, 6, 7);
         assertThat(difference(evening, stale, stale).isEmpty()).isTrue();
         settle(evening);
     }
@@ -239,7 +251,15 @@ class DoubtfulDataTest {
 
         evening.organiser.continueEvent(stale);
 
-        assertThat(evening.world.active("sale2-2").inside().auction("sale2-2").orElseThrow().machine().state().standing().bids())
+        assertThat(evening.world
+                        .active("sale2-2")
+                        .inside()
+                        .auction("sale2-2")
+                        .orElseThrow()
+                        .machine()
+                        .state()
+                        .standing()
+                        .bids())
                 .isEqualTo(1);
         settle(evening);
     }
@@ -270,11 +290,17 @@ class DoubtfulDataTest {
                 List<?> before = progress(evening);
                 unfinished = evening.world.runUntil(() -> !progress(evening).equals(before), 10_000);
             }
-            IntStream.of(0, 1).filter(desk -> (victims >> desk & 1) == 1).forEach(desk -> evening.desks.get(desk).cutPower());
+            IntStream.of(0, 1)
+                    .filter(desk -> (victims >> desk & 1) == 1)
+                    .forEach(desk -> evening.desks.get(desk).cutPower());
             settle(evening);
 
-            assertThat(evening.contents().get(1)).as("the ledger after cut %d", cuts).isEqualTo(contents.get(1));
-            assertThat(evening.contents().get(0)).as("the bids, with a last one").isEqualTo(contents.get(0).longValue() + 1);
+            assertThat(evening.contents().get(1))
+                    .as("the ledger after cut %d", cuts)
+                    .isEqualTo(contents.get(1));
+            assertThat(evening.contents().get(0))
+                    .as("the bids, with a last one")
+                    .isEqualTo(contents.get(0).longValue() + 1);
         }
         assertThat(cuts * stride).as("the steps of the continuation").isGreaterThan(10);
     }
@@ -285,8 +311,11 @@ class DoubtfulDataTest {
                         node.isAlive(),
                         node.inside().isSuspended(),
                         node.host().storedGroups(),
-                        node.host().store().writeInProgress() != 0 && node.inside().isSuspended(),
-                        node.inside().ringGroup() == null ? 0 : node.inside().ringGroup().committedIndex()))
+                        node.host().store().writeInProgress() != 0
+                                && node.inside().isSuspended(),
+                        node.inside().ringGroup() == null
+                                ? 0
+                                : node.inside().ringGroup().committedIndex()))
                 .toList();
     }
 
@@ -300,7 +329,8 @@ class DoubtfulDataTest {
         evening.desks.get(2).stop();
         evening.world.run(10_000);
         List<String> waiting = evening.sales.beginBidsAndPayment(first, RESUME_MS);
-        assertThat(evening.world.runUntil(() -> !waiting.contains(Evening.SALE), RESUME_MS)).isTrue();
+        assertThat(evening.world.runUntil(() -> !waiting.contains(Evening.SALE), RESUME_MS))
+                .isTrue();
         evening.desks.subList(0, 2).forEach(SimulatedComputer::cutPower);
         evening.faults.restore(first, false);
         List.of(first, evening.desks.get(2)).forEach(SimulatedComputer::switchOn);

@@ -82,7 +82,9 @@ final class Evening {
 
     /** Restarts a computer without the log of one group. */
     void loseLog(SimulatedComputer desk, long group) {
-        faults.damage(desk, desk.node().host().storedGroups().stream().sorted().toList().indexOf(group));
+        faults.damage(
+                desk,
+                desk.node().host().storedGroups().stream().sorted().toList().indexOf(group));
         desk.switchOn();
     }
 
