@@ -35,12 +35,12 @@ public final class MemoryStore implements Store {
             return new TreeMap<>(facts);
         }
 
-        /** Returns an independent disk with the same content. */
-        public Disk copy() {
-            Disk copy = new Disk();
-            copy.facts.putAll(facts);
-            groups.forEach((group, log) -> copy.put(group, log.recovered()));
-            return copy;
+        /** Replaces the content with an independent copy of another disk's. */
+        public void overwriteWith(Disk other) {
+            facts.clear();
+            facts.putAll(other.facts);
+            groups.clear();
+            other.groups.forEach((group, log) -> put(group, log.recovered()));
         }
 
         /** Replaces the log of a group. */

@@ -25,7 +25,7 @@ import org.gavel.protocol.host.Store;
 final class SimulatedStore implements Store {
     /** What is on a simulated disk. One store at a time writes to it. */
     static final class Disk {
-        private MemoryStore.Disk whole = new MemoryStore.Disk();
+        private final MemoryStore.Disk whole = new MemoryStore.Disk();
         /** By group: what a write that its process did not live to see left behind the last whole entry. */
         private final Map<Long, byte[]> torn = new HashMap<>();
 
@@ -65,7 +65,7 @@ final class SimulatedStore implements Store {
         }
 
         void overwriteWith(Disk other) {
-            whole = other.whole.copy();
+            whole.overwriteWith(other.whole);
             torn.clear();
             torn.putAll(other.torn);
             setAside.clear();
