@@ -166,6 +166,7 @@ final class MessageDispatcher {
             }
             case REPLY -> continuations.onReply((Message.Reply) message);
             case ANNOUNCE -> continuations.onViewHeard(((Message.Announce) message).view());
+            case HELLO -> continuations.onViewHeard(((Message.Hello) message).view());
             case HELLO_REPLY -> continuations.onViewHeard(((Message.HelloReply) message).view());
             case OVER -> {
                 if (group == Links.RING_GROUP) {

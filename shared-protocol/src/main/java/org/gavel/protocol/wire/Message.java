@@ -61,6 +61,9 @@ public sealed interface Message {
         /** Its name belongs to another machine. */
         public static final String NAME_TAKEN = "name-taken";
 
+        /** The receiver's incarnation is confirmed dead, so its data was rolled back or cloned. */
+        public static final String SUPERSEDED = "superseded";
+
         public static Refused uidTaken(NodeRef by) {
             return new Refused("uid-taken", "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another --uid");
         }

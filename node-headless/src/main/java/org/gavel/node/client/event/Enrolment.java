@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
@@ -172,9 +174,8 @@ public final class Enrolment {
 
     /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */
     private CompletableFuture<Void> correctEntry(AuctionHouse house) {
-        return house.status()
-                .thenApply(Presence::new)
-                .thenCompose(presence -> presence.isWritable()
+        return house.census()
+.thenApply(Presence::new).thenCompose(presence -> presence.isWritable()
                         ? house.currentWebDirectory().thenCompose(directory -> correctEntry(house, presence, directory))
                         : completedFuture(null));
     }
@@ -182,6 +183,13 @@ public final class Enrolment {
     private CompletableFuture<Void> correctEntry(AuctionHouse house, Presence presence, WebDirectory directory) {
         EventProfile profile = directory.event();
         Computer own = profile.computer(id).orElse(null);
+        // After two separate continuations, the ring that has answered may be the one that is about to give way.
+        if (presence.census().copies().stream()
+                .anyMatch(copy -> nodes.contains(copy.nodeId())
+                        && copy.state() != CopyStatus.State.NO_MEMBER
+                        && EpochGeneration.isHigher(copy.epoch(), directory.position().epoch()))) {
+            return completedFuture(null);
+        }
         // An event that version 0.4 has restored lists no computer, and its own node is joining.
         if (!profile.isEvent() && !presence.isUp(nodes.get(0))) {
             return completedFuture(null);

@@ -23,6 +23,9 @@ record Presence(ClusterStatus status, Census census) {
     /** An election may fail twice before a third one succeeds. A pause that lasts longer will not end by itself. */
     private static final long STUCK_MS = 20_000;
 
+    /** A sale that has had no auctioneer for this long is not merely changing it. */
+    private static final long FAILOVER_MS = 5_000;
+
     private static final ClusterStatus NO_RING = new ClusterStatus("", "", null, List.of(), List.of(), null);
 
     Presence(Census census) {
@@ -46,10 +49,14 @@ record Presence(ClusterStatus status, Census census) {
 
     /** Returns true if the ring or a sale has been paused for long, with the same nodes running. */
     boolean isStuck() {
-        return census.copies().stream().allMatch(copy -> copy.upMs() >= STUCK_MS)
-                && census.copies().stream()
-                        .filter(copy -> !isWritable() || copy.state() != CopyStatus.State.NO_MEMBER)
-                        .anyMatch(copy -> copy.pausedMs() >= STUCK_MS);
+        return census.copies().stream().allMatch(copy -> copy.upMs() >= STUCK_MS) && hasWaited(STUCK_MS);
+    }
+
+    /** A node outside a working ring waits only for its own admission. */
+    private boolean hasWaited(long ms) {
+        return census.copies().stream()
+                .filter(copy -> !isWritable() || copy.state() != CopyStatus.State.NO_MEMBER)
+                .anyMatch(copy -> copy.pausedMs() >= ms);
     }
 
     boolean isUp(Uid node) {
@@ -171,7 +178,7 @@ record Presence(ClusterStatus status, Census census) {
     boolean isPaused() {
         return !isWritable()
                 || isAnySalePaused()
-                || isStuck() && !sales().stream().allMatch(this::hasQuorum);
+                || hasWaited(FAILOVER_MS) && !sales().stream().allMatch(this::hasQuorum);
     }
 
     /** Returns true if the event is paused, and is not merely electing a leader. */

@@ -242,9 +242,11 @@ public abstract class LeaderElection {
     /** Handles the messages of pre-votes and of LCR. */
     public final void onMessage(NodeRef sender, Message message) {
         if (message instanceof Message.PreVote question) {
-            // A question of an earlier epoch was delayed, or comes from a leader whose data was rolled back.
-            if (isLedBy(sender) && (question.epoch() >= group.epoch() || !hasRecentLeader())) {
+            if (isLedBy(sender) && question.epoch() >= group.epoch()) {
                 elect(sender + " is no longer the " + office);
+            } else if (leader() != null && !isLeading() && !hasRecentLeader() && (isLedBy(sender) || context.hasFixedVoters())) {
+                // A leader whose data was rolled back answers probes, but knows neither its epoch nor all its followers.
+                elect(leader() + " is no longer the " + office);
             }
             onViewSeen(sender, question.view());
             preVote.onQuestion(sender, question);

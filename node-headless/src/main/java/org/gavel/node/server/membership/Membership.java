@@ -345,7 +345,7 @@ public final class Membership {
 
     public void onRefused(NodeRef refuser, Message.Refused refused) {
         boolean isTwin = phase != Phase.MEMBER && refused.code().equals("uid-taken");
-        if (isTwin && context.hasFixedVoters() && listener.boundTo() != 0) {
+        if (context.hasFixedVoters() && (refused.code().equals(Message.Refused.SUPERSEDED) || isTwin && listener.boundTo() != 0)) {
             // Its data may have been rolled back to an earlier incarnation. A new one is refused only if the other node runs.
             context.restarts().startOver("the event counts another incarnation of this node");
         } else if (isTwin && listener.keepsAuction()) {

@@ -38,6 +38,8 @@ final class Organiser {
     /** A removal gives up by itself after a minute and one more attempt. */
     private static final long REMOVAL_MS = 120_000;
 
+    private static final long WRITER_LOOK_MS = 50;
+
     private final Venue venue;
 
     /** Runs when a continuation has been confirmed, and may schedule a fault. It returns whether it has. */
@@ -190,7 +192,7 @@ final class Organiser {
             removed.forEach(SimulatedComputer::markAsRemoved);
             venue.electorate().onRecovery();
         } else if (writer.isAlive() && venue.world().nowMs() < deadlineMs) {
-            venue.world().in(1, () -> markOnceWritten(writer, removed, deadlineMs));
+            venue.world().in(WRITER_LOOK_MS, () -> markOnceWritten(writer, removed, deadlineMs));
         }
     }
 
