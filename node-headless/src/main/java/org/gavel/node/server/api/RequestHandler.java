@@ -51,7 +51,7 @@ public final class RequestHandler {
         this.health = health;
         this.reporter = reporter;
         ledgerPages = new LedgerPages(current, health, reporter);
-        webPages = new WebPages(current);
+        webPages = new WebPages(context, current);
         lists = new ListRequests(context, current, reporter);
         items = new ItemRequests(context, current);
         backups = new BackupRequests(context, current, auctions);

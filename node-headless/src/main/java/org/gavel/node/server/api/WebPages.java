@@ -2,6 +2,10 @@ package org.gavel.node.server.api;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -9,9 +13,11 @@ import org.gavel.protocol.wire.Message;
 
 /** Answers {@code web} requests from this node's replica of the ring, so that phones work while there is no manager. */
 final class WebPages {
+    private final NodeContext context;
     private final CurrentRing current;
 
-    WebPages(CurrentRing current) {
+    WebPages(NodeContext context, CurrentRing current) {
+        this.context = context;
         this.current = current;
     }
 
@@ -27,9 +33,31 @@ final class WebPages {
                 return Optional.empty();
             }
             DirectoryPage.Position known = DirectoryPage.Position.fromJson(argument);
+            if (isFromLostHistory(known)) {
+                ReplicatedGroup log = current.ring().group();
+                log.outdatedBy(Math.max(known.epoch(), log.epoch() + 1));
+                return Optional.empty();
+            }
             return Optional.of(current.ring().state().webPage(known).toJson().toString());
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    /**
+     * Returns true if a client of an event is ahead of its manager. Either this node has been deposed, or the client has
+     * read a history that a rollback has lost, and takes changes again only from a later epoch.
+     */
+    private boolean isFromLostHistory(DirectoryPage.Position known) {
+        if (!context.hasFixedVoters() || !current.isManager()) {
+            return false;
+        }
+        ViewId view = current.view().id();
+        long epoch = current.ring().group().epoch();
+        return known.foundation() == view.foundation()
+                && !EpochGeneration.isHigher(known.epoch(), epoch)
+                && EpochGeneration.isPlausible(known.epoch(), epoch)
+                && (known.epoch() > epoch
+                        || known.epoch() == view.epoch() && known.version() > current.ring().state().web().version());
     }
 }

@@ -100,6 +100,13 @@ final class SaleVoters implements Staffing {
 
     @Override
     public void review() {
+        if (log.isServing()
+                && directory.epoch() == log.epoch()
+                && directory.auctioneer() != null
+                && !directory.isAuctioneer(context.self().uid())) {
+            // A node whose data was rolled back has used this epoch too, so the manager accepts only a later one.
+            log.outdatedBy(log.epoch() + 1);
+        }
         if (!knowsVoters()) {
             return;
         }

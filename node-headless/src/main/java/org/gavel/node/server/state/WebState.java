@@ -47,7 +47,7 @@ public final class WebState {
         return ++version;
     }
 
-    long version() {
+    public long version() {
         return version;
     }
 
