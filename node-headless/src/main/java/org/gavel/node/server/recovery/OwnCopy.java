@@ -124,7 +124,7 @@ public final class OwnCopy {
         if (!isMember()) {
             return CopyStatus.State.NO_MEMBER;
         }
-        if (logs().anyMatch(log -> context.doubt().of(log.logId()) != Trust.TRUSTED)) {
+        if (context.doubt().trust() != Trust.TRUSTED) {
             return CopyStatus.State.DOUBTFUL;
         }
         return logs().anyMatch(this::isBehind) ? CopyStatus.State.NOT_STORING : CopyStatus.State.CURRENT;

@@ -232,7 +232,8 @@ final class Acceptance {
         String sentence = "entry " + index + " is committed on this node but differs at the leader of epoch " + epoch;
         if (EpochGeneration.isHigher(epoch, replica.log().epochAt(replica.committedIndex()))) {
             listener.onOverruled();
-        } else if (roles.isParty(from)) {
+        } else if (roles.isParty(from) || listener.keepsReplacedCommands()) {
+            // An event has one foundation, so a stranger there is a voter of a history that this copy does not know.
             throw new InvariantViolation(InvariantViolation.COMMITTED_AGREE, sentence);
         } else {
             roles.foreign(from, sentence);
