@@ -241,7 +241,12 @@ public final class ServerNode {
             if (context.hasFixedVoters()
                     && group != Links.NODE_GROUP
                     && context.health().of(from) == Health.CONFIRMED_DEAD) {
-                links.sendUnreliable(address, from, Links.NODE_GROUP, new Message.Refused(Message.Refused.SUPERSEDED, "a later incarnation has used this node's data folder"));
+                links.sendUnreliable(
+                        address,
+                        from,
+                        Links.NODE_GROUP,
+                        new Message.Refused(
+                                Message.Refused.SUPERSEDED, "a later incarnation has used this node's data folder"));
                 return;
             }
             detector.heard(from);

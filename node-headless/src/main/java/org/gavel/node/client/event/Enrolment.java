@@ -175,7 +175,8 @@ public final class Enrolment {
     /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */
     private CompletableFuture<Void> correctEntry(AuctionHouse house) {
         return house.census()
-.thenApply(Presence::new).thenCompose(presence -> presence.isWritable()
+                .thenApply(Presence::new)
+                .thenCompose(presence -> presence.isWritable()
                         ? house.currentWebDirectory().thenCompose(directory -> correctEntry(house, presence, directory))
                         : completedFuture(null));
     }
@@ -187,7 +188,8 @@ public final class Enrolment {
         if (presence.census().copies().stream()
                 .anyMatch(copy -> nodes.contains(copy.nodeId())
                         && copy.state() != CopyStatus.State.NO_MEMBER
-                        && EpochGeneration.isHigher(copy.epoch(), directory.position().epoch()))) {
+                        && EpochGeneration.isHigher(
+                                copy.epoch(), directory.position().epoch()))) {
             return completedFuture(null);
         }
         // An event that version 0.4 has restored lists no computer, and its own node is joining.

@@ -124,7 +124,8 @@ public record Protection(Kind kind, List<Computer> computers, boolean afterBiddi
         }
         int machines = Math.min(presence.machines().size(), on.size());
         // The ring's own account counts every voter that answers, even one that stores nothing.
-        boolean isOverrated = !refilling.isEmpty() || computers.stream().anyMatch(one -> presence.isUp(one) && !on.contains(one));
+        boolean isOverrated =
+                !refilling.isEmpty() || computers.stream().anyMatch(one -> presence.isUp(one) && !on.contains(one));
         if (machines >= COMPUTERS_MIN && presence.canSpareAnyMachine() && !isOverrated) {
             List<Computer> blocked = on.stream().filter(withoutPage::contains).toList();
             if (!blocked.isEmpty() && on.size() - blocked.size() < PAGES_MIN) {

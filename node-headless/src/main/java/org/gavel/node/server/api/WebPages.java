@@ -45,8 +45,8 @@ final class WebPages {
     }
 
     /**
-     * Returns true if a client of an event is ahead of its manager. Either this node has been deposed, or the client has
-     * read a history that a rollback has lost, and takes changes again only from a later epoch.
+     * Returns true if a client of an event is ahead of its manager. Either this node has been deposed, or the client
+     * has read a history that a rollback has lost, and takes changes again only from a later epoch.
      */
     private boolean isFromLostHistory(DirectoryPage.Position known) {
         if (!context.hasFixedVoters() || !current.isManager()) {
@@ -58,6 +58,8 @@ final class WebPages {
                 && !EpochGeneration.isHigher(known.epoch(), epoch)
                 && EpochGeneration.isPlausible(known.epoch(), epoch)
                 && (known.epoch() > epoch
-                        || known.epoch() == view.epoch() && known.version() > current.ring().state().web().version());
+                        || known.epoch() == view.epoch()
+                                && known.version()
+                                        > current.ring().state().web().version());
     }
 }

@@ -244,8 +244,12 @@ public abstract class LeaderElection {
         if (message instanceof Message.PreVote question) {
             if (isLedBy(sender) && question.epoch() >= group.epoch()) {
                 elect(sender + " is no longer the " + office);
-            } else if (leader() != null && !isLeading() && !hasRecentLeader() && (isLedBy(sender) || context.hasFixedVoters())) {
-                // A leader whose data was rolled back answers probes, but knows neither its epoch nor all its followers.
+            } else if (leader() != null
+                    && !isLeading()
+                    && !hasRecentLeader()
+                    && (isLedBy(sender) || context.hasFixedVoters())) {
+                // A leader whose data was rolled back answers probes, but knows neither its epoch nor all its
+                // followers.
                 elect(leader() + " is no longer the " + office);
             }
             onViewSeen(sender, question.view());

@@ -145,7 +145,8 @@ public final class OwnCopy {
                         null),
                 computer.isNobody() ? "" : computer.toString(),
                 state(),
-                logs().mapToLong(ReplicatedGroup::highestEpoch).reduce(current.membership().lastView().epoch(), Math::max),
+                logs().mapToLong(ReplicatedGroup::highestEpoch)
+                        .reduce(current.membership().lastView().epoch(), Math::max),
                 isWorking() ? 0 : nowMs - workedMs,
                 nowMs - startedMs,
                 isMember() ? null : setAsideProfile().orElse(null));
