@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.web.NewTokens;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -184,5 +185,54 @@ class EraseNamesTest {
 
         assertThat(others.get(0).host.setAsideLogs()).isEmpty();
         assertThat(others.get(1).host.setAsideLogs()).isNotEmpty();
+    }
+
+    /** A leader's snapshot brings the erasure, but does not carry it out. */
+    @Test
+    void shouldDeleteOlderLogsBesideOneThatBeginsAfterTheErasure() {
+        cluster.start(5).settle();
+        finish(sell("first", "Anna Berger"));
+        Running late = follower();
+        late.host.powerOff();
+        await(clara.client.eraseNames());
+        Store.Recovered erased =
+                cluster.inm().host.diskContents().recover(Links.RING_GROUP).orElseThrow();
+        Store disk = late.host.diskContents();
+        disk.copyAside(Links.RING_GROUP);
+        disk.storeSnapshot(Links.RING_GROUP, erased.snapshotIndex(), erased.snapshot(), () -> {});
+        disk.startOver(empty -> {}, () -> {});
+
+        cluster.restartWithDisk(late);
+        cluster.run(30_000);
+
+        assertThat(late.host.setAsideLogs()).isEmpty();
+    }
+
+    @Test
+    void shouldSetAsideALaterLogThatADoubtfulNodeDoesNotKnow() {
+        cluster.start(5).settle();
+        finish(sell("first", "Anna Berger"));
+        await(clara.client.eraseNames());
+        cluster.run(10_000);
+        Running doubtful = follower();
+        List<Running> all = List.copyOf(cluster.alive());
+        all.forEach(node -> node.host.powerOff());
+        Store disk = doubtful.host.diskContents();
+        disk.storePromise(99, 1, 5, () -> {});
+        StoredDoubt.raise(disk, false, () -> {});
+
+        cluster.restartWithDisk(doubtful);
+        cluster.run(10_000);
+        all.stream().filter(node -> node != doubtful).forEach(cluster::restartWithDisk);
+        cluster.run(60_000);
+
+        assertThat(disk.readSetAside()).extracting(Store.KeptLog::group).contains(99L);
+    }
+
+    private Running follower() {
+        return cluster.alive().stream()
+                .filter(node -> node != cluster.inm())
+                .findFirst()
+                .orElseThrow();
     }
 }

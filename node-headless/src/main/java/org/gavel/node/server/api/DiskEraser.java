@@ -1,7 +1,9 @@
 package org.gavel.node.server.api;
 
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
@@ -14,6 +16,7 @@ import org.gavel.protocol.host.Store;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Trust;
 
 /**
  * Removes the names from this node's disk and event history once the ring's state has none. It does so again after
@@ -60,8 +63,10 @@ public final class DiskEraser {
         auctions.all().forEach(auction -> kept.add(auction.number()));
         PersistentState stored = new PersistentState(context.host().store());
         // A log that was set aside after this erasure belongs to a later event, and waits for the next one.
-        if (!stored.hasErased(task.erasure()) && !hasSetAsideLogAfter(task.erasure())) {
+        if (!stored.hasErased(task.erasure()) && !wasAllSetAsideAfter(task.erasure())) {
             context.host().store().deleteSetAside();
+        } else if (context.doubt().trust() != Trust.TRUSTED) {
+            kept.addAll(context.host().store().groups()); // The node sets unknown logs aside when it is refilled.
         }
         context.host().store().purge(kept, () -> {
             stored.storeErasure(task.erasure());
@@ -77,10 +82,16 @@ public final class DiskEraser {
     }
 
     /** A node that has started over, or has lost its facts, no longer remembers the erasures that it has completed. */
-    private boolean hasSetAsideLogAfter(String erasure) {
-        return context.host().store().readSetAside().stream()
-                .filter(kept -> kept.group() == Links.RING_GROUP)
-                .anyMatch(kept -> erasure.equals(firstErasureOf(kept.log())));
+    private boolean wasAllSetAsideAfter(String erasure) {
+        try {
+            return context.host().store().readSetAside().stream()
+                    .filter(kept -> kept.group() == Links.RING_GROUP)
+                    .map(kept -> firstErasureOf(kept.log()))
+                    .collect(Collectors.toSet())
+                    .equals(Set.of(erasure));
+        } catch (UncheckedIOException e) {
+            return false; // A file that cannot be read may have the names.
+        }
     }
 
     /** An erasure compacts the log, so one that is complete is in the snapshot with which the log begins. */

@@ -177,6 +177,7 @@ public final class Continuations {
         boolean isForeign = context.hasFixedVoters()
                 && current.membership().phase() == Membership.Phase.MEMBER
                 && current.ring().isLed()
+                && own.hasCaughtUp(current.ring().group())
                 && auctions.all().stream().anyMatch(this::isUnknownToRing);
         foreignBeats = isForeign ? foreignBeats + 1 : 0;
         if (foreignBeats >= FOREIGN_BEATS_MAX) {

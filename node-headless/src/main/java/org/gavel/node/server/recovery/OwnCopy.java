@@ -112,6 +112,12 @@ public final class OwnCopy {
                         : new Announced(Math.min(known.index, heartbeat.lastIndex()), known.sinceMs, nowMs));
     }
 
+    /** Returns true if this replica has stored the entries that its leader has announced. */
+    boolean hasCaughtUp(ReplicatedGroup log) {
+        Announced announced = unstored.get(log.logId());
+        return announced == null || log.storedIndex() >= announced.index;
+    }
+
     private boolean isBehind(ReplicatedGroup log) {
         Announced announced = unstored.get(log.logId());
         return announced != null

@@ -187,8 +187,10 @@ final class Replica implements EntrySource {
         stored.truncateFrom(index);
     }
 
+    /** The snapshot, which ends at the log's base, is assumed to contain commands. */
     private void keepCopyIfCommandsFrom(long index) {
-        if (listener.keepsReplacedCommands() && LongStream.rangeClosed(index, log.last()).anyMatch(i -> log.entry(i).kind() == LogEntry.Kind.COMMAND)) {
+        if (listener.keepsReplacedCommands()
+                && LongStream.rangeClosed(index, log.last()).anyMatch(i -> i == log.base() || log.entry(i).kind() == LogEntry.Kind.COMMAND)) {
             host.store().copyAside(group);
         }
     }
@@ -343,7 +345,7 @@ final class Replica implements EntrySource {
             tail.add(log.entry(i));
         }
         if (!tailFits && knowsConfiguration()) {
-            keepCopyIfCommandsFrom(log.base() + 1);
+            keepCopyIfCommandsFrom(Math.max(1, log.base()));
         }
         adopt(image, true);
         keep(image);

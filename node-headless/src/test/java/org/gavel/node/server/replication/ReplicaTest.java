@@ -197,4 +197,23 @@ class ReplicaTest {
         assertThat(again.promisedEpoch()).isEqualTo(9);
         assertThat(again.logId()).isEqualTo(5);
     }
+
+    @Test
+    void shouldSetItsOwnSnapshotAsideBeforeAnotherReplacesIt() throws MalformedException {
+        GroupListener ofEvent = proxy(GroupListener.class,
+                (self, method, arguments) -> method.getName().equals("keepsReplacedCommands") ? Boolean.TRUE : method.invoke(node, arguments));
+        Replica replica = new Replica(23, 5, node.host, node, ofEvent, GroupSettings.defaults(), () -> { }, (entry, outcome) -> { });
+        replica.start(cluster.base, true);
+        sequence(replica, 10);
+        cluster.committed.put(5L, new TestCluster.Committed(replica.entry(5), node.stateHash()));
+        cluster.committed.put(9L, new TestCluster.Committed(replica.entry(9), node.stateHash()));
+        replica.install(snapshotOf(replica, 5, replica.entry(5).checksum()));
+        cluster.network.run(1);
+        assertThat(node.host.store().readSetAside()).isEmpty();
+
+        replica.install(snapshotOf(replica, 9, replica.entry(9).checksum() + 1));
+        cluster.network.run(1);
+
+        assertThat(node.host.store().readSetAside()).extracting(kept -> kept.log().snapshotIndex()).containsExactly(5L);
+    }
 }
