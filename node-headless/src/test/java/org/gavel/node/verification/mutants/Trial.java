@@ -5,6 +5,7 @@ import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.gavel.node.verification.simulation.campaign.RunSpec;
+import org.gavel.node.verification.simulation.events.RecoveryCampaign;
 
 /**
  * One seed of one profile, within the classes that {@link org.gavel.node.verification.mutation.PatchedClasses} defines; called by reflection, so all that crosses is text.
@@ -35,6 +36,7 @@ public final class Trial {
             case "liveness" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 9, 1, 2, null, 0, 3, false, false, Mode.LIVENESS, false)));
             case "five-machines" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 5, 1, 1, null, 0, 1, false, false, Mode.LIVENESS, false)));
             case "events" -> told(Run.of(new RunSpec(seed, DURATION_MS, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false)));
+            case "recovery" -> RecoveryCampaign.run(seed);
             case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, Mode.DISASTERS, false)));
             default -> throw new IllegalArgumentException("there is no profile '" + profile + "'");
         };
