@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.LogEntry;
 /**
  * Finds the history to which a committed entry belongs, in a world where a group can have several. A continuation
  * begins one with the log that it has adopted. Apart from that, a history may fork only after a fault that no node can
- * detect. Each history has its own reference model, so every invariant goes on being checked.
+ * detect. Each history has its own reference model, so every invariant is still checked.
  */
 final class Histories {
     /** Creates a history, whose model has applied the earlier entries. */
