@@ -41,7 +41,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
             "Nothing is missing: the event has every bid and payment that this computer's old copy has.";
 
     public static final String HEADING =
-            "Only this computer has the following. Guests may have been told that it counts, so enter again what still matters and was not undone:";
+            "Only this computer has the following. Guests may have been told that it counts, so enter again what still matters,"
+                    + " unless it was undone or has already been entered again:";
 
     public static final String UNKNOWN =
             "Once the event is running, this computer compares its old copy with it, and lists any bid or payment that is missing.";

@@ -28,8 +28,8 @@ public final class LocalChecks {
                     + " ignores this computer, which still has its copy, with the guests' names.";
 
     static final String REFILLED =
-            "Files of the event were damaged or missing on this computer. The other computers refill it,"
-                    + " so keep the event running there until this one is connected. If this happens again, check the disk.";
+            "Files of the event were damaged or missing on this computer when it started. Its copy is complete again"
+                    + " once it is shown as connected. If this happens again, check the disk.";
 
     /** Describes a computer that has both an event and one restored from its backup, or two such restored events. */
     public static final String OTHER_VERSION =

@@ -250,10 +250,13 @@ public final class RingHealth {
                     + context.settings().founders()
                     + " nodes that it needs. If an event was held, switch its other machines on.";
         }
-        return isManagerWithQuorum()
-                ? null
-                : "The cluster is read-only, with "
-                        + (view.size() - missing(view).size()) + " of " + view.size()
+        if (isManagerWithQuorum()) {
+            return null;
+        }
+        int running = view.size() - missing(view).size();
+        return running == view.size()
+                ? "The cluster is read-only, so what was entered last may be missing."
+                : "The cluster is read-only, with " + running + " of " + view.size()
                         + " nodes running, so what was entered last may be missing.";
     }
 
