@@ -45,7 +45,6 @@ import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
@@ -482,7 +481,7 @@ class EventWindowTest {
 
         await("the backup", () -> event.calls.stream().anyMatch(call -> call.startsWith("back up")));
         assertThat(event.continuation.confirmed)
-                .extracting(Continuation.Request::asker)
+                .extracting(request -> request.copies().get(0).computer())
                 .containsExactly(new Uid(1).toString());
     }
 
