@@ -199,6 +199,9 @@ public final class Events {
 
             ComputerRole role = withNodes ? ComputerRole.JOINING : ComputerRole.DESK;
             service.stop(folder);
+            if (withNodes && wasRemoved(folder, profile)) {
+                folder.forgetNodeIdentity(); // Its logs may belong to another history, so it joins without them.
+            }
             folder.create(
                     newEvent(listing.name(), listing.title(), profile.get(EventField.CURRENCY), role, network),
                     passphrase);
@@ -240,10 +243,7 @@ public final class Events {
         }
     }
 
-    /**
-     * A computer that was removed, or whose files are damaged, joins as a new one, and its nodes resume from their
-     * data.
-     */
+    /** A computer that was removed, or whose files are damaged, joins as a new one. */
     private static boolean isMember(EventFolder folder, EventProfile profile) {
         try {
             folder.passphrase();

@@ -130,7 +130,13 @@ public final class ManagerRole {
     private boolean isEvicted(Member member) {
         NodeRef node = member.node();
         boolean isAgreed = context.health().isDead(node) && (context.health().hasCrashed(node) || ring.group().isQuorumWith(context.health().witnesses(node)));
-        return withoutLog.contains(member) || isAgreed && (!context.hasFixedVoters() || ring.isKnownEnded(node));
+        return withoutLog.contains(member) || isAgreed && (!context.hasFixedVoters() || ring.isKnownEnded(node) || hasSuccessor(node));
+    }
+
+    /** A later incarnation proves nothing about one that began in another folder, but takes its place once it has caught up. */
+    private boolean hasSuccessor(NodeRef node) {
+        Acceptor later = ready.get(node.uid());
+        return later != null && later.node().incarnation() > node.incarnation();
     }
 
     /** Returns the members that an event lets go. A manager that is one of them leaves this to its successor. */

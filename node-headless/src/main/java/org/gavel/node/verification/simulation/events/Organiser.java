@@ -122,11 +122,7 @@ final class Organiser {
     void rejoin(SimulatedComputer desk, SplittableRandom random) {
         venue.count("computers that rejoined");
         desk.onOldCopyShown();
-        if (desk.node().isTwin()) {
-            venue.add(random, any -> {}); // A twin gets a new node ID, and so sets all that it has aside.
-        } else {
-            venue.add(random, computer -> computer.inherit(desk));
-        }
+        venue.add(random, any -> {}); // It gets a new node ID, and so sets all that it has aside.
     }
 
     private void confirm(SimulatedComputer desk, Function<AuctionHouse, CompletableFuture<ComputerRemoval>> plan) {

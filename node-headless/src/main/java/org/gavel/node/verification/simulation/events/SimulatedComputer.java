@@ -103,9 +103,6 @@ final class SimulatedComputer {
     /** Stands in for its node while it runs another version of Gavel, and is null otherwise. */
     private SimulatedHost otherVersion;
 
-    /** The computer that this one was before it joined again, or null. */
-    private SimulatedComputer formerSelf;
-
     private long slowdown = 1;
     private long busyUntilMs;
     private long asleepUntilMs;
@@ -271,11 +268,7 @@ final class SimulatedComputer {
         stoppedNodes = List.of();
         if (nodes().isEmpty()) {
             world.letNodesBootstrap(role == ComputerRole.CREATING);
-            if (formerSelf == null) {
-                nodeIds.forEach(node -> world.startNode(node, machine));
-            } else {
-                world.startCopy(formerSelf.node(), formerSelf.node().host().copyDisk(), machine);
-            }
+            nodeIds.forEach(node -> world.startNode(node, machine));
         }
         supervise();
         if (!isOn()) {
@@ -336,13 +329,6 @@ final class SimulatedComputer {
     void setCloned(boolean now) {
         cloned = now;
         markAsDamaged();
-    }
-
-    /** Makes this computer, which has never run, continue with the node and the disk of one that has left the event. */
-    void inherit(SimulatedComputer former) {
-        formerSelf = former;
-        nodeIds.set(0, former.node().uid());
-        page.photos().addAll(former.page.photos());
     }
 
     boolean hasOldCopy() {
