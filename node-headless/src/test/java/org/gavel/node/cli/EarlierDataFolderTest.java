@@ -12,15 +12,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.server.recovery.Difference;
+import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +163,36 @@ class EarlierDataFolderTest {
         assertThat(priceAfterBid("late-3/1", "200"))
                 .as("the stored maximum of 300.00 answers")
                 .isEqualTo(21_000);
+    }
+
+    /**
+     * One of three computers missed a bid of 150.00 and a charge, gave the other two up, and then took a bid of 70.00
+     * and another charge. The fixture also has one of the computers that were given up.
+     */
+    @Test
+    void shouldResumeAContinuedEventBesideTheComputerThatItHasGivenUp() throws IOException, MalformedException {
+        world = new World(1, WorldSettings.DEFAULTS.asEvent().withLasting(true));
+        world.allowTwoHistories();
+        SimulatedNode stopped = load("bb609894-event/8ed4fa3e7c0ca5a5", "8ed4fa3e7c0ca5a5");
+        world.restart(load("bb609894-event/a50b1dd2ee1795e1", "a50b1dd2ee1795e1"), true, true);
+        SimulatedNode givenUp = world.restart(stopped, true, true);
+        program.opener = new SimulatedHouse(world)::open;
+
+        assertThat(world.runUntil(givenUp::hasAskedForRestart, 60_000)).isTrue();
+
+        assertPrintsAsBefore("bb609894-event", "ledger", "guests");
+        SimulatedClient client = world.newClient("");
+        CompletableFuture<EventSnapshot> event =
+                new ConfinedClient(client.host()::execute, client.client(), "closed").eventSnapshot();
+        assertThat(world.runUntil(event::isDone, 60_000)).isTrue();
+        Difference missing = new Difference(givenUp.host().diskContents().readSetAside(), event.join());
+        assertThat(missing.bids()).extracting(Difference.Bid::cents).containsExactly(15_000L);
+        assertThat(missing.entries())
+                .extracting(entry -> entry.entry().reason() + entry.entry().change())
+                .singleElement()
+                .asString()
+                .contains("Raffle");
+        assertThat(priceAfterBid("lamp-1", "80")).isEqualTo(8_000);
     }
 
     private static boolean isAlone(SimulatedNode node) {

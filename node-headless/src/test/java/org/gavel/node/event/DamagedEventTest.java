@@ -30,6 +30,7 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
@@ -245,6 +246,29 @@ class DamagedEventTest {
                 .as("the manager parses request IDs")
                 .allMatch(entry -> entry.assignment().requestId().matches("[0-9a-f]{1,16}"));
         assertThat(ring.paddles().of(guest)).hasValue(510);
+    }
+
+    @Test
+    void shouldContinueDespiteAPhotoThatCannotBeRead() throws Exception {
+        try (Stream<Path> files = Files.walk(folder.nodeData())) {
+            List<Path> photos = files.filter(
+                            file -> Files.isRegularFile(file) && file.toString().contains(photo.id()))
+                    .toList();
+            assertThat(photos).isNotEmpty();
+            for (Path file : photos) {
+                harm(file, Harm.CUT_SHORT);
+            }
+        }
+        harm(logs().resolve(FileStore.FACTS_FILE), Harm.DELETED);
+
+        try (EventOnFolders event = new EventOnFolders(home)) {
+            event.resume(folder).salvage();
+
+            assertThat(event.answer(event.client("").status()).auctions())
+                    .extracting(AuctionInfo::auctionId)
+                    .contains("silent-2", "evening-3");
+        }
+        assertThat(LocalCopy.picture(folder, photo.id())).isEmpty();
     }
 
     @Test
