@@ -44,6 +44,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
             "Only this computer has the following. Guests may have been told that it counts, so enter again what still matters,"
                     + " unless it was undone or has already been entered again:";
 
+    static final String REPEATED = "The event has another entry just like it, so it may have been entered again.";
+
     public static final String UNKNOWN =
             "Once the event is running, this computer compares its old copy with it, and lists any bid or payment that is missing.";
 
@@ -123,7 +125,7 @@ public record Comparison(List<String> missing, Set<String> seen) {
                 : List.of();
     }
 
-    private static List<Store.KeptLog> unusedLogs(EventFolder folder) throws IOException {
+    static List<Store.KeptLog> unusedLogs(EventFolder folder) throws IOException {
         if (!Files.isDirectory(logs(folder))) {
             return List.of();
         }
@@ -138,7 +140,7 @@ public record Comparison(List<String> missing, Set<String> seen) {
     }
 
     /** Returns the sentences by their keys. */
-    private static Map<String, String> describe(Difference difference, Ledger event) {
+    static Map<String, String> describe(Difference difference, Ledger event) {
         Map<String, String> sentences = new LinkedHashMap<>();
         difference.bids().forEach(bid -> sentences.put(key(bid.toString()), PlainText.line(describe(bid))));
         Map<List<LedgerEntry>, Ledger> ledgers = new IdentityHashMap<>();
@@ -146,9 +148,12 @@ public record Comparison(List<String> missing, Set<String> seen) {
             Ledger ledger = ledgers.computeIfAbsent(
                     missing.ledger(), entries -> Ledger.of(event.sales(), entries, event.checkedIn()));
             LedgerEntry entry = missing.entry();
+            String change = ledger.describeWithTitles(entry.change());
+            boolean isRepeated = difference.laterEntries(missing).stream()
+                    .anyMatch(later -> event.describeWithTitles(later.change()).equals(change));
             sentences.put(
                     key(entry.toString()),
-                    PlainText.line("At the checkout: " + ledger.describeWithTitles(entry.change()) + "."));
+                    PlainText.line("At the checkout: " + change + "." + (isRepeated ? " " + REPEATED : "")));
         }
         return sentences;
     }

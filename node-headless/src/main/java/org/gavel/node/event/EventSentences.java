@@ -22,11 +22,21 @@ public final class EventSentences {
 
     /** Says in one sentence, without a full stop, which failures the event survives. */
     public static String of(Protection protection) {
+        return headline(protection, "off or unreachable");
+    }
+
+    /** Says the same, but does not call a computer off that is known to be running. */
+    public static String of(EventHealth health) {
+        return isAwaitedOneRunning(health) ? headline(health.protection(), "not taking part") : of(health.protection());
+    }
+
+    private static String headline(Protection protection, String absence) {
         List<Computer> computers = protection.computers();
+        String absent = names(computers) + (computers.size() == 1 ? " is " : " are ") + absence;
         String activity = protection.afterBidding() ? "the checkout" : "bidding";
         return switch (protection.kind()) {
             case PROTECTED -> "Protected: any one computer may fail";
-            case STILL_PROTECTED -> areOff(computers) + ": " + activity + " continues, and one more computer may fail";
+            case STILL_PROTECTED -> absent + ": " + activity + " continues, and one more computer may fail";
             case PAGES_BLOCKED -> "Not protected: phones cannot reach " + names(computers);
             case COPYING -> "Not protected yet: " + progress(protection.photos());
             case JOINING -> "Not protected yet: waiting for " + names(computers) + " to catch up";
@@ -36,10 +46,10 @@ public final class EventSentences {
             case CONNECTING -> "Connecting to the event…";
             case HANDING_OVER -> names(computers) + " is handing over its copies";
             case VULNERABLE ->
-                areOff(computers) + ": " + activity + " continues, but "
-                        + (computers.size() == 1 ? "a second" : "another") + " failure would pause it";
+                absent + ": " + activity + " continues, but " + (computers.size() == 1 ? "a second" : "another")
+                        + " failure would pause it";
 
-            case BIDDING_PAUSED -> areOff(computers) + ": " + activity + " is paused";
+            case BIDDING_PAUSED -> absent + ": " + activity + " is paused";
             case STRANDED -> "Too few computers have an intact copy: " + activity + " is paused";
             case NO_COPY -> "This computer has lost its copy of the event, or a part of it, and reaches no other";
             case RECONNECTING -> "The computers are reconnecting";
@@ -64,7 +74,8 @@ public final class EventSentences {
                 protection.photos().isComplete() ? "This takes less than a minute." : "Leave all computers on.";
             case JOINING -> "This takes a few seconds while the event is running there.";
             case TWO_COMPUTERS -> "Add a third computer.";
-            case ONLY_HERE, ONLY_THERE -> "That is enough to prepare. For the evening, add two more computers.";
+            case ONLY_HERE, ONLY_THERE ->
+                "One is enough to prepare. While guests bid, use three, so that one may fail.";
             case HANDING_OVER -> "Leave it on until it is no longer listed. If it is off already, remove it again.";
             case RECONNECTING -> "This takes up to half a minute.";
             case CUT_OFF ->
@@ -85,11 +96,27 @@ public final class EventSentences {
             return "If " + names(awaited) + " is another computer, resume the event there. If this one was "
                     + names(awaited) + " or takes its place, say so.";
         }
-        boolean isSwitchedOn = health.computers().stream()
-                .filter(row -> awaited.contains(row.computer()))
+        String remedy = isAwaitedOneRunning(health) ? String.join(" ", remedies(health)) : advice(health.protection());
+        return health.nextStep() == NextStep.GIVE_UP ? withoutVote(health) + remedy : remedy;
+    }
+
+    private static boolean isAwaitedOneRunning(EventHealth health) {
+        return health.computers().stream()
+                .filter(row -> health.protection().computers().contains(row.computer()))
                 .anyMatch(
                         row -> row.state() == ComputerState.OTHER_VERSION || row.state() == ComputerState.NOT_STORING);
-        return isSwitchedOn ? String.join(" ", remedies(health)) : advice(health.protection());
+    }
+
+    /** Explains why the computers that are on may be too few, although they are most of them. */
+    private static String withoutVote(EventHealth health) {
+        List<Computer> refilling = health.computers().stream()
+                .filter(row -> row.state() == ComputerState.REFILLING)
+                .map(EventHealth.Row::computer)
+                .toList();
+        return refilling.isEmpty()
+                ? ""
+                : names(refilling) + " may lack the latest bids, and " + (refilling.size() == 1 ? "does" : "do")
+                        + " not count yet. ";
     }
 
     /** Returns the label of the button for a step, or an empty string if there is no step. */
@@ -205,9 +232,5 @@ public final class EventSentences {
         return photos.isComplete()
                 ? "the event is being copied"
                 : photos.copied() + " of " + photos.total() + (photos.total() == 1 ? " photo" : " photos") + " copied";
-    }
-
-    private static String areOff(List<Computer> off) {
-        return names(off) + (off.size() == 1 ? " is" : " are") + " off or unreachable";
     }
 }

@@ -128,7 +128,8 @@ public final class Removals {
                                     "'" + sale.title()
                                             + "' cannot continue, because no computer that is on has a copy of it. Its bids are lost."));
             paragraphs.add("The history of guests, charges and payments has " + kept.ledgerEntries()
-                    + (kept.ledgerEntries() == 1 ? " entry." : " entries."));
+                    + (kept.ledgerEntries() == 1 ? " entry." : " entries.")
+                    + " Check the latest payments in the checkout's history, and enter again any that are missing.");
         });
         return paragraphs.stream().map(text -> "\n\n" + PlainText.line(text)).collect(Collectors.joining());
     }

@@ -101,6 +101,11 @@ public record EventStatus(
         };
     }
 
+    /** Says in one sentence which failures the event survives. */
+    public String headline() {
+        return currentHealth().map(EventSentences::of).orElseGet(() -> EventSentences.of(protection()));
+    }
+
     /** Returns true if nobody can bid on this computer. */
     public boolean isPaused() {
         return protection().isBiddingPaused();
@@ -113,7 +118,7 @@ public record EventStatus(
         }
         String pointer = nextStep().isEmpty() ? "" : " See the Overview.";
         return switch (protection().level()) {
-            case PAUSED, DEGRADED -> Optional.of(EventSentences.of(protection()) + ". " + advice() + pointer);
+            case PAUSED, DEGRADED -> Optional.of(headline() + ". " + advice() + pointer);
             case PROTECTED, UNPROTECTED -> Optional.empty();
         };
     }

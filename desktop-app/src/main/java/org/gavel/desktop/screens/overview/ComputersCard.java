@@ -117,6 +117,7 @@ final class ComputersCard extends VBox {
         if (!event.protection().equals(shownProtection)) {
             show(event.protection());
         }
+        sentence.setText(ReadingOrder.leftToRight(event.headline()));
         advice.setText(ReadingOrder.leftToRight(event.advice()));
         nextStep.setText(isPlanning ? "Checking the copies…" : ReadingOrder.leftToRight(event.nextStep()));
         Visibility.show(!event.nextStep().isEmpty() && !desk.readOnly(), nextStep);
@@ -150,7 +151,7 @@ final class ComputersCard extends VBox {
                     case UNPROTECTED -> Feather.INFO;
                     case DEGRADED, PAUSED -> Feather.ALERT_TRIANGLE;
                 });
-        sentence.setText(ReadingOrder.leftToRight(EventSentences.of(protection)));
+
         sentence.getStyleClass().setAll("label", "strong", tone + "-text");
         PhotoCopies photos = protection.photos();
         Visibility.show(protection.kind() == Protection.Kind.COPYING && !photos.isComplete(), copying);

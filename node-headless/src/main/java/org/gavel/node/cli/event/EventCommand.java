@@ -68,7 +68,7 @@ abstract class EventCommand implements Callable<Integer> {
         SavedEvent event = folder.read();
         String first = event.runsNodes() && !folder.notices().contains(LocalChecks.OLD_COPIES)
                 ? "'" + event.title() + "' runs in the background until 'gavel-node event stop " + event.name() + "'."
-                : "This computer is a desk of '" + event.title() + "', without nodes.";
+                : "This computer is only a desk of '" + event.title() + "', which runs on other computers.";
         String second = "Add --event " + event.name() + " to other commands.";
         print(
                 forPrograms,

@@ -41,8 +41,8 @@ final class EventStatusCommand extends SavedEventCommand {
                 problems.addAll(advise(folder, comparison));
             }
         }
-        List<String> lines = new ArrayList<>(
-                List.of((EventSentences.of(protection) + ". " + EventSentences.advice(health)).strip()));
+        List<String> lines =
+                new ArrayList<>(List.of((EventSentences.of(health) + ". " + EventSentences.advice(health)).strip()));
         for (EventHealth.Row row : health.computers()) {
             lines.add("  " + row.computer().name() + (row.own() ? " (this computer)" : "") + ": "
                     + EventSentences.of(row.state()).toLowerCase(Locale.ROOT));
@@ -62,7 +62,7 @@ final class EventStatusCommand extends SavedEventCommand {
                         "protection",
                         protection.level().word(),
                         "sentence",
-                        EventSentences.of(protection),
+                        EventSentences.of(health),
                         "computers",
                         Json.array(health.computers(), EventStatusCommand::rowJson),
                         "problems",

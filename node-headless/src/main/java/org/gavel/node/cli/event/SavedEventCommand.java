@@ -48,7 +48,8 @@ abstract class SavedEventCommand extends EventCommand {
             } catch (EventException e) {
                 String remedy =
                         switch (e.kind()) {
-                            case COPIED -> "Here, --moved confirms it.";
+                            case COPIED ->
+                                "To confirm that here, run 'gavel-node event resume " + folder.name() + " --moved'.";
                             case DAMAGED ->
                                 "Continue with what can be read ('gavel-node event salvage " + folder.name()
                                         + "'), or from a backup ('gavel-node event restore FILE').";

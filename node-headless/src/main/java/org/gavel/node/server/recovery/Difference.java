@@ -85,6 +85,17 @@ public final class Difference {
         return List.copyOf(entries.values());
     }
 
+    /** Returns the event's entries that the ledger of a missing entry does not have. One of them may repeat it. */
+    public List<LedgerEntry> laterEntries(Entry missing) {
+        List<LedgerEntry> all = event.ring().ledger().all();
+        int shared = 0;
+        while (shared < Math.min(all.size(), missing.ledger().size())
+                && all.get(shared).equals(missing.ledger().get(shared))) {
+            shared++;
+        }
+        return all.subList(shared, all.size());
+    }
+
     public boolean isEmpty() {
         return bids.isEmpty() && entries.isEmpty();
     }

@@ -15,6 +15,7 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.recovery.Difference;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.link.Links;
@@ -70,7 +71,9 @@ class DoubtfulDataTest {
         assertThat(evening.sales.bidFrom(evening.desks.get(2))).containsExactly(Evening.SALE);
         assertThat(evening.await(evening.desks.get(2), Protection.Kind.BIDDING_PAUSED))
                 .containsExactly("Desk 2");
-
+        assertThat(EventSentences.advice(health(evening.desks.get(2))))
+                .startsWith("Desk 1 may lack the latest bids")
+                .contains("Switch on Desk 2");
         evening.desks.get(1).switchOn();
         evening.awaitVotes();
         assertThat(evening.contents()).containsExactly(2L, 7);
@@ -173,6 +176,7 @@ class DoubtfulDataTest {
         evening.assertWorks(evening.desks.get(0), 2_000);
         evening.await(evening.desks.get(0), Protection.Kind.VULNERABLE);
         assertThat(EventSentences.advice(health(evening.desks.get(0)))).startsWith("Desk 3 runs another version");
+        assertThat(EventSentences.of(health(evening.desks.get(0)))).startsWith("Desk 3 is not taking part");
     }
 
     @ParameterizedTest
@@ -339,5 +343,33 @@ class DoubtfulDataTest {
         settle(evening);
 
         assertThat(evening.desks.get(1).node().host().setAsideLogs()).isNotEmpty();
+    }
+
+    /** A later incarnation in another folder does not prove that the earlier one has ended. */
+    @Test
+    void shouldAdmitAComputerThatLosesItsLogsAfterItsFolderWasMoved() {
+        Evening evening = Evening.on(3, 1);
+        evening.awaitVotes();
+        SimulatedComputer original = evening.desks.get(2);
+        original.cutPower();
+        evening.world.nameComputer("moved", original.id());
+        SimulatedNode moved =
+                evening.world.startCopy(original.node(), original.node().host().copyDisk(), "moved");
+        evening.world.run(RESUME_MS);
+        moved.powerOff();
+        moved.host().damageFacts();
+        original.markAsDamaged();
+
+        SimulatedNode later = evening.world.restart(moved, true, true);
+
+        assertThat(evening.world.runUntil(
+                        () -> evening.world
+                                .manager()
+                                .inside()
+                                .ringState()
+                                .view()
+                                .contains(later.self().peer()),
+                        30_000))
+                .isTrue();
     }
 }
