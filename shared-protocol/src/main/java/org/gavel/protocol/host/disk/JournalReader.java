@@ -155,7 +155,7 @@ public final class JournalReader implements AutoCloseable {
         long at = offset;
         for (boolean more = true; more; at = windowAt + window.limit() - MARKED_BYTES + 1) {
             more = load(at, MARKED_BYTES);
-            for (int i = (int) (at - windowAt); i < window.limit(); i++) {
+            for (int i = skipZeroes((int) (at - windowAt)); i < window.limit(); i++) {
                 allZero &= window.get(i) == 0 || windowAt + i >= zeroesEnd;
                 if (isMark(i)) {
                     return End.DAMAGED;
@@ -163,6 +163,15 @@ public final class JournalReader implements AutoCloseable {
             }
         }
         return allZero ? End.WHOLE : End.TORN;
+    }
+
+    /** Returns a position from which to search the window, without most of the zeroes that precede any record. */
+    private int skipZeroes(int from) {
+        int i = from;
+        while (i + Long.BYTES <= window.limit() && window.getLong(i) == 0) {
+            i += Long.BYTES;
+        }
+        return Math.max(from, i - MARKED_BYTES);
     }
 
     /**
