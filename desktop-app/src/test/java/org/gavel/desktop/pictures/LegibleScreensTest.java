@@ -72,6 +72,7 @@ class LegibleScreensTest {
     }
 
     @Test
+    @Tag("release")
     void shouldFitThirtyNodes() {
         lab(30);
     }

@@ -33,10 +33,6 @@ import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.seal.Admission;
-import org.gavel.protocol.seal.ClusterKey;
-import org.gavel.protocol.seal.IdentityKey;
-import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
 
@@ -46,8 +42,6 @@ final class EventOnFolders implements AutoCloseable {
     private static final long CHECK_MS = 1_000;
     private static final WorldSettings SETTINGS = WorldSettings.DEFAULTS.asEvent();
     private static final Phrase WORDS = Phrase.parse("amber kite lemon otter wire");
-    private static final ClusterKey KEY = ClusterKey.of(WORDS, SETTINGS.cluster());
-    private static final IdentityKey OPERATOR = IdentityKey.make();
 
     private final World world = new World(1, SETTINGS);
     private final Random random = new Random(1);
@@ -57,7 +51,6 @@ final class EventOnFolders implements AutoCloseable {
     EventOnFolders(Path home) {
         this.home = home;
         world.clientTimeoutMs(ClientSettings.TIMEOUT_MS);
-        world.network().admit(Admission.to(SETTINGS.cluster(), KEY, new Operators(List.of(), OPERATOR), () -> {}));
     }
 
     /** Adds a computer, and returns it once the event lists it. */

@@ -74,6 +74,7 @@ class EventRecoveryIT {
     }
 
     @Test
+    @Tag("release")
     void shouldListWhatOnlyAGivenUpComputerHasAndLetItRejoin() throws Exception {
         desks.host(3);
         desks.stop(3);

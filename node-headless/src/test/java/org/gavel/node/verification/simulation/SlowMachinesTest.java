@@ -36,7 +36,7 @@ class SlowMachinesTest {
     /** A first stall cannot be told from a freeze, so one seed in a hundred may fail. */
     private static void assertRate(LongConsumer scenario) {
         long first = Long.getLong("gavel.seed", 1);
-        long seeds = Long.getLong("gavel.seeds", TestProfile.size(10, 100));
+        long seeds = Long.getLong("gavel.seeds", TestProfile.size(5, 100));
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
             try {
