@@ -122,8 +122,13 @@ public final class PersistentState {
     /**
      * Records that the replica is dropped or lost, so that no later process creates another one with the same log ID.
      */
-    void storeLeft(long logId) {
+    public void storeLeft(long logId) {
         addToList(DROPPED, hex(logId));
+    }
+
+    /** Returns the log IDs that {@link #storeLeft} has recorded, the oldest first. */
+    public List<Long> left() {
+        return list(DROPPED).stream().map(PersistentState::number).toList();
     }
 
     public boolean hasLeft(long logId) {

@@ -119,14 +119,19 @@ public final class Continuations {
 
     /**
      * This node keeps its incarnation. A new one would prove the old one dead, and the other of two computers would
-     * then be a quorum by itself, although it was given up (decision 0001).
+     * then be a quorum by itself, although it was given up (decision 0001). The incarnation must therefore remember its
+     * former replicas, which the computers that were given up still count on.
      */
     private void write(RestorableEvent event, EventProfile profile, List<CopyStatus> copies) {
         NodeRef self = context.links().current(context.self());
         long highestEpoch = copies.stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
 
+        List<Long> usedLogIds =
+                new ArrayList<>(new PersistentState(context.host().store()).left());
+        auctions.all().forEach(sale -> usedLogIds.add(sale.logId()));
         context.restarts().startOver("this node continues the event in a new generation", store -> {
             PersistentState.incarnation(store, self.incarnation());
+            usedLogIds.forEach(new PersistentState(store)::storeLeft);
             event.writeGeneration(store, self, profile, highestEpoch, context::randomId);
         });
     }

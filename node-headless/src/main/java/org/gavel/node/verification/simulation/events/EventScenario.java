@@ -331,7 +331,8 @@ public final class EventScenario {
     }
 
     private boolean isDeafWithoutMajority() {
-        List<SimulatedComputer> counted = venue.computers(one -> one.role() == ComputerRole.MEMBER);
+        List<SimulatedComputer> counted = venue.computers(one -> one.role() == ComputerRole.MEMBER
+                || one.role() == ComputerRole.JOINING && one.node().inside().isMember());
         return counted.stream().anyMatch(one -> one.isOn() && one.fault().equals(Optional.of(MachineFault.DEAF)))
                 && 2
                                 * counted.stream()

@@ -13,6 +13,8 @@ import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.EventSentences;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -370,6 +372,26 @@ class DoubtfulDataTest {
                                 .view()
                                 .contains(later.self().peer()),
                         30_000))
+                .isTrue();
+    }
+
+    /** The computers that were given up still count on those replicas, and the writer might meet them again. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNeverReuseTheLogIdsFromBeforeAContinuation(boolean isLogLost) {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer writer = evening.desks.get(0);
+        AuctionGroup sale = writer.node().inside().auction(Evening.SALE).orElseThrow();
+        evening.desks.subList(1, 3).forEach(SimulatedComputer::cutPower);
+        if (isLogLost) {
+            evening.loseLog(writer, sale.number());
+        }
+        evening.await(writer, isLogLost ? Protection.Kind.BIDDING_PAUSED : Protection.Kind.CUT_OFF);
+
+        evening.organiser.continueEvent(writer);
+
+        evening.await(writer, Protection.Kind.ONLY_HERE);
+        assertThat(new PersistentState(writer.node().host().store()).hasLeft(sale.logId()))
                 .isTrue();
     }
 }
