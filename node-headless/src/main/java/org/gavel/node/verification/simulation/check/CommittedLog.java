@@ -64,6 +64,11 @@ final class CommittedLog {
                 .toList();
     }
 
+    /** An inherited entry does not count, because the history that it comes from may not have committed it yet. */
+    boolean owns(LogEntry entry) {
+        return entry.index() > base && has(entry);
+    }
+
     boolean has(LogEntry entry) {
         return passesThrough(entry.index(), entry.checksum());
     }

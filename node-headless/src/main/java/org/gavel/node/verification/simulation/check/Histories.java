@@ -49,7 +49,7 @@ final class Histories {
      * @param usual the history that the replica has followed so far, whose comparison reports any other case
      */
     CommittedLog find(GroupKey key, CommittedLog usual, LogEntry entry) {
-        if (usual.has(entry)) {
+        if (usual.owns(entry)) {
             return usual;
         }
         List<CommittedLog> logs = Stream.concat(
@@ -57,13 +57,14 @@ final class Histories {
                         all.stream().filter(known -> known.key.equals(key)).map(Known::log))
                 .toList();
         Optional<CommittedLog> fitting = logs.stream()
-                .filter(log -> log.has(entry))
+                .filter(log -> log.owns(entry))
                 .findFirst()
                 .or(() -> logs.stream()
                         .filter(log -> log.lastIndex() == entry.index() - 1
                                 && (entry.index() == 1
                                         || log.predecessorOf(entry).isPresent()))
-                        .findFirst());
+                        .findFirst())
+                .or(() -> logs.stream().filter(log -> log.has(entry)).findFirst());
         if (fitting.isPresent()) {
             return fitting.get();
         }

@@ -2,8 +2,10 @@ package org.gavel.node.verification.simulation.events;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,6 +24,9 @@ final class Electorate {
     private final Venue venue;
     private final Set<SimulatedComputer> voters = new LinkedHashSet<>();
     private final Set<SimulatedComputer> changing = new LinkedHashSet<>();
+
+    /** When each removed computer lost its last vote. */
+    private final Map<SimulatedComputer, Long> goneAtMs = new HashMap<>();
 
     private int changes;
 
@@ -56,13 +61,22 @@ final class Electorate {
 
     /** Returns true if these computers are a majority, whichever of the unfinished changes a group has made. */
     boolean isMajority(List<SimulatedComputer> talking) {
+        return wasMajority(talking, venue.world().nowMs());
+    }
+
+    /** Returns the same for an earlier time, at which computers that are gone by now still had a vote. */
+    boolean wasMajority(List<SimulatedComputer> talking, long atMs) {
         long present = voters.stream().filter(talking::contains).count();
         long absent = voters.size()
                 - present
                 + changing.stream()
                         .filter(one -> !talking.contains(one) || one.isDamaged())
                         .count();
-        return present > absent;
+        return present
+                > absent
+                        + goneAtMs.values().stream()
+                                .filter(goneMs -> goneMs > atMs)
+                                .count();
     }
 
     /** Ends the changes that every group has made. Nothing that the nodes do takes a vote away here. */
@@ -107,7 +121,9 @@ final class Electorate {
                 computer.onSilent(); // Its ten seconds as a voter begin now.
 
                 computer.onRefilled();
-                if (!computer.isRemoved()) {
+                if (computer.isRemoved()) {
+                    goneAtMs.put(computer, venue.world().nowMs());
+                } else {
                     voters.add(computer);
                 }
             }

@@ -51,7 +51,7 @@ final class MajorityCheck {
     private List<SimulatedComputer> majoritySince(long atMs) {
         List<SimulatedComputer> talking =
                 venue.computers(one -> one.isWorking() && one.silentAtMs() <= atMs - venue.stretched(TALKING_MS));
-        return venue.electorate().isMajority(talking)
+        return venue.electorate().wasMajority(talking, atMs)
                 ? talking.stream().filter(venue.electorate()::votes).toList()
                 : List.of();
     }
