@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.recovery.LostHistory;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -22,10 +23,12 @@ import org.gavel.protocol.wire.MessageType;
 final class RingBorder {
     private final NodeContext context;
     private final RingParticipant seat;
+    private final LostHistory lostHistory;
 
     RingBorder(NodeContext context, RingParticipant seat) {
         this.context = context;
         this.seat = seat;
+        lostHistory = new LostHistory(context);
     }
 
     /** A node that still counts itself in, though the view has gone on without it, is told so by the INM. */
@@ -136,6 +139,8 @@ final class RingBorder {
             if (!giveUpIfBeyondRepair()) {
                 ring.onNoCopy(sender);
             }
+        } else if (view != null && !over.view().isNone()) {
+            lostHistory.onTurnedAway(ring, over.view());
         }
     }
 

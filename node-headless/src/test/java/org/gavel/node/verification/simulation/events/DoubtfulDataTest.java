@@ -394,4 +394,27 @@ class DoubtfulDataTest {
         assertThat(new PersistentState(writer.node().host().store()).hasLeft(sale.logId()))
                 .isTrue();
     }
+
+    /** The second computer returns as a later incarnation, with views that the first one no longer knows. */
+    @Test
+    void shouldRefillAComputerWhoseViewWasLostInARollback() {
+        Evening evening = Evening.on(2, 1);
+        evening.awaitVotes();
+        SimulatedComputer first = evening.desks.get(0);
+        SimulatedComputer second = evening.desks.get(1);
+        evening.faults.backUp(first);
+        evening.faults.damage(second, -1);
+        second.switchOn();
+        evening.awaitVotes();
+        evening.join();
+        evening.join();
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        evening.desks.subList(2, 4).forEach(SimulatedComputer::lose);
+        evening.faults.restore(first, false);
+
+        List.of(first, second).forEach(SimulatedComputer::switchOn);
+
+        evening.world.run(Evening.PATIENCE_MS);
+        evening.await(first, Protection.Kind.TWO_COMPUTERS);
+    }
 }
