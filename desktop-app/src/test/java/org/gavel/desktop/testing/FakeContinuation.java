@@ -53,7 +53,7 @@ public final class FakeContinuation {
     }
 
     private static CopyStatus copy(CopyStatus.State state, long epoch, long pausedMs) {
-        return new CopyStatus(NODE, new Uid(1).toString(), state, epoch, pausedMs, PAUSED_MS, null);
+        return new CopyStatus(NODE, new Uid(1).toString(), state, epoch, pausedMs, PAUSED_MS, null, List.of());
     }
 
     synchronized CompletableFuture<Continuation> answer(Continuation.Request request) {

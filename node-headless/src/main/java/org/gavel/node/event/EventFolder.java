@@ -179,6 +179,16 @@ public final class EventFolder {
         }
     }
 
+    /** Returns true if an earlier version of Gavel runs the event here, as it does right after an upgrade. */
+    boolean runsEarlierVersion() {
+        try {
+            return isRunning()
+                    && ServiceState.isOutdated(JsonFields.parse(Files.readAllBytes(stateFile()), "the state"));
+        } catch (IOException | MalformedException e) {
+            return false; // The service has only just started.
+        }
+    }
+
     void report(ServiceState state) throws IOException {
         AtomicFile.write(stateFile(), state.toJson() + "\n");
     }

@@ -150,9 +150,9 @@ public final class EventSentences {
                                 row.computer().name()
                                         + " answers, but does not store the bids. Stop the event there, check its disk, and resume it.");
                     case OTHER_VERSION ->
-                        Stream.of(
-                                row.computer().name()
-                                        + " runs another version of Gavel, and is ignored. Install the same version on all computers.");
+                        Stream.of(row.computer().name()
+                                + " runs another version of Gavel, and is ignored. Install the same version on all computers,"
+                                + " and stop and resume the event where you did.");
                     case OFF -> Stream.of("Switch on " + row.computer().name() + ", and resume the event there.");
                     case CONNECTED, REFILLING -> Stream.<String>empty();
                 })

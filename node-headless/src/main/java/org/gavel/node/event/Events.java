@@ -290,7 +290,9 @@ public final class Events {
      * @param moved whether the user confirms that the event's folder was moved or restored on purpose
      */
     public void resume(EventFolder folder, EventNetwork network, boolean moved) throws InterruptedException {
-        if (moved || !network.equals(folder.read().network())) {
+        if (moved
+                || folder.runsEarlierVersion()
+                || !network.equals(folder.read().network())) {
             service.stop(folder);
         }
         if (!folder.isRunning()) {

@@ -36,6 +36,9 @@ public final class LocalChecks {
             "This computer also has another version of this event, because a backup was opened. It may have later bids and"
                     + " payments, and keeps its guests' names until you delete it. Save its results first.";
 
+    static final String EARLIER_VERSION =
+            "An earlier version of Gavel still runs the event on this computer. Stop the event here, and resume it.";
+
     static final String PHOTOS_STUCK =
             "This computer cannot leave the event yet, because no other computer has taken its photos. Leave it on,"
                     + " and check that the others have disk space and that their firewalls allow Gavel.";
@@ -86,6 +89,9 @@ public final class LocalChecks {
                 .isPresent()) {
             problems.add(notAdmitted());
         }
+        if (folder.runsEarlierVersion()) {
+            problems.add(EARLIER_VERSION);
+        }
         if (folder.hasOldCopies()) {
             problems.add(oldCopy(folder));
         } else if (event.runsNodes()) {
@@ -120,8 +126,8 @@ public final class LocalChecks {
     }
 
     static String notAdmitted() {
-        return "The event has not admitted this computer yet. If it is paused, its status says what to do, also if this"
-                + " computer replaces another. Otherwise "
+        return "The event has not admitted this computer yet. If the event is paused, end the pause first, as the list"
+                + " of its computers advises. Otherwise "
                 + Firewalls.advice(Computer.Platform.current(), "this computer") + ".";
     }
 

@@ -3,6 +3,7 @@ package org.gavel.node.event;
 import com.google.gson.JsonObject;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
+import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -18,6 +19,7 @@ import org.gavel.protocol.wire.Worded;
  */
 public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem problem, boolean photosStuck) {
     private static final int TEXT_CHARS_MAX = 10_000;
+    private static final String PROTOCOL = "protocol";
 
     /** How far the start has come. */
     public enum Phase implements Worded {
@@ -46,6 +48,8 @@ public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem 
 
     JsonObject toJson() {
         return Json.object(
+                PROTOCOL,
+                DatagramCodec.VERSION,
                 "phase",
                 phase.word(),
                 "bind",
@@ -56,6 +60,11 @@ public record ServiceState(Phase phase, String bind, boolean awake, NodeProblem 
                 problem.word(),
                 "photosStuck",
                 photosStuck);
+    }
+
+    /** Returns true if a service with an earlier protocol than this program's has written the report. */
+    static boolean isOutdated(JsonFields in) throws MalformedException {
+        return !in.has(PROTOCOL) || in.number(PROTOCOL) < DatagramCodec.VERSION;
     }
 
     static ServiceState fromJson(JsonFields in) throws MalformedException {

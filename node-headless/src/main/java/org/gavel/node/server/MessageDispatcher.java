@@ -79,6 +79,11 @@ final class MessageDispatcher {
         on(Message.HelloReply.class, (from, reply) -> api.health().onHelloReply(reply));
         on(Message.Announce.class, (from, announce) -> border.onAnnounce(from.peer(), announce));
         on(Message.Refused.class, (from, refused) -> participant.membership().onRefused(from.node(), refused));
+        on(Message.Refused.class, (from, refused) -> {
+            if (refused.code().equals("version")) {
+                own.onOtherVersion(from.address());
+            }
+        });
         onManager(
                 Message.JoinRequest.class, (from, join) -> participant.manager().onJoinRequest(from.node(), join));
         on(Message.JoinRequest.class, (from, join) -> border.onJoinRequest(from.node(), join));

@@ -207,7 +207,23 @@ class SavedEventsTest {
             service.lock();
             folder.report(new ServiceState(ServiceState.Phase.RUNNING, "loopback", true, NodeProblem.NONE, true));
 
-            assertThat(LocalChecks.problems(folder)).contains(LocalChecks.PHOTOS_STUCK);
+            assertThat(LocalChecks.problems(folder))
+                    .contains(LocalChecks.PHOTOS_STUCK)
+                    .doesNotContain(LocalChecks.EARLIER_VERSION);
+        }
+    }
+
+    @Test
+    void shouldNoticeThatAnEarlierVersionStillRunsTheEvent() throws IOException {
+        EventFolder folder = save("fair-abcd", "Fair");
+        Files.writeString(
+                folder.path().resolve("service.json"),
+                "{\"phase\":\"running\",\"bind\":\"loopback\",\"problem\":\"\"}");
+        assertThat(folder.runsEarlierVersion()).isFalse();
+        try (FileChannel service = folder.openLock()) {
+            service.lock();
+
+            assertThat(LocalChecks.problems(folder)).contains(LocalChecks.EARLIER_VERSION);
         }
     }
 

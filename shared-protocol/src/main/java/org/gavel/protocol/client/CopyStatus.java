@@ -1,5 +1,6 @@
 package org.gavel.protocol.client;
 
+import java.util.List;
 import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
@@ -14,9 +15,21 @@ import org.gavel.protocol.web.EventProfile;
  *     start and from the last return of another node
  * @param upMs for how long its process has been running
  * @param profile the event's profile in the logs that it has set aside, as JSON, while it has no ring; or else null
+ * @param otherVersions the addresses at which another version of Gavel has recently refused it
  */
 public record CopyStatus(
-        NodeInfo node, String computer, State state, long epoch, long pausedMs, long upMs, String profile) {
+        NodeInfo node,
+        String computer,
+        State state,
+        long epoch,
+        long pausedMs,
+        long upMs,
+        String profile,
+        List<String> otherVersions) {
+    /** A list that the JSON omits is empty. */
+    public CopyStatus {
+        otherVersions = otherVersions == null ? List.of() : List.copyOf(otherVersions);
+    }
 
     /** The state of a copy. */
     public enum State {

@@ -3,6 +3,7 @@ package org.gavel.node.server.recovery;
 import com.google.gson.Gson;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,9 +18,11 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.host.Store;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -28,6 +31,9 @@ import org.gavel.protocol.wire.Trust;
 /** Knows the state of this node's copy of an event, and answers a census with it. */
 public final class OwnCopy {
     private static final Gson GSON = new Gson();
+
+    /** A version that has refused this node is reported for this long. */
+    private static final long REFUSAL_MS = 30_000;
 
     /** The length of a log that its leader has announced, and when it first and last announced at least that. */
     private record Announced(long index, long sinceMs, long lastMs) {}
@@ -40,6 +46,9 @@ public final class OwnCopy {
 
     /** What this node has been told of and has not stored yet, by log ID. */
     private final Map<Long, Announced> unstored = new HashMap<>();
+
+    /** When another version last refused this node, by its address. */
+    private final Map<Address, Long> refusedMs = new LinkedHashMap<>();
 
     private long workedMs;
     private Optional<String> setAsideProfile;
@@ -76,6 +85,7 @@ public final class OwnCopy {
         }
         long oldestMs = context.host().nowMs() - context.settings().timeouts().silenceMs();
         unstored.values().removeIf(announced -> announced.lastMs < oldestMs);
+        refusedMs.values().removeIf(atMs -> atMs < context.host().nowMs() - REFUSAL_MS);
     }
 
     /** An outdated {@code node.log} does not name every log, and such a log must still be compared with the event. */
@@ -92,6 +102,13 @@ public final class OwnCopy {
                 && current.ring().state().auctionsRunning().stream()
                         .map(sale -> auctions.byNumber(sale.assignment().group()))
                         .allMatch(sale -> sale != null && sale.auctioneer() != null && !sale.isPaused());
+    }
+
+    /** Another version limits its refusals, and may be restarting, so a client that asks it may get no answer. */
+    public void onOtherVersion(Address node) {
+        if (refusedMs.size() < RingView.MEMBERS_MAX || refusedMs.containsKey(node)) {
+            refusedMs.put(node, context.host().nowMs());
+        }
     }
 
     /** A node that returns may end the pause, so the groups get their time again. */
@@ -155,7 +172,8 @@ public final class OwnCopy {
                         .reduce(current.membership().lastView().epoch(), Math::max),
                 isWorking() ? 0 : nowMs - workedMs,
                 nowMs - startedMs,
-                isMember() ? null : setAsideProfile().orElse(null));
+                isMember() ? null : setAsideProfile().orElse(null),
+                refusedMs.keySet().stream().map(Address::toString).toList());
         context.links().send(client, Links.NODE_GROUP, ReplyCode.OK.reply(request.requestId(), GSON.toJson(status)));
     }
 

@@ -127,6 +127,7 @@ public final class CensusCalls {
 
         /** Of two nodes with one ID, the later one is a clone that the event ignores. */
         void add(CopyStatus copy) {
+            copy.otherVersions().stream().map(Address::parse).forEach(otherVersions::add);
             copies.merge(copy.nodeId(), copy, BinaryOperator.minBy(Comparator.comparingLong(one -> one.node()
                     .incarnation())));
             if (cluster.filter(known -> known.quorums().writable()).isPresent()

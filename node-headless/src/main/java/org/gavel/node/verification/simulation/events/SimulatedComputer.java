@@ -47,6 +47,9 @@ final class SimulatedComputer {
     /** As on a real computer, a node that has ended is started again after this long. */
     private static final long SUPERVISOR_MS = 1_000;
 
+    /** Another version refuses at most one datagram in this time. A real one does so more often, but not always. */
+    private static final long REFUSAL_PAUSE_MS = 1_000;
+
     private static final long NETWORK_CHECK_MS = 2_000;
     private static final int NODES_BEFORE_UPGRADE = 4;
 
@@ -348,9 +351,12 @@ final class SimulatedComputer {
         refusal[2] = DatagramCodec.VERSION - 1;
         DatagramCodec.protect(refusal, refusal.length);
         otherVersion = host.start(new DatagramReceiver() {
+            private long nextRefusalMs;
+
             @Override
             public void onDatagram(Address from, byte[] bytes, int length) {
-                if (DatagramCodec.version(bytes) == DatagramCodec.VERSION) {
+                if (DatagramCodec.version(bytes) == DatagramCodec.VERSION && world.nowMs() >= nextRefusalMs) {
+                    nextRefusalMs = world.nowMs() + REFUSAL_PAUSE_MS;
                     host.send(from, refusal, refusal.length);
                 }
             }
