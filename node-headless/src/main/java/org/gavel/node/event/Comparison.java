@@ -47,7 +47,7 @@ public record Comparison(List<String> missing, Set<String> seen) {
     static final String REPEATED = "The event has another entry just like it, so it may have been entered again.";
 
     public static final String UNKNOWN =
-            "Once the event is running, this computer compares its old copy with it, and lists any bid or payment that is missing.";
+            "This computer will list any bid or payment that only its old copy has. That takes a moment, and the event must be running.";
 
     /** Returns true if this computer has an old copy, or unused logs that have not been compared yet. It may block. */
     public static boolean isDue(EventFolder folder) {

@@ -83,21 +83,30 @@ public final class Removals {
                 names
                         + " stops counting among the event's computers. No bid or payment is lost. It keeps its copy, with the"
                         + " guests' names, until you delete the event there.";
-            case GIVE_UP ->
-                (removal.computers().isEmpty()
-                                ? "The event continues from the most complete copies that its computers can read."
-                                : "The event continues without " + names
-                                        + ". Do this only if nobody is using Gavel there,"
-                                        + " or the event splits in two. The latest bids and payments may exist only there."
-                                        + " If you can, resume the event there instead. A computer that returns later shows you"
-                                        + " what is missing.")
-                        + describe(removal, "will continue");
+            case GIVE_UP -> givingUp(removal, names) + describe(removal, "will continue");
         };
+    }
+
+    private static String givingUp(ComputerRemoval removal, String names) {
+        if (removal.isReplacement()) {
+            return "This computer takes the place and the name of " + names + ", and gets a new copy of the event. If "
+                    + names + " is another computer, nobody may be using Gavel there, or the event splits in two."
+                    + " The latest bids and payments may exist only there.";
+        }
+        return names.isEmpty()
+                ? "The event continues from the most complete copies that its computers can read."
+                : "The event continues without " + names + ". Do this only if nobody is using Gavel there,"
+                        + " or the event splits in two. The latest bids and payments may exist only there."
+                        + " If you can, resume the event there instead. A computer that returns later shows you"
+                        + " what is missing.";
     }
 
     /** Returns the question that the user confirms. */
     public static String question(ComputerRemoval removal) {
         String names = EventSentences.names(removal.computers());
+        if (removal.isReplacement()) {
+            return "Replace " + names + " with this computer?";
+        }
         return removal.kind() != ComputerRemoval.Kind.GIVE_UP
                 ? "Remove " + names + " permanently?"
                 : names.isEmpty() ? "Continue with what is left?" : "Continue without " + names + "?";
@@ -109,9 +118,9 @@ public final class Removals {
             return consequences(removal);
         }
         int count = removal.computers().size();
-        return (count == 0
-                        ? ""
-                        : EventSentences.names(removal.computers()) + (count == 1 ? " was" : " were") + " removed. ")
+        String names = EventSentences.names(removal.computers());
+        String removed = count == 0 ? "" : names + (count == 1 ? " was" : " were") + " removed. ";
+        return (removal.isReplacement() ? "This computer is now " + names + ". " : removed)
                 + "The event continues." + describe(removal, "continues")
                 + (removal.kind() == ComputerRemoval.Kind.GIVE_UP ? "\n\nSave a backup now." : "");
     }

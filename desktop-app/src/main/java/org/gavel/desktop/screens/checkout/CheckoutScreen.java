@@ -44,7 +44,7 @@ import org.gavel.protocol.ledger.PaymentMethod;
 public final class CheckoutScreen implements Screen {
     private static final int NAMESAKES_MAX = 3;
     private static final StyledText PAUSED = StyledText.warning(
-            "You can read and print bills. To record payments, resume the event on its other computers.");
+            "You can read and print bills, but they may be out of date. To record payments, resume the event on its other computers.");
     private static final StyledText NOTHING_RECORDED = new StyledText("Each payment is confirmed here.", "subtle");
 
     @FXML

@@ -166,6 +166,12 @@ final class ComputersCard extends VBox {
         };
     }
 
+    private static Node stacked(Node upper, Node lower) {
+        VBox both = new VBox(upper, lower);
+        HBox.setHgrow(both, Priority.ALWAYS);
+        return both;
+    }
+
     private Node row(EventHealth.Row row) {
         Computer computer = row.computer();
         Label name = Labels.of(ReadingOrder.leftToRight(computer.name()), "strong", "computer-name");
@@ -186,7 +192,10 @@ final class ComputersCard extends VBox {
         menu.getStyleClass().addAll("flat", "no-arrow", "computer-menu");
         menu.setAccessibleText("Change " + computer.name());
         Visibility.show(!desk.readOnly(), menu);
-        HBox box = new HBox(name, own, state, menu);
+        // The longer states leave no room for three labels in a row.
+        HBox box = row.own() && !row.connected()
+                ? new HBox(stacked(name, own), state, menu)
+                : new HBox(name, own, state, menu);
         box.getStyleClass().add("computer");
         if (desk.readOnly() || !away.contains(computer.id())) {
             return box;

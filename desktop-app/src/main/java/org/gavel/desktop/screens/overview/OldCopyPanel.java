@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.overview;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -75,6 +76,7 @@ final class OldCopyPanel extends HBox {
         Visibility.show(!desk.readOnly() && (oldCopy.isPresent() || isAnyMissing), buttons);
         if (!comparison.equals(shown)) {
             shown = comparison;
+            dismiss.setDisable(false);
             List<String> lines = comparison.lines();
             verdict.setText(ReadingOrder.leftToRight(lines.get(0)));
             list.setText(String.join("\n", lines.subList(1, lines.size())));
@@ -88,11 +90,17 @@ final class OldCopyPanel extends HBox {
         EventAccess access = desk.events().orElseThrow();
         String name = local().name();
         Comparison seen = shown.result().orElseThrow();
-        desk.notifyFailure(
-                Background.call(() -> {
-                    access.dismiss(name, seen);
+        dismiss.setDisable(true);
+        CompletableFuture<Comparison> saved = Background.call(() -> {
+            access.dismiss(name, seen);
+            return seen;
+        });
+        saved.exceptionallyAsync(
+                failure -> {
+                    dismiss.setDisable(false);
                     return seen;
-                }),
-                "The list was not put away");
+                },
+                desk.ui());
+        desk.notifyFailure(saved, "The list was not put away");
     }
 }

@@ -46,6 +46,17 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
         this(kind, List.of(computer), Optional.empty(), false);
     }
 
+    /** Returns true if the user's computer takes the place and the name of the one that is given up. */
+    public boolean isReplacement() {
+        return computers.size() == 1
+                && continuation
+                        .filter(plan -> plan.outcome.givenUp().size() == 1
+                                && plan.request.copies().stream()
+                                        .anyMatch(copy -> !copy.computer().isEmpty()
+                                                && copy.computer().equals(plan.request.newcomer())))
+                        .isPresent();
+    }
+
     /** Returns the same plan with another choice for a computer that hands over. */
     public ComputerRemoval forgetting(boolean wanted) {
         return new ComputerRemoval(kind, computers, continuation, wanted);

@@ -253,6 +253,9 @@ public final class RingHealth {
         if (isManagerWithQuorum()) {
             return null;
         }
+        if (context.hasFixedVoters()) {
+            return "The event is paused, so what was entered last may be missing.";
+        }
         int running = view.size() - missing(view).size();
         return running == view.size()
                 ? "The cluster is read-only, so what was entered last may be missing."

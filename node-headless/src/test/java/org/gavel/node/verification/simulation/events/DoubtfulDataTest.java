@@ -13,6 +13,7 @@ import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.EventSentences;
+import org.gavel.node.event.Removals;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredDoubt;
@@ -159,6 +160,10 @@ class DoubtfulDataTest {
         evening.await(newcomer, Protection.Kind.BIDDING_PAUSED);
 
         assertThat(EventSentences.button(health(newcomer))).isEqualTo("This computer replaces Desk 2…");
+        CompletableFuture<ComputerRemoval> plan = ComputerRemoval.planContinuation(newcomer.open(""), newcomer.id());
+        evening.await(plan::isDone);
+        assertThat(Removals.question(plan.join())).isEqualTo("Replace Desk 2 with this computer?");
+        assertThat(Removals.outcome(plan.join())).startsWith("This computer is now Desk 2.");
         evening.organiser.continueEvent(newcomer);
 
         evening.await(newcomer, Protection.Kind.TWO_COMPUTERS);
@@ -177,7 +182,10 @@ class DoubtfulDataTest {
 
         evening.assertWorks(evening.desks.get(0), 2_000);
         evening.await(evening.desks.get(0), Protection.Kind.VULNERABLE);
-        assertThat(EventSentences.advice(health(evening.desks.get(0)))).startsWith("Desk 3 runs another version");
+        for (int look = 0; look < 20; look++) {
+            evening.world.run(2_000);
+            assertThat(EventSentences.advice(health(evening.desks.get(0)))).startsWith("Desk 3 runs another version");
+        }
         assertThat(EventSentences.of(health(evening.desks.get(0)))).startsWith("Desk 3 is not taking part");
     }
 
