@@ -207,7 +207,8 @@ class EventRecoveryIT {
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 OtherVersionNode.class.getName(),
-                                desks.folder(3).getFileName().toString()));
+                                desks.folder(3).getFileName().toString(),
+                                home.resolve("words.txt").toString()));
 
         desks.awaitStatus(1, "Desk 3: another version", "Install the same version");
         desks.charge(2);

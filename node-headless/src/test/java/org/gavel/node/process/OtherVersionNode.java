@@ -1,29 +1,47 @@
 package org.gavel.node.process;
 
 import java.io.IOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.gavel.node.client.ClusterSearch;
+import org.gavel.protocol.host.DatagramReceiver;
+import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
+import org.gavel.protocol.identity.Address;
+import org.gavel.protocol.seal.Admission;
+import org.gavel.protocol.seal.ClusterKey;
+import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.DatagramCodec;
 
-/** Stands in for a node of the previous protocol version, which refuses every datagram of this one. */
+/**
+ * Stands in for an event's node of the previous protocol version. It has the event's key, because a refusal in plain
+ * text counts for nothing, and refuses every datagram of this version.
+ */
 final class OtherVersionNode {
     private static final int VERSION_OFFSET = 2;
-    private static final int DATAGRAM_BYTES_MAX = 65_536;
 
     private OtherVersionNode() {}
 
-    /** Runs until it is killed. The argument is the cluster's name. */
+    /** Runs until it is killed. The arguments are the event's name, and the file with its passphrase. */
     public static void main(String[] args) throws IOException {
-        byte[] refusal = DatagramCodec.refusal(DatagramCodec.clusterId(args[0]), "another version");
+        String name = args[0];
+        byte[] refusal = DatagramCodec.refusal(DatagramCodec.clusterId(name), "another version");
         refusal[VERSION_OFFSET] = DatagramCodec.VERSION - 1;
         DatagramCodec.protect(refusal, refusal.length);
-        try (DatagramSocket socket = new DatagramSocket(UdpHostSettings.DISCOVERY_PORT)) {
-            while (true) {
-                DatagramPacket received = new DatagramPacket(new byte[DATAGRAM_BYTES_MAX], DATAGRAM_BYTES_MAX);
-                socket.receive(received);
-                socket.send(new DatagramPacket(refusal, refusal.length, received.getSocketAddress()));
+        ClusterKey key =
+                ClusterKey.of(Phrase.parse(Files.readString(Path.of(args[1])).strip()), name);
+        int port = UdpHostSettings.DISCOVERY_PORT;
+        UdpHost host = UdpHost.open(UdpHostSettings.of(ClusterSearch.locate("eth0", name, port, List.of()), port)
+                .withAdmission(Admission.to(name, key, () -> {})));
+        host.start(new DatagramReceiver() {
+            @Override
+            public void onDatagram(Address from, byte[] bytes, int length) {
+                host.send(from, refusal, refusal.length);
             }
-        }
+
+            @Override
+            public void onCrashHint(Address peer) {}
+        });
     }
 }
