@@ -66,6 +66,7 @@ final class RingBorder {
         RingGroup ring = seat.ring();
         if (ring != null && ring.view() != null && !hello.view().isNone() && hello.view().foundation() == ring.view().id().foundation()) {
             turnAway(hello.node());
+            ring.onEpochOf(hello.node(), hello.view().epoch()); // It sends no heartbeats to a manager that its view lacks.
         }
     }
 

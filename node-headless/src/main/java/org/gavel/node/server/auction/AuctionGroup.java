@@ -379,7 +379,10 @@ public final class AuctionGroup {
     private void sendHeartbeatToPossibleAuctioneers() {
         Stream<NodeRef> known =
                 auctioneer() == null && hasEverElected() ? heartbeats.otherMembers() : Stream.ofNullable(auctioneer());
-        Stream.concat(retirement.auctioneerToAsk().stream(), known).distinct().forEach(heartbeats::sendTo);
+        // A replica that was restored from a backup may not know the recorded one as a member yet.
+        Optional<NodeRef> recorded = retirement.auctioneerToAsk().or(() -> Optional.ofNullable(directory.auctioneer())
+                .filter(node -> auctioneer() == null && !context.isSelf(node) && !isMember(node.peer())));
+        Stream.concat(recorded.stream(), known).distinct().forEach(heartbeats::sendTo);
     }
 
     void onRoom(NodeRef peer) {

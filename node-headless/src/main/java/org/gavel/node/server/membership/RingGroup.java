@@ -247,11 +247,16 @@ public final class RingGroup {
         }
     }
 
+    /** Sends the log to a member that is still in an earlier epoch. It has been away, and does not know who leads. */
+    public void onEpochOf(NodeRef member, long epoch) {
+        if (group.isServing() && epoch < group.epoch() && isMember(member.peer()) && !isDead(member.uid())) {
+            group.peerUp(member);
+        }
+    }
+
     /** A sign of life, noted below already; from a serving INM it also says who leads, should we have missed its appends. */
     private void onHeartbeat(NodeRef sender, Message.Heartbeat beat) {
-        if (group.isServing() && beat.epoch() < group.epoch() && isMember(sender.peer()) && !isDead(sender.uid())) {
-            group.peerUp(sender); // it has been away, and does not know who leads
-        }
+        onEpochOf(sender, beat.epoch());
         if (leader() == null && !beat.members().isEmpty() && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
             election.onLeader(beat.epoch(), sender.uid());
         }
