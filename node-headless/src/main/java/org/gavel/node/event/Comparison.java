@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -143,6 +144,7 @@ public record Comparison(List<String> missing, Set<String> seen) {
     static Map<String, String> describe(Difference difference, Ledger event) {
         Map<String, String> sentences = new LinkedHashMap<>();
         difference.bids().forEach(bid -> sentences.put(key(bid.toString()), PlainText.line(describe(bid))));
+        Set<LedgerEntry> matched = new HashSet<>();
         Map<List<LedgerEntry>, Ledger> ledgers = new IdentityHashMap<>();
         for (Difference.Entry missing : difference.entries()) {
             Ledger ledger = ledgers.computeIfAbsent(
@@ -150,7 +152,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
             LedgerEntry entry = missing.entry();
             String change = ledger.describeWithTitles(entry.change());
             boolean isRepeated = difference.laterEntries(missing).stream()
-                    .anyMatch(later -> event.describeWithTitles(later.change()).equals(change));
+                    .filter(later -> event.describeWithTitles(later.change()).equals(change))
+                    .anyMatch(matched::add);
             sentences.put(
                     key(entry.toString()),
                     PlainText.line("At the checkout: " + change + "." + (isRepeated ? " " + REPEATED : "")));

@@ -270,8 +270,18 @@ public final class EventFolder {
         return Files.exists(nodeData()) || Files.exists(doomedData());
     }
 
+    /** Moves the logs of an older event's extra nodes to those that are compared with the event. */
+    void gatherExtraNodes() {
+        try {
+            new ExtraNodeFolders(nodeData()).retireWithLogs();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
     /** Makes the next node that starts here a new one, which sets the logs aside. */
     void forgetNodeIdentity() {
+        gatherExtraNodes();
         try {
             FileNames.delete(nodeData().resolve("node.json"));
         } catch (IOException e) {

@@ -240,6 +240,8 @@ public final class EventService {
                 return;
             } else if (departure == Departure.DELETE_COPIES) {
                 folder.deleteCopies();
+            } else {
+                folder.gatherExtraNodes();
             }
         } catch (EventException e) {
             log.accept(e.getMessage());

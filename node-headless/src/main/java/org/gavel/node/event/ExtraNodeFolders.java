@@ -37,6 +37,21 @@ record ExtraNodeFolders(Path first) {
         }
     }
 
+    /**
+     * Retires the stopped nodes of a removed computer, and keeps all their logs, which may have bids that the event
+     * lacks.
+     */
+    void retireWithLogs() throws IOException {
+        for (int number : numbers()) {
+            Path logs = folder(number, "").resolve(NodeDataDirectory.LOGS);
+            if (Files.isDirectory(logs)) {
+                LeftoverFiles.keepAll(
+                        logs, Files.createDirectories(first.resolve(NodeDataDirectory.LOGS)), Fsync.SYSTEM);
+            }
+            retire(number);
+        }
+    }
+
     /** Deletes the retired folders. It can be repeated after a failure or a power cut at any point. */
     void deleteRetired() throws IOException {
         for (int number = 2; number <= NUMBER_MAX; number++) {

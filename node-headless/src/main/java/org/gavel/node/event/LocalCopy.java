@@ -48,7 +48,7 @@ final class LocalCopy {
         try {
             for (Path file : chosen) {
                 // The facts describe the logs that are in use, and would make the others look damaged.
-                if (FileStore.groupOf(file) != FileStore.FACTS) {
+                if (FileStore.groupOf(file) != FileStore.FACTS && !StoreContents.isEmpty(file)) {
                     String name = file.getFileName().toString().replaceFirst("\\.log\\..*", ".log");
                     gathered.resolve(name).toFile().deleteOnExit();
                     Files.copy(file, gathered.resolve(name), StandardCopyOption.REPLACE_EXISTING);

@@ -85,6 +85,10 @@ final class EventOnFolders implements AutoCloseable {
         return call.join();
     }
 
+    void run(long ms) {
+        world.run(ms);
+    }
+
     /** Runs the computers' services until the condition holds. */
     void await(String what, BooleanSupplier condition) {
         long deadlineMs = world.nowMs() + PATIENCE_MS;

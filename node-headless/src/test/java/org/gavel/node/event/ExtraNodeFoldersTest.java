@@ -88,4 +88,15 @@ class ExtraNodeFoldersTest {
 
         assertThat(setAsideByFirstNode()).containsExactly("node-2/log/group-1.log.damaged-5");
     }
+
+    @Test
+    void shouldKeepTheLogsOfARemovedComputersExtraNodes() throws IOException {
+        extras.retireWithLogs();
+        extras.deleteRetired();
+
+        assertThat(extras.numbers()).isEmpty();
+        assertThat(setAsideByFirstNode())
+                .containsExactlyInAnyOrder(
+                        "node-2/log/group-1.log", "node-3/log/group-1.log", "node-4/log/group-1.log");
+    }
 }

@@ -88,7 +88,12 @@ public interface Store {
      * @param committedIndex as far as it is known; may be beyond the last entry
      * @param snapshot       null if none
      */
-    record Recovered(long promisedEpoch, long logId, long committedIndex, long snapshotIndex, byte[] snapshot, long firstIndex, List<byte[]> entries) { }
+    record Recovered(long promisedEpoch, long logId, long committedIndex, long snapshotIndex, byte[] snapshot, long firstIndex, List<byte[]> entries) {
+        /** Returns true if the log holds at most a promise, as that of a node that was never admitted does. */
+        public boolean isEmpty() {
+            return snapshot == null && entries.isEmpty();
+        }
+    }
 
     /** The readable beginning of one group's log, wherever it is kept. */
     record KeptLog(long group, Recovered log) { }

@@ -154,9 +154,15 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
                         copy -> all.stream().noneMatch(one -> one.votesWith(copy.nodeId())))
                 .thenComparing(copy -> copy.computer().isEmpty())
                 .thenComparing(CopyStatus::state);
+        // A computer that has joined again with its data has a new ID, but is still listed by its node.
+        boolean isListed = all.stream()
+                .anyMatch(one -> one.id().equals(own)
+                        || presence.copyOf(one)
+                                .filter(copy -> copy.computer().equals(own.toString()))
+                                .isPresent());
         Continuation.Request request = new Continuation.Request(
                 presence.census().copies().stream().sorted(writerFirst).toList(),
-                all.stream().anyMatch(one -> one.id().equals(own)) ? "" : own.toString(),
+                isListed ? "" : own.toString(),
                 false);
         return house.continueEvent(request).thenApply(outcome -> {
             // The best log may already have unlisted a computer whose vote the event was waiting for.

@@ -85,7 +85,8 @@ public final class DiskEraser {
     private boolean wasAllSetAsideAfter(String erasure) {
         try {
             return context.host().store().readSetAside().stream()
-                    .filter(kept -> kept.group() == Links.RING_GROUP)
+                    .filter(kept ->
+                            kept.group() == Links.RING_GROUP && !kept.log().isEmpty())
                     .map(kept -> firstErasureOf(kept.log()))
                     .collect(Collectors.toSet())
                     .equals(Set.of(erasure));

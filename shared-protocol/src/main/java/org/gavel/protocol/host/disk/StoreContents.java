@@ -77,6 +77,11 @@ public final class StoreContents {
         return logs;
     }
 
+    /** Returns true if neither a snapshot nor an entry can be read in a log's file. */
+    public static boolean isEmpty(Path log) throws IOException {
+        return LogReplay.of(log).log().map(Store.Recovered::isEmpty).orElse(true);
+    }
+
     private void add(long group, LogReplay replay) {
         if (group == FileStore.FACTS) {
             replay.facts().forEach((key, value) -> memory.storeFact(key, value, () -> {}));

@@ -1,0 +1,86 @@
+package org.gavel.node.verification.simulation.events;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.event.ComputerRemoval;
+import org.gavel.node.client.event.Protection;
+import org.gavel.node.event.Removals;
+import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks when a computer that has been away gives its logs up, and that it keeps what only it has. */
+@Tag("full")
+class ReturningComputerTest {
+    private static SimulatedComputer manager(Evening evening) {
+        return evening.desks.stream()
+                .filter(desk -> desk.isAwake() && desk.node().inside().isManager())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The former manager wakes up with a view that lacks the newcomer, which has no manager at that time. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldKeepItsLogsWhenAFormerManagerTurnsItAway(long seed) {
+        Evening evening = Evening.on(3, seed);
+        evening.awaitVotes();
+        manager(evening).sleep(40_000);
+        evening.world.run(15_000);
+        SimulatedComputer newcomer = evening.join();
+        manager(evening).cutPower();
+
+        evening.world.run(70_000);
+
+        assertThat(newcomer.node().host().setAsideLogs()).isEmpty();
+        evening.assertWorks(newcomer, 10_000);
+    }
+
+    /** A computer whose {@code event.json} is damaged joins again under a new ID, with the node that it had. */
+    @Test
+    void shouldOfferToContinueOnAComputerThatIsListedUnderItsFormerId() {
+        Evening evening = Evening.on(2, 1);
+        SimulatedComputer first = evening.desks.get(0);
+        Uid newId = new Uid(9);
+        evening.desks.get(1).lose();
+        first.cutPower();
+        evening.world.nameComputer(first.node().machine(), newId);
+        first.switchOn();
+        evening.await(first, Protection.Kind.BIDDING_PAUSED);
+
+        CompletableFuture<ComputerRemoval> plan = ComputerRemoval.planContinuation(first.open(""), newId);
+
+        evening.await(plan::isDone);
+        assertThat(Removals.question(plan.join())).isEqualTo("Continue without Desk 2?");
+    }
+
+    /** Nobody bids, and the restored copy knows none of the computers that run the event now. */
+    @Test
+    void shouldRefillARestoredComputerThatKnowsNoLeader() {
+        Evening evening = Evening.on(2, 1);
+        evening.awaitVotes();
+        SimulatedComputer restored = evening.desks.get(1);
+        evening.faults.backUp(restored);
+        List<SimulatedComputer> later = List.of(evening.join(), evening.join());
+        evening.awaitVotes();
+        evening.remove(later.get(0), 0);
+        evening.awaitVotes();
+        restored.cutPower();
+        evening.assertWorks(later.get(0), 10_000);
+        restored.switchOn();
+        evening.world.run(10_000);
+        restored.cutPower();
+        evening.faults.restore(restored, true);
+
+        restored.switchOn();
+
+        assertThat(evening.world.runUntil(
+                        () -> restored.node().inside().copyState() == CopyStatus.State.CURRENT, 12_000))
+                .isTrue();
+    }
+}
