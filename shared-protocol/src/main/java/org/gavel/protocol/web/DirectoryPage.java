@@ -2,6 +2,7 @@ package org.gavel.protocol.web;
 
 import com.google.gson.JsonObject;
 import java.util.List;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -55,6 +56,11 @@ public record DirectoryPage(
         /** Returns true if this position is a later one than the other, or belongs to another ring. */
         public boolean supersedes(Position other) {
             return isSameEpoch(other) ? version > other.version : foundation != other.foundation || epoch > other.epoch;
+        }
+
+        /** Returns true if the other position is from after a continuation that this one does not know. */
+        public boolean isOfEarlierGeneration(Position other) {
+            return foundation == other.foundation && EpochGeneration.isHigher(other.epoch, epoch);
         }
 
         public JsonObject toJson() {

@@ -16,6 +16,11 @@ final class WebPages {
     private final NodeContext context;
     private final CurrentRing current;
 
+    /** The last epoch of a later generation that a client has shown, and when it was first shown. */
+    private long laterEpoch;
+
+    private long laterSinceMs;
+
     WebPages(NodeContext context, CurrentRing current) {
         this.context = context;
         this.current = current;
@@ -38,7 +43,8 @@ final class WebPages {
                 log.outdatedBy(Math.max(known.epoch(), log.epoch() + 1));
                 return Optional.empty();
             }
-            return Optional.of(current.ring().state().webPage(known).toJson().toString());
+            DirectoryPage.Position from = isFromLostGeneration(known) ? DirectoryPage.Position.START : known;
+            return Optional.of(current.ring().state().webPage(from).toJson().toString());
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -61,5 +67,26 @@ final class WebPages {
                         || known.epoch() == view.epoch()
                                 && known.version()
                                         > current.ring().state().web().version());
+    }
+
+    /**
+     * Returns true if a client has read a continuation of the event whose every copy is gone. One that still runs would
+     * have made this manager start over by now.
+     */
+    private boolean isFromLostGeneration(DirectoryPage.Position known) {
+        if (!context.hasFixedVoters()
+                || !current.isManager()
+                || current.ring().isPaused()
+                || known.foundation() != current.view().id().foundation()
+                || !EpochGeneration.isHigher(
+                        known.epoch(), current.ring().group().epoch())) {
+            return false;
+        }
+        if (EpochGeneration.of(laterEpoch) != EpochGeneration.of(known.epoch())) {
+            laterEpoch = known.epoch();
+            laterSinceMs = context.host().nowMs();
+        }
+        return context.host().nowMs() - laterSinceMs
+                >= context.settings().timeouts().silenceMs();
     }
 }

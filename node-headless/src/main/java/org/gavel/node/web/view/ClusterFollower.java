@@ -173,7 +173,8 @@ final class ClusterFollower {
             publishSoon();
         });
         WebDirectory before = directory;
-        if (latest.position().supersedes(before.position())) {
+        if (latest.position().supersedes(before.position())
+                || latest.position().isOfEarlierGeneration(before.position())) {
             directory = latest;
             sales.setDirectory(latest);
             boolean hasNewNote = !latest.event()

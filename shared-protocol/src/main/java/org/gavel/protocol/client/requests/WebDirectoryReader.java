@@ -6,7 +6,10 @@ import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
 
-/** Keeps a copy of the web directory, and asks the cluster only for what has changed. The copy never goes back. */
+/**
+ * Keeps a copy of the web directory, and asks the cluster only for what has changed. The copy goes back only if the
+ * manager of an event answers it with an earlier generation, because its own is lost.
+ */
 public final class WebDirectoryReader {
     private final ServerCalls calls;
     private WebDirectory latest;
@@ -21,7 +24,7 @@ public final class WebDirectoryReader {
 
     /** Reads from whichever node answers first, whose replica may lag. */
     public CompletableFuture<WebDirectory> read() {
-        return readFrom(latest, true, false);
+        return readFrom(latest, latest, true);
     }
 
     /**
@@ -44,7 +47,7 @@ public final class WebDirectoryReader {
         CompletableFuture<WebDirectory> answer = queued;
         queued = null;
         isAskingManager = true;
-        readFrom(latest, false, false).whenComplete((directory, failure) -> {
+        readFrom(latest, latest, false).whenComplete((directory, failure) -> {
             isAskingManager = false;
             if (failure == null) {
                 answer.complete(directory);
@@ -65,19 +68,20 @@ public final class WebDirectoryReader {
     }
 
     /** Each reading extends the copy that it started with, and nobody sees a copy that still lacks pages. */
-    private CompletableFuture<WebDirectory> readFrom(WebDirectory before, boolean fromAnyNode, boolean lacksPages) {
+    private CompletableFuture<WebDirectory> readFrom(WebDirectory first, WebDirectory before, boolean fromAnyNode) {
         String argument =
                 Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
         return calls.call("web", argument).thenCompose(body -> {
             DirectoryPage page = ReplyJson.parse(body, DirectoryPage::fromJson);
             WebDirectory after = before.with(page);
-            if (lacksPages && after == before) {
+            if (before != first && after == before) {
                 throw new NoAnswerException("the nodes that answer are out of date; try again");
             }
             if (page.more()) {
-                return readFrom(after, false, true);
+                return readFrom(first, after, false);
             }
-            if (after != before && after.position().supersedes(latest.position())) {
+            boolean isCorrected = first == latest && after.position().isOfEarlierGeneration(latest.position());
+            if (after != before && after.position().supersedes(latest.position()) || isCorrected) {
                 latest = after;
             }
             return CompletableFuture.completedFuture(latest);

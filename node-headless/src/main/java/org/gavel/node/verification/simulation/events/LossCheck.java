@@ -1,5 +1,6 @@
 package org.gavel.node.verification.simulation.events;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,19 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
  */
 final class LossCheck {
     private record Bid(String sale, String bidder, long index, long cents) {}
+
+    /** Identifies a log by its content. */
+    private record Bytes(long group, Optional<ByteBuffer> snapshot, List<ByteBuffer> entries) {
+        static Bytes of(Store.KeptLog kept) {
+            return new Bytes(
+                    kept.group(),
+                    Optional.ofNullable(kept.log().snapshot()).map(ByteBuffer::wrap),
+                    kept.log().entries().stream().map(ByteBuffer::wrap).toList());
+        }
+    }
+
+    /** Most logs are equal on several disks, and before and after a fault, so each is replayed once. */
+    private final Map<Bytes, Optional<Contents>> replayed = new HashMap<>();
 
     private final Venue venue;
     private final List<Bid> bids = new ArrayList<>();
@@ -79,15 +93,17 @@ final class LossCheck {
         List<Contents> all = new ArrayList<>();
         for (SimulatedHost disk : venue.readableDisks()) {
             for (Store.KeptLog log : StoredLogs.of(disk)) {
-                Map<Long, String> entries = new HashMap<>();
-                SnapshotImage start = StoredLogs.replay(
-                        log, (entry, outcome) -> entries.put(entry.index(), text(entry.body()) + text(outcome)));
-                if (start != null) {
-                    all.add(new Contents(start.index(), text(start.machine()), entries));
-                }
+                replayed.computeIfAbsent(Bytes.of(log), any -> replay(log)).ifPresent(all::add);
             }
         }
         return all;
+    }
+
+    private static Optional<Contents> replay(Store.KeptLog log) {
+        Map<Long, String> entries = new HashMap<>();
+        SnapshotImage start = StoredLogs.replay(
+                log, (entry, outcome) -> entries.put(entry.index(), text(entry.body()) + text(outcome)));
+        return Optional.ofNullable(start).map(first -> new Contents(first.index(), text(first.machine()), entries));
     }
 
     private static String text(byte[] bytes) {

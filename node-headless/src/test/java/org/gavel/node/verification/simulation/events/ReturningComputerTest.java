@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.Removals;
+import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,5 +87,35 @@ class ReturningComputerTest {
         assertThat(evening.world.runUntil(
                         () -> restored.node().inside().copyState() == CopyStatus.State.CURRENT, 12_000))
                 .isTrue();
+    }
+
+    /** The computer that has continued the event loses its logs, so the event goes on from those that it gave up. */
+    @Test
+    void shouldShowTheEventAgainOnADeskThatHasReadALostContinuation() {
+        Evening evening = Evening.on(3, 1);
+        evening.awaitVotes();
+        SimulatedComputer writer = evening.desks.get(0);
+        List<SimulatedComputer> givenUp = evening.desks.subList(1, 3);
+        givenUp.forEach(SimulatedComputer::cutPower);
+        evening.await(writer, Protection.Kind.CUT_OFF);
+        evening.organiser.continueEvent(writer);
+        SimulatedClient desk = evening.world.newClient("");
+        AuctionHouse house = new ConfinedClient(desk.host()::execute, desk.client(), "closed");
+        assertThat(listed(evening, house)).hasSize(1);
+        writer.lose();
+
+        givenUp.forEach(SimulatedComputer::switchOn);
+
+        for (int read = 0; read < 10; read++) {
+            evening.world.run(2_000);
+            listed(evening, house);
+        }
+        assertThat(listed(evening, house)).hasSize(3);
+    }
+
+    private static List<Computer> listed(Evening evening, AuctionHouse house) {
+        CompletableFuture<WebDirectory> directory = house.webDirectory();
+        evening.await(directory::isDone);
+        return directory.join().event().computers();
     }
 }
