@@ -167,6 +167,16 @@ public final class Continuations {
         if (!context.hasFixedVoters() || view.isNone() || !EpochGeneration.isHigher(view.epoch(), highestEpoch())) {
             return;
         }
+        if (current.ring() != null
+                && current.ring().leader() != null
+                && !context.isSelf(current.ring().leader())) {
+            // A paused generation announces nothing, and that manager would otherwise take this node in again.
+            context.links()
+                    .sendUnreliable(
+                            current.ring().leader(),
+                            Links.NODE_GROUP,
+                            current.membership().hello(view));
+        }
         long boundTo = new PersistentState(context.host().store()).boundTo();
         if (current.view() != null || auctions.current() != null || boundTo != 0 && boundTo != view.foundation()) {
             context.restarts().startOver("the event has continued without this node's copy");

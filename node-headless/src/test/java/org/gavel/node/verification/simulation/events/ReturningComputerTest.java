@@ -118,4 +118,26 @@ class ReturningComputerTest {
         evening.await(directory::isDone);
         return directory.join().event().computers();
     }
+
+    /** A newcomer hears both generations, of which the later one has no manager that would announce it. */
+    @Test
+    void shouldNotRestartForEverBetweenTwoPausedGenerations() {
+        Evening evening = Evening.on(4, 1);
+        evening.awaitVotes();
+        SimulatedComputer asleep = manager(evening);
+        List<SimulatedComputer> others =
+                evening.desks.stream().filter(desk -> desk != asleep).toList();
+        others.get(2).cutPower();
+        evening.assertWorks(asleep, 10_000);
+        asleep.sleep(80_000);
+        evening.await(others.get(0), Protection.Kind.BIDDING_PAUSED);
+        evening.organiser.continueEvent(others.get(0));
+        evening.await(others.get(0), Protection.Kind.TWO_COMPUTERS);
+        manager(evening).lose();
+        evening.world.runUntil(asleep::isAwake, 80_000);
+
+        others.get(2).switchOn();
+
+        new Settlement(evening.venue, evening.organiser, evening.sales).require(evening.random);
+    }
 }
