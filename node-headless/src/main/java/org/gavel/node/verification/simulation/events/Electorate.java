@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,6 +16,7 @@ import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.identity.EpochGeneration;
 
 /**
  * Knows which computers vote, from what people have done. A join or removal takes effect in one group after another, so
@@ -28,6 +30,9 @@ final class Electorate {
     /** When each removed computer lost its last vote. */
     private final Map<SimulatedComputer, Long> goneAtMs = new HashMap<>();
 
+    /** The epoch of the continuation that has given each of these computers up. */
+    private final Map<SimulatedComputer, Long> givenUpInEpoch = new HashMap<>();
+
     private int changes;
 
     Electorate(Venue venue) {
@@ -39,6 +44,23 @@ final class Electorate {
         voters.remove(computer);
         changing.add(computer);
         changes++;
+    }
+
+    void onGivenUp(SimulatedComputer computer, long epoch) {
+        givenUpInEpoch.put(computer, epoch);
+    }
+
+    /**
+     * A voter that has lost its copy of a continuation may join the earlier history, in which the others still vote.
+     */
+    private boolean votesAgain(SimulatedComputer givenUp, List<SimulatedComputer> talking) {
+        return talking.stream()
+                .filter(voters::contains)
+                .map(one -> one.node().inside().view())
+                .filter(Objects::nonNull)
+                .anyMatch(view -> EpochGeneration.isHigher(
+                                givenUpInEpoch.get(givenUp), view.id().epoch())
+                        && view.contains(givenUp.node().uid()));
     }
 
     /** Returns how many changes have begun. */
@@ -72,6 +94,9 @@ final class Electorate {
                 + changing.stream()
                         .filter(one -> !talking.contains(one) || one.isDamaged())
                         .count();
+        absent += givenUpInEpoch.keySet().stream()
+                .filter(one -> !talking.contains(one) && !changing.contains(one) && votesAgain(one, talking))
+                .count();
         return present
                 > absent
                         + goneAtMs.values().stream()

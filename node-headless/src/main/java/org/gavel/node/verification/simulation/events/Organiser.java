@@ -185,6 +185,12 @@ final class Organiser {
     /** The computers are given up in the moment in which the writer has stored the new state. */
     private void markOnceWritten(SimulatedNode writer, List<SimulatedComputer> removed, long deadlineMs) {
         if (writer.hasAskedForRestart() && writer.host().storedGroups().contains(Links.RING_GROUP)) {
+            long epoch = writer.host()
+                    .diskContents()
+                    .recover(Links.RING_GROUP)
+                    .orElseThrow()
+                    .promisedEpoch();
+            removed.forEach(computer -> venue.electorate().onGivenUp(computer, epoch));
             removed.forEach(SimulatedComputer::markAsRemoved);
             venue.electorate().onRecovery();
         } else if (writer.isAlive() && venue.world().nowMs() < deadlineMs) {
