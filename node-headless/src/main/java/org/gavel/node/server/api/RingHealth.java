@@ -74,11 +74,14 @@ public final class RingHealth {
     public void onHello(Message.Hello hello) {
         if (context.hasFixedVoters()
                 && !isManagerWithQuorum()
-                && hello.view().isNone()
                 && current.view() != null
+                && (hello.view().isNone() || current.view().id().isNewerThan(hello.view()))
                 && current.view().contains(hello.node().peer())
                 && !context.isSelf(hello.node())) {
-            context.detector().check(hello.node()); // A voter that has lost its ring sends only Hello, and may be deaf.
+            context.detector()
+                    .check(hello.node()); // A voter that has lost its ring, or does not know this node, sends only
+            // Hello,
+            // and may be deaf.
         }
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())

@@ -9,6 +9,7 @@ import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.Removals;
+import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.Uid;
@@ -139,5 +140,22 @@ class ReturningComputerTest {
         others.get(2).switchOn();
 
         new Settlement(evening.venue, evening.organiser, evening.sales).require(evening.random);
+    }
+
+    /** The deaf computer does not know the newcomer, and so sends it nothing but its broadcasts. */
+    @Test
+    void shouldNotCallADeafComputerWithAnOldViewConnected() {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer deaf = evening.desks.get(2);
+        deaf.cutPower();
+        SimulatedComputer newcomer = evening.join();
+        evening.world.run(3_000);
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        deaf.impair(MachineFault.DEAF, evening.random);
+
+        List.of(deaf, newcomer).forEach(SimulatedComputer::switchOn);
+
+        evening.world.run(ProtectionCheck.NOTICE_MS + ProtectionCheck.DEAF_EXTRA_MS);
+        assertThat(newcomer.report().orElseThrow().showsConnected(deaf)).isFalse();
     }
 }
