@@ -175,6 +175,9 @@ final class Leadership {
             throw new InvariantViolation(InvariantViolation.COMMITTED_SEEN,
                     cursor.node() + " has committed entry " + m.commitIndex() + ", but the log of the leader of epoch " + epoch + " ends at " + replica.log().last());
         }
+        if (m.lastIndex() >= 0 && m.lastIndex() < cursor.held) {
+            cursor.held = m.commitIndex(); // Its disk was rolled back, so its earlier acknowledgements no longer hold.
+        }
         SnapshotSender sender = snapshots.senderTo(cursor, m.commitIndex());
         if (sender != null && cursor.mayKnow(sender.index()) < sender.index()) {
             cursor.probeFrom(cursor.next);

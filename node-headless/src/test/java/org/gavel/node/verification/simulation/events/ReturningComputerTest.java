@@ -158,4 +158,25 @@ class ReturningComputerTest {
         evening.world.run(ProtectionCheck.NOTICE_MS + ProtectionCheck.DEAF_EXTRA_MS);
         assertThat(newcomer.report().orElseThrow().showsConnected(deaf)).isFalse();
     }
+
+    /** The manager remembers what the computer once held, and the gap is too large for one message. */
+    @Test
+    void shouldSendAgainWhatAComputerHasLostInARollbackThatNobodyNoticed() {
+        Evening evening = Evening.on(3, 1);
+        evening.awaitVotes();
+        SimulatedComputer follower = evening.desks.get(2);
+        evening.faults.backUp(follower);
+        for (int round = 0; round < 30; round++) {
+            evening.assertWorks(evening.desks.get(0), 10_000);
+        }
+        evening.world.run(3_000);
+        long committed = follower.node().inside().ringGroup().committedIndex();
+        follower.cutPower();
+        evening.faults.restore(follower, false);
+
+        follower.switchOn();
+
+        evening.world.run(4_000);
+        assertThat(follower.node().inside().ringGroup().committedIndex()).isGreaterThanOrEqualTo(committed);
+    }
 }
