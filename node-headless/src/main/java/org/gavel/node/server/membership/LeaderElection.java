@@ -275,6 +275,16 @@ public abstract class LeaderElection {
         @Override
         public void onNominated(long epoch) {
             group.takeOver(epoch);
+            if (epoch < group.highestEpoch()) {
+                context.host().atEndOfPass(this::skipPromisedEpochs);
+            }
+        }
+
+        /** The node that began the election does not know them, and would try one after the other. */
+        private void skipPromisedEpochs() {
+            if (leader() == null) {
+                preVote.request(() -> lcr.start(group.highestEpoch() + 1, "the nominee has promised a later epoch"));
+            }
         }
 
         @Override

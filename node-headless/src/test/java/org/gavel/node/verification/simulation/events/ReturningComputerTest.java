@@ -13,6 +13,7 @@ import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Tag;
@@ -178,5 +179,22 @@ class ReturningComputerTest {
 
         evening.world.run(4_000);
         assertThat(follower.node().inside().ringGroup().committedIndex()).isGreaterThanOrEqualTo(committed);
+    }
+
+    /** The other computer starts the election, and does not know the epochs that the nominee has promised. */
+    @Test
+    void shouldElectAtOnceAboveTheEpochsThatTheNomineeHasPromised() {
+        Evening evening = Evening.pairWithHigherId(0);
+        SimulatedComputer nominee = evening.desks.get(0);
+        long logId = nominee.node().inside().ringGroup().logId();
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        nominee.node().host().diskContents().storePromise(Links.RING_GROUP, 9, logId, () -> {});
+        evening.desks.get(1).switchOn();
+        evening.world.run(10_000);
+
+        nominee.switchOn();
+
+        assertThat(evening.world.runUntil(() -> nominee.node().inside().isManager(), 1_500))
+                .isTrue();
     }
 }
