@@ -198,12 +198,17 @@ final class Organiser {
         }
     }
 
-    /** A failure or a lost log that the plan could not know of yet may take the quorum away. */
+    /** A failure, a lost log or a retirement that the plan could not know of yet may take a node away that it needs. */
     private boolean isExcused(ComputerRemoval removal, List<SimulatedComputer> removed) {
         boolean lacksLogs = removal.kind() != ComputerRemoval.Kind.GIVE_UP
                 && !venue.computers(SimulatedComputer::isDamaged).isEmpty()
                 && !venue.electorate().isMajority(venue.computers(SimulatedComputer::isWorking));
+        boolean lacksNode = removal.continuation().stream()
+                .flatMap(plan -> plan.request().copies().stream())
+                .anyMatch(copy ->
+                        !venue.computers(one -> one.hasRetired(copy.nodeId())).isEmpty());
         return lacksLogs
+                || lacksNode
                 || !venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
                         .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one));
     }

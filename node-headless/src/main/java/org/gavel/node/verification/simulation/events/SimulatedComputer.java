@@ -321,6 +321,11 @@ final class SimulatedComputer {
         formerNodeIds.add(nodeIds.set(0, new Uid(random.nextLong() | 1)));
     }
 
+    /** Returns true if its service has stopped this node, because the event no longer lists it. */
+    boolean hasRetired(Uid node) {
+        return stoppedNodes.contains(node);
+    }
+
     boolean usesNode(Uid node) {
         return nodeIds.get(0).equals(node);
     }
