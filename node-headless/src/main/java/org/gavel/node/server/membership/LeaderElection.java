@@ -10,6 +10,7 @@ import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
 import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -274,8 +275,11 @@ public abstract class LeaderElection {
     private final class Nominations implements ElectionListener {
         @Override
         public void onNominated(long epoch) {
+            // A race between two elections leaves a gap of one, and a failover may begin a new generation.
+            long highest = group.highestEpoch();
+            boolean isFarBehind = epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
             group.takeOver(epoch);
-            if (epoch < group.highestEpoch()) {
+            if (isFarBehind) {
                 context.host().atEndOfPass(this::skipPromisedEpochs);
             }
         }
