@@ -15,6 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The reserves of a sale's lots appear in no output of a bidder. */
 class SecretReservesTest {
+    /** Matches the reserve as a whole number only, because the digits of a time may contain it. */
+    private static final String RESERVE = "(?<![0-9])735\\.?19(?![0-9])";
+
     private static final String RESERVE_FIELD = "\"reserveCents\":73519";
 
     @TempDir
@@ -35,7 +38,8 @@ class SecretReservesTest {
     void shouldHideReservesFromABidderWhoJoinsARunningSale() {
         assertThat(run("join evening-1 --json --as mika"))
                 .contains("\"snapshot\"", "Sofa", "\"closed\"")
-                .doesNotContain("reserveCents", "73519");
+                .doesNotContain("reserveCents")
+                .doesNotContainPattern(RESERVE);
     }
 
     @Test
@@ -44,7 +48,8 @@ class SecretReservesTest {
 
         assertThat(run("join evening-1 --json --as mika"))
                 .contains("\"record\"", "Sofa")
-                .doesNotContain("reserveCents", "73519");
+                .doesNotContain("reserveCents")
+                .doesNotContainPattern(RESERVE);
         assertThat(run("sale evening-1 --json --as mika")).contains("\"reserveMet\":false");
     }
 
@@ -55,7 +60,7 @@ class SecretReservesTest {
             for (String read : new String[] {"list", "status", "sale evening-1", "results", "results evening-1"}) {
                 assertThat(run(read + " --as mika") + run(read + " --json --as mika"))
                         .as(read)
-                        .doesNotContain("73519", "735.19");
+                        .doesNotContainPattern(RESERVE);
             }
         }
     }
