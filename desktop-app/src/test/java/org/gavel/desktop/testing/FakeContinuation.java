@@ -15,6 +15,8 @@ import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.wire.Json;
 
 /** Answers as the only node of an event that has no ring, until a test lets the event continue. */
 public final class FakeContinuation {
@@ -53,7 +55,10 @@ public final class FakeContinuation {
     }
 
     private static CopyStatus copy(CopyStatus.State state, long epoch, long pausedMs) {
-        return new CopyStatus(NODE, new Uid(1).toString(), state, epoch, pausedMs, PAUSED_MS, null, List.of());
+        Computer own = new Computer(new Uid(1), "Desk 1", Computer.Platform.LINUX, List.of(Statuses.uid(0)), false);
+        String profile = Json.object("event", new EventProfile(Map.of(), List.of(own)).toJson())
+                .toString();
+        return new CopyStatus(NODE, own.id().toString(), state, epoch, pausedMs, PAUSED_MS, profile, List.of());
     }
 
     synchronized CompletableFuture<Continuation> answer(Continuation.Request request) {
