@@ -66,7 +66,9 @@ final class RingBorder {
         RingGroup ring = seat.ring();
         if (ring != null && ring.view() != null && !hello.view().isNone() && hello.view().foundation() == ring.view().id().foundation()) {
             turnAway(hello.node());
-            ring.onEpochOf(hello.node(), hello.view().epoch()); // It sends no heartbeats to a manager that its view lacks.
+            if (context.hasFixedVoters()) {
+                ring.onEpochOf(hello.node(), hello.view().epoch()); // It sends no heartbeats to a manager that its view lacks.
+            }
         }
     }
 

@@ -381,7 +381,10 @@ public final class AuctionGroup {
                 auctioneer() == null && hasEverElected() ? heartbeats.otherMembers() : Stream.ofNullable(auctioneer());
         // A replica that was restored from a backup may not know the recorded one as a member yet.
         Optional<NodeRef> recorded = retirement.auctioneerToAsk().or(() -> Optional.ofNullable(directory.auctioneer())
-                .filter(node -> auctioneer() == null && !context.isSelf(node) && !isMember(node.peer())));
+                .filter(node -> context.hasFixedVoters()
+                        && auctioneer() == null
+                        && !context.isSelf(node)
+                        && !isMember(node.peer())));
         Stream.concat(recorded.stream(), known).distinct().forEach(heartbeats::sendTo);
     }
 

@@ -277,7 +277,8 @@ public abstract class LeaderElection {
         public void onNominated(long epoch) {
             // A race between two elections leaves a gap of one, and a failover may begin a new generation.
             long highest = group.highestEpoch();
-            boolean isFarBehind = epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
+            boolean isFarBehind =
+                    context.hasFixedVoters() && epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
             group.takeOver(epoch);
             if (isFarBehind) {
                 context.host().atEndOfPass(this::skipPromisedEpochs);
