@@ -91,7 +91,7 @@ class ReturningComputerTest {
                 .isTrue();
     }
 
-    /** The computer that has continued the event loses its logs, so the event goes on from those that it gave up. */
+    /** The computer that has continued the event loses its logs, so it resumes on those that were given up. */
     @Test
     void shouldShowTheEventAgainOnADeskThatHasReadALostContinuation() {
         Evening evening = Evening.on(3, 1);
