@@ -152,7 +152,7 @@ public final class EventSentences {
                     case OTHER_VERSION ->
                         Stream.of(row.computer().name()
                                 + " runs another version of Gavel, and is ignored. Install the same version on all computers,"
-                                + " and stop and resume the event where you did.");
+                                + " and then stop and resume the event on each one that you have changed.");
                     case OFF -> Stream.of("Switch on " + row.computer().name() + ", and resume the event there.");
                     case CONNECTED, REFILLING -> Stream.<String>empty();
                 })

@@ -90,7 +90,8 @@ public final class Removals {
     private static String givingUp(ComputerRemoval removal, String names) {
         if (removal.isReplacement()) {
             return "This computer takes the place and the name of " + names + ", and gets a new copy of the event. If "
-                    + names + " is another computer, nobody may be using Gavel there, or the event splits in two."
+                    + names
+                    + " is another computer, make sure that nobody is using Gavel there, or the event splits in two."
                     + " The latest bids and payments may exist only there.";
         }
         return names.isEmpty()

@@ -78,10 +78,8 @@ public final class RingHealth {
                 && (hello.view().isNone() || current.view().id().isNewerThan(hello.view()))
                 && current.view().contains(hello.node().peer())
                 && !context.isSelf(hello.node())) {
-            context.detector()
-                    .check(hello.node()); // A voter that has lost its ring, or does not know this node, sends only
-            // Hello,
-            // and may be deaf.
+            // A voter that has lost its ring, or does not know this node, sends only Hello, and may be deaf.
+            context.detector().check(hello.node());
         }
         if (current.view() != null
                 && current.view().id().isNewerThan(hello.view())

@@ -285,7 +285,7 @@ public abstract class LeaderElection {
             }
         }
 
-        /** The node that began the election does not know them, and would try one after the other. */
+        /** The node that began the election does not know this node's promises, and would try each epoch in turn. */
         private void skipPromisedEpochs() {
             if (leader() == null) {
                 preVote.request(() -> lcr.start(group.highestEpoch() + 1, "the nominee has promised a later epoch"));

@@ -19,8 +19,8 @@ public final class LostHistory {
     }
 
     /**
-     * Handles a manager's word that its view, which is not newer than this node's, lacks this node. A manager that has
-     * been replaced says that too, but only until it misses its quorum.
+     * Handles a manager's message that its view, which is not newer than this node's, lacks this node. A manager that
+     * has been replaced says that too, but only until it misses its quorum.
      */
     public void onTurnedAway(RingGroup ring, ViewId managersView) {
         ViewId own = ring.view().id();
