@@ -99,6 +99,13 @@ final class Acceptance {
         });
     }
 
+    /** Repeats the promise that a candidate may have missed, because its link was renewed. */
+    void repeatPromise(PeerId to) {
+        if (promiseStoredEpoch == replica.promisedEpoch() && promiseStoredTo.equals(to) && !roles.follows(promiseStoredEpoch, to)) {
+            sendPromise(to, promiseStoredEpoch);
+        }
+    }
+
     /** Nothing is said to be held before it is stored: one that forgot it in a crash would be counted for that epoch, and might help a former one. */
     void promise(long epoch, PeerId to, Runnable onPromiseStored) {
         promisesUnderWay++;

@@ -129,6 +129,7 @@ final class GroupPeers {
         if (askAgainDue.add(node.peer())) {
             host.schedule(ASK_AGAIN_MS, () -> {
                 if (askAgainDue.remove(node.peer()) && links.isUp(node)) {
+                    roles.acceptance().repeatPromise(node.peer());
                     askAgain(node);
                 }
             });

@@ -3,6 +3,7 @@ package org.gavel.node.server.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
 /** What a candidate makes of a change of acceptors at the end of the best log. */
@@ -85,5 +86,19 @@ class TakeOverTest extends ScenarioLab {
         for (int other = 1; other <= 3; other++) { // each has promised a later epoch meanwhile: the leader cannot go on with that change
             assertThat(c.takeOver(n(other), 2)).isFalse();
         }
+    }
+
+    /** A link to a node that has restarted loses its first messages, and only their sender learns of that. */
+    @Test
+    void shouldRepeatAPromiseThatWasLostWithItsLink() {
+        threeOfFive(44);
+        only(n(1), n(2));
+        c.wires.lost = message -> message instanceof Message.Promise;
+        n(1).run(() -> n(1).group.takeOver(1));
+        c.run(100);
+        c.wires.lost = message -> false;
+        n(2).run(() -> n(2).group.onUndelivered(n(1).ref));
+        c.run(100);
+        assertThat(n(1).group.isServing()).isTrue();
     }
 }
