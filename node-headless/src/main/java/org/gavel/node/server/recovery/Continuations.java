@@ -83,7 +83,7 @@ public final class Continuations {
                 || !context.isSelf(request.copies().get(0).node().ref())) {
             throw new IllegalArgumentException("the request does not name this node as the writer");
         }
-        handover.gather(request.copies().stream().map(copy -> copy.node().ref()).toList(), request.confirmed())
+        handover.gather(request.copies(), request.confirmed())
                 // A future would swallow an unexpected exception, which must end the node.
                 .whenComplete((copy, failure) -> context.host().atEndOfPass(() -> {
                     if (failure != null) {
@@ -164,7 +164,10 @@ public final class Continuations {
 
     /** Starts over if the event has continued in a generation that this node's logs do not belong to. */
     public void onViewHeard(ViewId view) {
-        if (!context.hasFixedVoters() || view.isNone() || !EpochGeneration.isHigher(view.epoch(), highestEpoch())) {
+        if (!context.hasFixedVoters()
+                || view.isNone()
+                || !EpochGeneration.isHigher(view.epoch(), highestEpoch())
+                || handover.replaces(view.epoch())) {
             return;
         }
         if (current.ring() != null

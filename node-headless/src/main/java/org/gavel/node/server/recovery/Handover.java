@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.requests.DirectCalls;
 import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.host.BoundedCollections;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
@@ -34,8 +36,9 @@ public final class Handover {
      * Asks for a piece.
      *
      * @param suspends whether the node must stop voting first
+     * @param epoch the highest epoch of any node that takes part
      */
-    private record Question(long transfer, int offset, boolean suspends) {}
+    private record Question(long transfer, int offset, boolean suspends, long epoch) {}
 
     private record Piece(int totalBytes, String base64) {}
 
@@ -46,6 +49,9 @@ public final class Handover {
     /** The copies that are being read, by transfer. Each computer of an event may be asking. */
     private final Map<Long, byte[]> offered = BoundedCollections.map(EventProfile.COMPUTERS_MAX);
 
+    /** The highest epoch that the continuation for which this node is suspended will replace. */
+    private long replacedEpoch;
+
     public Handover(NodeContext context, OwnCopy own) {
         this.context = context;
         this.own = own;
@@ -53,10 +59,15 @@ public final class Handover {
     }
 
     /** Reads what all these nodes have. This node may be one of them. */
-    CompletableFuture<EventCopy> gather(List<NodeRef> nodes, boolean suspends) {
+    CompletableFuture<EventCopy> gather(List<CopyStatus> copies, boolean suspends) {
+        long epoch = copies.stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
         EventCopy all = new EventCopy();
-        return CompletableFuture.allOf(nodes.stream()
-                        .map(node -> fetch(node, context.randomId(), suspends, new ByteArrayOutputStream())
+        return CompletableFuture.allOf(copies.stream()
+                        .map(copy -> copy.node().ref())
+                        .map(node -> fetch(
+                                        node,
+                                        new Question(context.randomId(), 0, suspends, epoch),
+                                        new ByteArrayOutputStream())
                                 .thenAccept(bytes -> add(all, node, bytes)))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(nothing -> all);
@@ -70,16 +81,20 @@ public final class Handover {
         }
     }
 
-    private CompletableFuture<byte[]> fetch(
-            NodeRef node, long transfer, boolean suspends, ByteArrayOutputStream bytes) {
-        return calls.ask(node, KIND, GSON.toJson(new Question(transfer, bytes.size(), suspends)), PIECE_WAIT_MS)
-                .thenCompose(body -> {
-                    Piece piece = ReplyJson.read(body, Piece.class);
-                    bytes.writeBytes(Base64.getDecoder().decode(piece.base64));
-                    return bytes.size() < piece.totalBytes
-                            ? fetch(node, transfer, suspends, bytes)
-                            : CompletableFuture.completedFuture(bytes.toByteArray());
-                });
+    private CompletableFuture<byte[]> fetch(NodeRef node, Question first, ByteArrayOutputStream bytes) {
+        Question next = new Question(first.transfer, bytes.size(), first.suspends, first.epoch);
+        return calls.ask(node, KIND, GSON.toJson(next), PIECE_WAIT_MS).thenCompose(body -> {
+            Piece piece = ReplyJson.read(body, Piece.class);
+            bytes.writeBytes(Base64.getDecoder().decode(piece.base64));
+            return bytes.size() < piece.totalBytes
+                    ? fetch(node, first, bytes)
+                    : CompletableFuture.completedFuture(bytes.toByteArray());
+        });
+    }
+
+    /** Returns true if this node has stopped voting for a continuation that will supersede that epoch too. */
+    boolean replaces(long epoch) {
+        return !context.restarts().isRunning() && !EpochGeneration.isHigher(epoch, replacedEpoch);
     }
 
     public void onReply(Message.Reply reply) {
@@ -94,6 +109,7 @@ public final class Handover {
                 throw new IllegalArgumentException("the event is already being continued");
             }
             if (question.suspends) {
+                replacedEpoch = question.epoch;
                 context.restarts().suspend(Continuation.REPLY_WAIT_MS);
             }
             offered.put(question.transfer, own.read().encode());

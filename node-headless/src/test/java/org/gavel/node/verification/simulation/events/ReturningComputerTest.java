@@ -11,6 +11,7 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.event.Removals;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -196,5 +197,37 @@ class ReturningComputerTest {
 
         assertThat(evening.world.runUntil(() -> nominee.node().inside().isManager(), 1_500))
                 .isTrue();
+    }
+
+    /**
+     * An earlier continuation is stranded on a damaged computer. The two others are empty, and keep hearing of its
+     * generation while they hand over. The answer of one is delayed.
+     */
+    @Test
+    void shouldNotMistakeAnEarlierContinuationForTheOneThatIsBeingWritten() {
+        Evening evening = Evening.on(3, 1);
+        evening.awaitVotes();
+        SimulatedComputer stranded = evening.desks.get(2);
+        List<SimulatedComputer> emptied = evening.desks.subList(0, 2);
+        emptied.forEach(SimulatedComputer::cutPower);
+        evening.await(stranded, Protection.Kind.CUT_OFF);
+        evening.organiser.continueEvent(stranded);
+        evening.loseLog(
+                stranded,
+                stranded.node().inside().auction(Evening.SALE).orElseThrow().number());
+        emptied.forEach(SimulatedComputer::switchOn);
+        evening.world.run(20_000);
+        evening.await(stranded, Protection.Kind.STRANDED);
+        SimulatedNode delayed = emptied.get(1).node();
+        long delayedUntilMs = evening.world.nowMs() + 5_000;
+        evening.world
+                .network()
+                .cutWhen((from, to) -> from == delayed.host()
+                        && delayed.inside().isSuspended()
+                        && evening.world.nowMs() < delayedUntilMs);
+
+        evening.organiser.continueEvent(stranded);
+
+        evening.assertWorks(stranded, 10_000);
     }
 }
