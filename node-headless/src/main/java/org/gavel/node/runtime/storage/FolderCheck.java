@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.disk.Checkpoint;
@@ -49,11 +50,16 @@ public final class FolderCheck {
 
     private final Path folder;
     private final StoreCheck store;
+    private final boolean hasSenselessFacts;
     private final List<Finding> findings = new ArrayList<>();
 
     private FolderCheck(Path folder, StoreCheck store) {
         this.folder = folder;
         this.store = store;
+        hasSenselessFacts = !PersistentState.isReadable(store.facts());
+        if (hasSenselessFacts) {
+            store.rejectFacts();
+        }
     }
 
     /**
@@ -144,6 +150,14 @@ public final class FolderCheck {
     /** Returns the verdict on each log, including those that are intact. */
     public List<LogReport> logs() {
         return store.logs();
+    }
+
+    /**
+     * Returns true if the checksums of {@code node.log} are right, so that the store itself would open it, but its
+     * facts are not.
+     */
+    boolean hasSenselessFacts() {
+        return hasSenselessFacts;
     }
 
     /** Returns whether there is no reason for doubt. */

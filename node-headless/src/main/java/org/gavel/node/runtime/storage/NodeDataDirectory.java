@@ -187,6 +187,8 @@ public final class NodeDataDirectory implements AutoCloseable {
         checkpoint = Checkpoint.open(directory, List.of(directory.resolve(NodeFile.NAME), directory.resolve(LOCK)), disk);
         if (stored == null && !check.isTrusted()) {
             setLogsAside();
+        } else if (check.hasSenselessFacts()) {
+            LeftoverFiles.setAsideAll(directory.resolve(LOGS), disk);
         }
         if (stored == null || start.moved()) {
             checkpoint.reset();

@@ -68,15 +68,16 @@ public final class PersistentState {
         try {
             store.fact(INCARNATION).ifPresent(Long::parseLong);
             PersistentState state = new PersistentState(store);
-            state.ring();
+            store.fact(RING).ifPresent(PersistentState::parseRing);
             state.boundTo();
+            state.left();
             StoredAuctions served = new StoredAuctions(store);
             for (StoredAuctions.Auction auction : served.load()) {
                 served.timeMs(auction);
                 served.timeEpoch(auction, 0);
             }
             return true;
-        } catch (IllegalArgumentException | IllegalStateException | IndexOutOfBoundsException | ClassCastException e) {
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             return false;
         }
     }
@@ -96,8 +97,12 @@ public final class PersistentState {
     public Optional<Ring> ring() {
         return store.fact(RING)
                 .filter(text -> store.recover(Links.RING_GROUP).isPresent())
-                .map(text -> text.split(SEPARATOR))
-                .map(parts -> new Ring(number(parts[0]), number(parts[1])));
+                .map(PersistentState::parseRing);
+    }
+
+    private static Ring parseRing(String text) {
+        String[] parts = text.split(SEPARATOR);
+        return new Ring(number(parts[0]), number(parts[1]));
     }
 
     /** Records that this node has stored users' data of the ring with this cluster instance ID. */

@@ -116,23 +116,29 @@ public final class StoredAuctions {
                 .filter(parts -> number(parts[0]) == auction.logId());
     }
 
-    /** Returns the group number and auction ID in a stored fact, or nothing for other facts. */
+    /** Returns the group number and auction ID in a stored fact, or nothing for other facts and for a damaged one. */
     public static Optional<Map.Entry<Long, String>> auctionIn(String key, String value) {
-        return key.matches(AUCTION + "(-\\d+)?") && value != null
-                ? Optional.of(parse(value))
-                        .map(stored -> Map.entry(stored.number(), stored.terms().auctionId()))
-                : Optional.empty();
+        try {
+            return key.matches(AUCTION + "(-\\d+)?") && value != null
+                    ? Optional.of(parse(value))
+                            .map(stored ->
+                                    Map.entry(stored.number(), stored.terms().auctionId()))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     private static Auction parse(String text) {
         String[] parts = text.split(SEPARATOR);
-        byte[] frame = Base64.getDecoder().decode(parts[2]);
         try {
+            byte[] frame = Base64.getDecoder().decode(parts[2]);
             Envelope envelope = new MessageCodec().decode(frame, 0, frame.length);
             return new Auction(
                     number(parts[0]), envelope.group(), number(parts[1]), (Message.Assign) envelope.message());
-        } catch (MalformedException e) {
-            throw new IllegalStateException("cannot read this node's stored auction assignment: " + e.getMessage(), e);
+        } catch (MalformedException | IndexOutOfBoundsException | ClassCastException e) {
+            throw new IllegalArgumentException(
+                    "cannot read this node's stored auction assignment: " + e.getMessage(), e);
         }
     }
 }

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Harms each file of a real data folder, and checks what the check, {@code log verify} and a node make of it. */
 class FolderCheckTest {
@@ -89,6 +90,21 @@ class FolderCheckTest {
 
     private List<Kind> kinds() throws IOException {
         return FolderCheck.of(data, "").findings().stream().map(Finding::kind).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"life", "ring", "bound", "left", "auction"})
+    void shouldTakeASenselessFactBehindAValidChecksumForDamage(String key) throws IOException {
+        run(false, store -> store.storeFact(key, "nonsense", () -> {}));
+
+        assertThat(kinds()).containsExactly(Kind.LEFT_BEHIND, Kind.LEFT_BEHIND, Kind.UNREADABLE);
+        assertThat(program.run("log", "verify", data.toString())).isEqualTo(4);
+        run(false, store -> {
+            assertThat(store.fact(key)).isEmpty();
+            assertThat(inUse(store)).isEmpty();
+            assertThat(store.readSetAside()).hasSize(GROUPS.size());
+        });
+        assertThat(kinds()).isEmpty();
     }
 
     @ParameterizedTest(name = "{0} {1}")

@@ -59,7 +59,7 @@ public final class FileStore implements Store, AutoCloseable {
     private enum Mode {
         APPEND,
         REWRITE,
-        RECYCLE,
+        REWRITE_INTO_SPARE,
         DELETE
     }
 
@@ -352,7 +352,7 @@ public final class FileStore implements Store, AutoCloseable {
             return;
         }
         addedBytes.remove(group);
-        enqueue(new Write(group, Mode.RECYCLE, whole(group), onStored));
+        enqueue(new Write(group, Mode.REWRITE_INTO_SPARE, whole(group), onStored));
     }
 
     /** Returns the records that reproduce a group's complete state. */
@@ -635,8 +635,8 @@ public final class FileStore implements Store, AutoCloseable {
             Journal journal = journal(write.group);
             journal.verify(); // A rewrite would hide that the file was replaced.
             meter.onWriteStarted();
-            if (write.mode == Mode.RECYCLE) {
-                journal.recycle(changes);
+            if (write.mode == Mode.REWRITE_INTO_SPARE) {
+                journal.rewriteIntoSpare(changes);
             } else {
                 journal.rewrite(changes);
             }

@@ -41,8 +41,8 @@ final class Journal implements AutoCloseable {
     private long allocated;
     private int lastWriteBytes;
     private int checksum;
-    /** The magic number of this file's fsync markers. A reused file gets a new one, which voids its old markers. */
-    private long mark;
+    /** The salt of this file's fsync markers. A reused file gets a new one, which voids its old markers. */
+    private long salt;
     /** Identifies the open file. It is null on systems that have no such key. */
     private Object fileKey;
     /** The last bytes of the file as of the latest {@link #verify}, and the offset at which they end. */
@@ -77,7 +77,7 @@ final class Journal implements AutoCloseable {
         Journal journal = new Journal(file, read.store(), FileNames.open(file), disk);
         journal.end = read.offset();
         journal.checksum = read.checksum();
-        journal.mark = read.mark();
+        journal.salt = read.salt();
         journal.allocated = read.offset();
         try {
             journal.channel.truncate(read.offset());
@@ -104,7 +104,7 @@ final class Journal implements AutoCloseable {
 
     /** Appends the changes, and returns once they are fsynced. */
     void append(List<JournalChange> changes) throws IOException {
-        JournalChange marker = JournalChange.forced(end, mark);
+        JournalChange marker = JournalChange.forced(end, salt);
         int length = JournalReader.PREFIX_BYTES + marker.length();
         for (JournalChange change : changes) {
             length += JournalReader.PREFIX_BYTES + change.length();
@@ -182,7 +182,7 @@ final class Journal implements AutoCloseable {
      * Replaces the content like {@link #rewrite}, but overwrites the {@link SpareFile}, which the replaced file then
      * becomes.
      */
-    void recycle(List<JournalChange> changes) throws IOException {
+    void rewriteIntoSpare(List<JournalChange> changes) throws IOException {
         writeTemporary(changes, spare.moveTo(temporary(), disk));
         spare.keep();
         install();
@@ -199,7 +199,7 @@ final class Journal implements AutoCloseable {
         if (before != null) {
             before.close();
         }
-        mark = reused ? ThreadLocalRandom.current().nextLong() : JournalChange.FORCED_MARK;
+        salt = reused ? ThreadLocalRandom.current().nextLong() : JournalChange.DEFAULT_SALT;
         end = channel.write(header.bytes(), 0);
         allocated = channel.size();
         checksum = header.checksum();

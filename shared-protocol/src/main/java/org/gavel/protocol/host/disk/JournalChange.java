@@ -29,7 +29,7 @@ public record JournalChange(Kind kind, long first, long second, List<byte[]> par
         COMMITTED(4),
         /** Holds a key and its value. The value is absent if the key is removed. */
         FACT(5),
-        /** Holds its own offset and the file's magic number. It proves that everything before it was fsynced. */
+        /** Holds its own offset and the file's salt. It proves that everything before it was fsynced. */
         FORCED(6);
 
         private final byte code;
@@ -48,10 +48,10 @@ public record JournalChange(Kind kind, long first, long second, List<byte[]> par
     }
 
     /**
-     * The magic number by which the reader finds a {@link Kind#FORCED} record after a corrupted region. A reused file
-     * has a random one instead.
+     * The salt by which the reader finds a {@link Kind#FORCED} record after a corrupted region. A reused file has a
+     * random one instead.
      */
-    static final long FORCED_MARK = 0x676176656C6F6B21L;
+    static final long DEFAULT_SALT = 0x676176656C6F6B21L;
 
     private static final List<byte[]> NO_PARTS = List.of();
 
@@ -77,8 +77,8 @@ public record JournalChange(Kind kind, long first, long second, List<byte[]> par
                 Kind.FACT, 0, 0, value == null ? List.of(name) : List.of(name, value.getBytes(StandardCharsets.UTF_8)));
     }
 
-    static JournalChange forced(long offset, long mark) {
-        return new JournalChange(Kind.FORCED, offset, mark, NO_PARTS);
+    static JournalChange forced(long offset, long salt) {
+        return new JournalChange(Kind.FORCED, offset, salt, NO_PARTS);
     }
 
     /** Replays this change on a group of the store. */

@@ -38,7 +38,7 @@ record JournalHeader(int format, long store, int checksum) {
         return (int) crc.getValue();
     }
 
-    /** Returns whether the file may be a reused one. Its first record then holds the magic number of its markers. */
+    /** Returns whether the file may be a reused one. Its first record then holds the salt of its markers. */
     boolean allowsReuse() {
         return format >= FIRST_REUSABLE_FORMAT;
     }

@@ -22,10 +22,10 @@ public final class JournalReader implements AutoCloseable {
 
     /** Each record is prefixed with its length and its checksum, four bytes each. */
     static final int PREFIX_BYTES = 8;
-    /** The distance from the start of a {@link JournalChange.Kind#FORCED} record to its magic number. */
-    private static final int BEFORE_MARK = PREFIX_BYTES + 1 + 8;
+    /** The distance from the start of a {@link JournalChange.Kind#FORCED} record to its salt. */
+    private static final int BEFORE_SALT = PREFIX_BYTES + 1 + 8;
 
-    private static final int MARKED_BYTES = BEFORE_MARK + Long.BYTES;
+    private static final int MARKER_BYTES = BEFORE_SALT + Long.BYTES;
     private static final int WINDOW_BYTES = 256 << 10;
 
     private final FileChannel channel;
@@ -34,7 +34,7 @@ public final class JournalReader implements AutoCloseable {
     private long windowAt;
     private long offset;
     private int checksum;
-    private long mark;
+    private long salt;
     private End end = End.WHOLE;
 
     private JournalReader(Path file, FileChannel channel) throws IOException {
@@ -46,14 +46,14 @@ public final class JournalReader implements AutoCloseable {
         } else {
             offset = JournalHeader.BYTES;
             checksum = header.checksum();
-            mark = readMark();
+            salt = readSalt();
         }
     }
 
-    private long readMark() throws IOException {
-        return header.allowsReuse() && load(JournalHeader.BYTES, MARKED_BYTES)
-                ? window.getLong((int) (JournalHeader.BYTES - windowAt) + BEFORE_MARK)
-                : JournalChange.FORCED_MARK;
+    private long readSalt() throws IOException {
+        return header.allowsReuse() && load(JournalHeader.BYTES, MARKER_BYTES)
+                ? window.getLong((int) (JournalHeader.BYTES - windowAt) + BEFORE_SALT)
+                : JournalChange.DEFAULT_SALT;
     }
 
     /**
@@ -87,7 +87,7 @@ public final class JournalReader implements AutoCloseable {
             end = change == null ? End.DAMAGED : End.WHOLE;
         }
         window.limit(0);
-        if (readMark() != mark) {
+        if (readSalt() != salt) {
             throw new IOException("the node rewrote the file while it was being read; try again");
         }
         return change;
@@ -150,14 +150,14 @@ public final class JournalReader implements AutoCloseable {
         if (header.allowsReuse() && offset == JournalHeader.BYTES) {
             return End.DAMAGED; // A file gets its name only after its first record is fsynced.
         }
-        long zeroesEnd = mark == JournalChange.FORCED_MARK ? Long.MAX_VALUE : offset + PREFIX_BYTES;
+        long zeroesEnd = salt == JournalChange.DEFAULT_SALT ? Long.MAX_VALUE : offset + PREFIX_BYTES;
         boolean allZero = true;
         long at = offset;
-        for (boolean more = true; more; at = windowAt + window.limit() - MARKED_BYTES + 1) {
-            more = load(at, MARKED_BYTES);
+        for (boolean more = true; more; at = windowAt + window.limit() - MARKER_BYTES + 1) {
+            more = load(at, MARKER_BYTES);
             for (int i = skipZeroes((int) (at - windowAt)); i < window.limit(); i++) {
                 allZero &= window.get(i) == 0 || windowAt + i >= zeroesEnd;
-                if (isMark(i)) {
+                if (isMarker(i)) {
                     return End.DAMAGED;
                 }
             }
@@ -171,19 +171,19 @@ public final class JournalReader implements AutoCloseable {
         while (i + Long.BYTES <= window.limit() && window.getLong(i) == 0) {
             i += Long.BYTES;
         }
-        return Math.max(from, i - MARKED_BYTES);
+        return Math.max(from, i - MARKER_BYTES);
     }
 
     /**
      * Returns whether a complete {@link JournalChange.Kind#FORCED} record starts at this position, after the last
      * readable record.
      */
-    private boolean isMark(int i) {
-        int markAt = i + BEFORE_MARK;
+    private boolean isMarker(int i) {
+        int saltAt = i + BEFORE_SALT;
         return windowAt + i > offset
-                && markAt + Long.BYTES <= window.limit()
-                && window.getLong(markAt) == mark
-                && window.getLong(markAt - Long.BYTES) == windowAt + i;
+                && saltAt + Long.BYTES <= window.limit()
+                && window.getLong(saltAt) == salt
+                && window.getLong(saltAt - Long.BYTES) == windowAt + i;
     }
 
     /** Returns the offset after the last readable record, which is where any corruption starts. */
@@ -201,9 +201,9 @@ public final class JournalReader implements AutoCloseable {
         return checksum;
     }
 
-    /** Returns the magic number of the file's fsync markers. */
-    long mark() {
-        return mark;
+    /** Returns the salt of the file's fsync markers. */
+    long salt() {
+        return salt;
     }
 
     /** Returns the random ID of the store that wrote the file, or 0 if the header is corrupted. */

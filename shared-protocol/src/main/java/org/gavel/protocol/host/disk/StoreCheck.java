@@ -154,6 +154,17 @@ public final class StoreCheck {
         }
     }
 
+    /**
+     * Counts {@code node.log} as damaged, because its owner cannot make sense of the facts. That leaves all logs
+     * behind.
+     */
+    public void rejectFacts() {
+        reports.replaceAll((group, report) -> group == FileStore.FACTS
+                ? report.with(Verdict.DAMAGED)
+                : report.verdict().isIntact() ? report.with(Verdict.LEFT_BEHIND) : report);
+        replays.remove(FileStore.FACTS);
+    }
+
     /** Returns the report on each log, sorted by file name. */
     public List<LogReport> logs() {
         return reports.values().stream()

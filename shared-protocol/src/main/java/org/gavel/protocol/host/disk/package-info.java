@@ -24,9 +24,9 @@
  *
  * <p>A snapshot rewrites a file once {@code FileStore.REWRITE_BYTES} have been appended to it. Such rewrites alternate
  * between two files ({@code SpareFile}), so old content may follow the end of a log. It never counts, because its
- * markers have another magic number.
+ * markers have another salt.
  *
  * <p>{@code FileStoreTest} tests this package, and {@code StoreCampaignTest} tests it under power cuts.
- * {@code FileReuseTest} interrupts the reuse of files at every step.
+ * {@code FileReuseTest} interrupts the reuse of files at random steps.
  */
 package org.gavel.protocol.host.disk;

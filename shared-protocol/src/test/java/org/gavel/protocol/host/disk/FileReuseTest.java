@@ -63,8 +63,8 @@ class FileReuseTest {
         for (int i = 0; i < OLD_WRITES; i++) {
             journal.append(entry("old".repeat(1 + 100 * i)));
         }
-        journal.recycle(entry("mid"));
-        journal.recycle(entry("new"));
+        journal.rewriteIntoSpare(entry("mid"));
+        journal.rewriteIntoSpare(entry("new"));
         return journal;
     }
 
@@ -80,6 +80,19 @@ class FileReuseTest {
             assertThat(readAll(reader)).containsExactly("new", "old");
             assertThat(reader.end()).isEqualTo(JournalReader.End.WHOLE);
         }
+    }
+
+    /** The file has been reused before, so any fixed salt would revive the markers of that time. */
+    @Test
+    void shouldNotTakeTheMarkersOfAnEarlierReuseForDamage() throws IOException {
+        try (Journal journal = reused()) {
+            journal.append(entry("old".repeat(5_000)));
+            journal.append(entry("old"));
+            journal.rewriteIntoSpare(entry("mid"));
+            journal.rewriteIntoSpare(entry("new"));
+        }
+
+        assertThat(end()).isEqualTo(JournalReader.End.WHOLE);
     }
 
     @Test
@@ -121,7 +134,7 @@ class FileReuseTest {
             assertThat(spare()).doesNotExist();
             assertThat(Files.readString(log(), ISO_8859_1)).doesNotContain("old", "mid", "new");
 
-            journal.recycle(entry("again"));
+            journal.rewriteIntoSpare(entry("again"));
             journal.delete();
         }
         assertThat(folder).isEmptyDirectory();
@@ -156,8 +169,8 @@ class FileReuseTest {
     void shouldReuseAFileWhereRenamesFailAtFirstAndNeedItClosed() throws IOException {
         WindowsDisk disk = new WindowsDisk(2);
         try (Journal journal = Journal.create(log(), 1, disk)) {
-            journal.recycle(entry("one"));
-            journal.recycle(entry("two"));
+            journal.rewriteIntoSpare(entry("one"));
+            journal.rewriteIntoSpare(entry("two"));
         }
         assertThat(disk.events())
                 .endsWith("move group-7.log.new", "force group-7.log.new", "move group-7.log", "force group-7.log");
@@ -171,9 +184,9 @@ class FileReuseTest {
         try (Journal journal = reused()) {
             Files.delete(spare());
             Files.createDirectories(spare().resolve("in the way"));
-            journal.recycle(entry("one"));
+            journal.rewriteIntoSpare(entry("one"));
             journal.rewrite(entry("two"));
-            journal.recycle(entry("three"));
+            journal.rewriteIntoSpare(entry("three"));
         }
         try (JournalReader reader = JournalReader.open(log())) {
             assertThat(readAll(reader)).containsExactly("three");
@@ -198,8 +211,8 @@ class FileReuseTest {
             }
         };
         try (Journal journal = Journal.create(log(), 1, disk)) {
-            journal.recycle(entry("one"));
-            journal.recycle(entry("two"));
+            journal.rewriteIntoSpare(entry("one"));
+            journal.rewriteIntoSpare(entry("two"));
         }
         try (JournalReader reader = JournalReader.open(log())) {
             assertThat(readAll(reader)).containsExactly("two");
@@ -210,14 +223,14 @@ class FileReuseTest {
     void shouldUseANewFileIfTheSpareFileCannotBeOpened() throws IOException {
         try (Journal journal = reused()) {
             assertThat(spare().toFile().setReadOnly()).isTrue();
-            journal.recycle(entry("one"));
+            journal.rewriteIntoSpare(entry("one"));
         }
         try (JournalReader reader = JournalReader.open(log())) {
             assertThat(readAll(reader)).containsExactly("one");
         }
     }
 
-    /** Each process appends and recycles until the power fails during one of its fsyncs or before a rename. */
+    /** Each process appends and rewrites until the power fails during one of its fsyncs or before a rename. */
     @Test
     void shouldKeepAcknowledgedWritesThroughPowerCuts() throws IOException {
         for (long seed = 1; seed <= 20; seed++) {
@@ -238,12 +251,12 @@ class FileReuseTest {
                 try (Journal journal = Journal.open(log(), reader, disk)) {
                     for (int write = 0; ; write++) {
                         String text = process + "/" + write + "x".repeat(random.nextInt(3_000));
-                        boolean recycles = random.nextInt(4) == 0;
-                        attempted = new ArrayList<>(recycles ? List.of() : acknowledged);
+                        boolean rewrites = random.nextInt(4) == 0;
+                        attempted = new ArrayList<>(rewrites ? List.of() : acknowledged);
                         attempted.add(text);
-                        disk.remember(recycles ? spare() : log());
-                        if (recycles) {
-                            journal.recycle(entry(text));
+                        disk.remember(rewrites ? spare() : log());
+                        if (rewrites) {
+                            journal.rewriteIntoSpare(entry(text));
                         } else {
                             journal.append(entry(text));
                         }

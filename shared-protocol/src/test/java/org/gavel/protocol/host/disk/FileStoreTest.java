@@ -262,7 +262,7 @@ class FileStoreTest {
     private static int lastForced(byte[] bytes, int end) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         for (int at = end - Long.BYTES; at > 0; at--) {
-            if (in.getLong(at) == JournalChange.FORCED_MARK) {
+            if (in.getLong(at) == JournalChange.DEFAULT_SALT) {
                 return at - Long.BYTES - 1 - JournalReader.PREFIX_BYTES;
             }
         }

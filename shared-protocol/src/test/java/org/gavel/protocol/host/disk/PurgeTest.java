@@ -69,7 +69,7 @@ class PurgeTest {
 
     @Test
     void shouldKeepOnlyTheCurrentStateOfTheGivenGroups() throws Exception {
-        String[] names = {"Berger", "Okafor", "Novak", "Lindqvist", "Moreau", "Tanaka"};
+        String[] names = {"Berger", "Okafor", "Novak", "Lindqvist", "Tanaka"};
         try (FileStore store = open()) {
             store.storePromise(1, 3, 7, () -> {});
             store.storeEntries(1, 1, List.of(bytes("Berger"), bytes("later entry")), () -> {});
@@ -82,7 +82,7 @@ class PurgeTest {
             store.storeFact("ring", "kept", () -> {});
         }
         Files.writeString(folder.resolve("group-1.log.damaged-17"), "Lindqvist");
-        Files.writeString(folder.resolve("group-5.log.new"), "Moreau");
+
         Files.writeString(folder.resolve("notes.txt"), "not a file of the store");
         assertThat(everything()).contains(names);
 
@@ -100,6 +100,22 @@ class PurgeTest {
             assertThat(store.recover(2)).isEmpty();
             assertThat(store.fact("ring")).contains("kept");
         }
+        assertThat(problems).isEmpty();
+    }
+
+    /** Opening deletes the file of a group that is gone, and the purge overwrites that of a group that it keeps. */
+    @Test
+    void shouldLeaveNoNameInAnInterruptedRewrite() throws Exception {
+        Files.writeString(folder.resolve("group-5.log.new"), "Moreau");
+        try (FileStore store = open()) {
+            CompletableFuture<Void> stored = new CompletableFuture<>();
+            store.storeEntries(1, 1, List.of(bytes("Guest A")), () -> stored.complete(null));
+            stored.get(30, TimeUnit.SECONDS);
+            Files.writeString(folder.resolve("group-1.log.new"), " ".repeat(100_000) + "Okafor");
+            store.purge(Set.of(1L), () -> {});
+        }
+
+        assertThat(everything()).contains("Guest A").doesNotContain("Moreau", "Okafor");
         assertThat(problems).isEmpty();
     }
 
