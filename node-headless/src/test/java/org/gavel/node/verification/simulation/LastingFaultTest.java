@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -101,6 +102,33 @@ class LastingFaultTest {
             assertThat(auctioneer.inside().isActive()).isTrue();
             assertThat(auctioneer.inside().auctionGroup().epoch()).isEqualTo(epoch);
         }
+    }
+
+    /** A search keeps its request ID, which selects one of three pages of members. Each page must name the relay. */
+    @Test
+    void shouldNameANodeOfEveryMachineInEveryLookupReply() {
+        Computers event = new Computers(SEED, false, List.of("olive", "pearl"));
+        World world = event.world;
+        SimulatedNode relay = world.startNode(new Uid(1), "quartz");
+        assertThat(world.runUntil(() -> relay.inside().isMember(), Computers.PATIENCE_MS))
+                .isTrue();
+        List<String> datagrams = new ArrayList<>();
+        SimulatedHost manager = world.manager().host();
+        world.network()
+                .onSend(
+                        sent -> sent.from() == manager,
+                        sent -> datagrams.add(
+                                new String(sent.datagram(), 0, sent.length(), StandardCharsets.ISO_8859_1)));
+
+        for (int guest = 0; guest < 8; guest++) {
+            event.bid(event.clientOn("ruby"));
+        }
+
+        // A reply takes two datagrams.
+        assertThat(String.join("", datagrams).split("\"answerer\""))
+                .filteredOn(text -> text.contains("\"servers\"") && text.contains(event.auctionId))
+                .hasSizeGreaterThanOrEqualTo(8)
+                .allMatch(text -> text.contains(relay.host().address().toString()));
     }
 
     /** The only relay to the auctioneer is on one of the reply's three pages of members, and has no replica. */
