@@ -124,6 +124,20 @@ class ArchitectureTest {
         slices().matching("org.gavel.node.(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
+    /** The consensus core is the same for labs and hosted events, and must not be able to tell them apart. */
+    @Test
+    void shouldKeepEventsOutOfReplication() throws IOException {
+        noClasses().that().resideInAPackage("..server.replication..").should().dependOnClassesThat(
+            resideInAnyPackage("org.gavel.node..", PROTOCOL + "web..", PROTOCOL + "client..").and(DescribedPredicate.not(resideInAnyPackage("..server.replication..")))).check(CLASSES);
+        Pattern policy = Pattern.compile("(?i)\\b(an|hosted|the) events?\\b(?!.loop)|\\blabs?\\b|fixedVoters|MembershipPolicy");
+        try (Stream<Path> files = Files.list(sourceRoots().get(1).resolve("org/gavel/node/server/replication"))) {
+            for (Path file : files.toList()) {
+                assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(policy.asPredicate());
+            }
+        }
+        assertThat(sourcesWith(".fixedVoters()")).as("NodeSettings alone chooses the policy").isEmpty();
+    }
+
     @Test
     void shouldHaveAtMostTenPackagesAtTheTopOfTheNode() {
         assertThat(CLASSES.getPackage("org.gavel.node").getSubpackages()).hasSizeBetween(1, 10);

@@ -74,9 +74,9 @@ final class MessageDispatcher {
         // Discovery and membership
         on(Message.Hello.class, (from, hello) -> border.onHello(from.peer(), hello));
         on(Message.Hello.class, (from, hello) -> api.leftovers().onHello(hello, participant.view()));
-        on(Message.Hello.class, (from, hello) -> api.health().onHello(hello));
+        on(Message.Hello.class, (from, hello) -> api.health().views().onHello(hello));
         on(Message.HelloReply.class, (from, reply) -> border.onHelloReply(reply));
-        on(Message.HelloReply.class, (from, reply) -> api.health().onHelloReply(reply));
+        on(Message.HelloReply.class, (from, reply) -> api.health().views().onHelloReply(reply));
         on(Message.Announce.class, (from, announce) -> border.onAnnounce(from.peer(), announce));
         on(Message.Refused.class, (from, refused) -> participant.membership().onRefused(from.node(), refused));
         on(Message.Refused.class, (from, refused) -> {
@@ -153,7 +153,7 @@ final class MessageDispatcher {
             participant.membership().onElection(from, message);
         } else if (participant.isRingGroup(group)) {
             if (message instanceof Message.Heartbeat heartbeat) {
-                health.onHeartbeat(sender, heartbeat);
+                health.views().onHeartbeat(sender, heartbeat);
             }
             participant.onRingMessage(from, sender, message);
         } else if (!(message instanceof Message.Attach && lookups.answerAttachWithResult(sender, group))) {

@@ -1,11 +1,9 @@
 package org.gavel.node.server;
 
-import java.util.List;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.recovery.LostHistory;
-import org.gavel.node.server.replication.Configuration;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -24,11 +22,13 @@ final class RingBorder {
     private final NodeContext context;
     private final RingParticipant seat;
     private final LostHistory lostHistory;
+    private final RingAbandonment abandonment;
 
     RingBorder(NodeContext context, RingParticipant seat) {
         this.context = context;
         this.seat = seat;
         lostHistory = new LostHistory(context);
+        abandonment = new RingAbandonment(context, seat);
     }
 
     /** A node that still counts itself in, though the view has gone on without it, is told so by the INM. */
@@ -66,9 +66,7 @@ final class RingBorder {
         RingGroup ring = seat.ring();
         if (ring != null && ring.view() != null && !hello.view().isNone() && hello.view().foundation() == ring.view().id().foundation()) {
             turnAway(hello.node());
-            if (context.hasFixedVoters()) {
-                ring.onEpochOf(hello.node(), hello.view().epoch()); // It sends no heartbeats to a manager that its view lacks.
-            }
+            ring.onEpochOf(hello.node(), hello.view().epoch()); // It sends no heartbeats to a manager that its view lacks.
         }
     }
 
@@ -87,7 +85,7 @@ final class RingBorder {
         if (seat.view() == null || ring.isLed()) {
             return;
         }
-        seat.view().member(later.uid()).filter(m -> !ring.lostCopies().isGone(m)).map(Member::node)
+        seat.view().member(later.uid()).filter(m -> !ring.isLost(m)).map(Member::node)
             .filter(m -> m.incarnation() < later.incarnation() && !context.isSelf(m)).ifPresent(older -> seat.manager().checkTwin(older, later));
     }
 
@@ -104,7 +102,7 @@ final class RingBorder {
         if (seat.isManager() && ring.isLed()) {
             seat.manager().otherRings().onAnnounce(announce);
         } else if (foreign && !ring.isLed()) {
-            if (giveUpIf(ring.lostCopies().leaveTooFew(ring.view(), ring::isKnownEnded) || isWaitingInVain(ring))) {
+            if (abandonment.onOtherRing()) {
                 return; // nothing is lost with this ring, and there is another one
             }
             // A member may have been started again, and be with the other ring: it does not know that this one waits for its older start. All who hear this answer.
@@ -138,8 +136,8 @@ final class RingBorder {
         if (dissolved || newer) {
             seat.membership().reset(over.reason());
         } else if (noCopy && view != null && view.contains(sender.peer())) {
-            ring.lostCopies().gone(view, sender);
-            if (!giveUpIfBeyondRepair()) {
+            ring.onReplicaLost(sender, 0);
+            if (!abandonment.onReplicaLost()) {
                 ring.onNoCopy(sender);
             }
         } else if (view != null && !over.view().isNone()) {
@@ -151,19 +149,18 @@ final class RingBorder {
     void onJoinRequest(NodeRef sender, Message.JoinRequest join) {
         RingView view = seat.view();
         if (view != null && sender.sameStart(join.node())) {
-            seat.ring().lostCopies().joinsAnew(view, join.node(), join.logId());
-            if (!giveUpIfBeyondRepair() && !view.contains(sender.uid())) {
-                giveUpIf(isWaitingInVain(seat.ring())); // whoever waits to be taken in founds another ring with this node
+            seat.ring().onReplicaLost(join.node(), join.logId());
+            if (!abandonment.onReplicaLost() && !view.contains(sender.uid())) {
+                abandonment.onJoinerWaiting();
             }
         }
     }
 
     /** A member was started again: that start comes back as a newcomer only. */
     void onStartGone(NodeRef start) {
-        RingView view = seat.view();
-        if (view != null) {
-            seat.ring().lostCopies().gone(view, start);
-            context.host().atEndOfPass(this::giveUpIfBeyondRepair);
+        if (seat.view() != null) {
+            seat.ring().onReplicaLost(start, 0);
+            context.host().atEndOfPass(abandonment::onReplicaLost);
         }
     }
 
@@ -173,40 +170,5 @@ final class RingBorder {
         if (view != null) {
             view.member(answering.uid()).map(Member::node).filter(m -> m.incarnation() < answering.incarnation() && context.links().current(m).address().equals(from)).ifPresent(this::onStartGone);
         }
-    }
-
-    /**
-     * Where no majority of the copies can come together again, and nothing was sold that anybody could lose, the nodes that are left look for another ring, or
-     * found one together with those who gave up. With a sale only the operator's word goes on.
-     */
-    private boolean giveUpIfBeyondRepair() {
-        RingView view = seat.view();
-        return view != null && giveUpIf(seat.ring().lostCopies().leaveTooFew(view, member -> false));
-    }
-
-    /**
-     * Too few copies are here, the others perhaps gone for ever, and none of those who are missing could ever decide anything without this very copy, in any configuration
-     * that may be committed: no sale needs it that this node does not know of. Nobody but a leader commits what it appended. So it is with the last of two, who cannot
-     * take in a third without the other. Should the others come back, they hear that this copy is gone.
-     */
-    private boolean isWaitingInVain(RingGroup ring) {
-        List<Configuration> perhapsCommitted = ring.isManager() ? List.of(ring.group().committedConfiguration()) : ring.group().configurations();
-        long here = ring.view().members().stream().filter(m -> context.isSelf(m.node()) || !ring.isDead(m.uid()) && !ring.lostCopies().isGone(m)).count();
-        return !ring.isLed() && here <= ring.view().size() / 2 && perhapsCommitted.stream().allMatch(c -> ring.lostCopies().isNeeded(c, ring.logId()));
-    }
-
-    /** Somebody has a later copy: what this node knows of the ring, such as that it has sold nothing and whose copies count, is of the past. */
-    private boolean isBehind(RingGroup ring) {
-        NodeRef ahead = ring.election().ahead();
-        return ahead != null && !ring.isKnownEnded(ahead) && ring.view().member(ahead.uid()).filter(ring.lostCopies()::isGone).isEmpty();
-    }
-
-    private boolean giveUpIf(boolean tooFewLeft) {
-        RingGroup ring = seat.ring();
-        boolean beyondRepair = tooFewLeft && ring.hasThisNode() && !ring.mayHoldUsersData() && !isBehind(ring);
-        if (beyondRepair) {
-            seat.membership().reset("the ring has too few replicas left for a quorum and has run no auction");
-        }
-        return beyondRepair;
     }
 }

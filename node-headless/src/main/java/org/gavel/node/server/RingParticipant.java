@@ -178,7 +178,7 @@ final class RingParticipant implements CurrentRing {
      * event is off.
      */
     void announceFailure(Message.Verdict notice) {
-        if (isMember(notice.dead().peer()) && context.hasFixedVoters()) {
+        if (isMember(notice.dead().peer()) && context.policy().monitorsAllMembers()) {
             view().nodes().stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(node -> context.links().sendUnreliable(node, Links.NODE_GROUP, notice));

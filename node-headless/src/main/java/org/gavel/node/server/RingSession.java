@@ -124,7 +124,7 @@ final class RingSession implements RingGroup.Listener {
                 view.inm(),
                 "installed view " + view.id() + " with " + view.size() + (view.size() == 1 ? " member" : " members"));
         // An earlier process used this view's sequence numbers, which restart with the next view.
-        if (!resuming && !context.hasFixedVoters()) {
+        if (!resuming && !context.policy().monitorsAllMembers()) {
             failureNotices.install(view);
         }
         closeLinksToFormerMembers(view);
@@ -154,7 +154,7 @@ final class RingSession implements RingGroup.Listener {
 
     @Override
     public void onOverruled() {
-        if (context.hasFixedVoters()) {
+        if (context.policy().recoversByItself()) {
             context.restarts().startOver("the event has continued without this node's copy");
             return;
         }
@@ -180,7 +180,7 @@ final class RingSession implements RingGroup.Listener {
      * from its predecessor and has to commit it. It stays in the ring, and its own first view includes it again.
      */
     private void leaveUnlessLeading(RingView view) {
-        if (!ring.hasThisNode() && ring.group().status().role() == GroupStatus.Role.FOLLOWER) {
+        if (!ring.hasThisNode() && ring.group().role() == GroupStatus.Role.FOLLOWER) {
             leave("view " + view.id() + " does not include this node");
         }
     }

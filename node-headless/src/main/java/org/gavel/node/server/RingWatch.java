@@ -28,11 +28,13 @@ final class RingWatch {
             monitorPeers();
             return;
         }
-        if (isMember() && (manager == null || context.hasFixedVoters())) {
+        if (isMember() && (manager == null || context.policy().monitorsAllMembers())) {
             ringNodes().stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(this::sendHeartbeat);
-        } else if (manager != null && !context.hasFixedVoters() && (!auctions.follows() || isSilent(manager))) {
+        } else if (manager != null
+                && !context.policy().monitorsAllMembers()
+                && (!auctions.follows() || isSilent(manager))) {
             sendHeartbeat(manager);
         }
         monitorPeers();
@@ -111,7 +113,7 @@ final class RingWatch {
 
     private boolean isMonitoredInRing(NodeRef node) {
         NodeRef manager = participant.leader();
-        if (context.hasFixedVoters() || manager == null) {
+        if (context.policy().monitorsAllMembers() || manager == null) {
             return true;
         }
         return participant.isManager()

@@ -238,7 +238,7 @@ public final class ServerNode {
         public void onMessage(PeerId from, Address address, long group, Message message) {
             // Only a rollback or a clone revives such an incarnation. It would start elections that it cannot win,
             // because the others send nothing to a dead node.
-            if (context.hasFixedVoters()
+            if (context.policy().recoversByItself()
                     && group != Links.NODE_GROUP
                     && context.health().of(from) == Health.CONFIRMED_DEAD) {
                 links.sendUnreliable(
@@ -348,7 +348,8 @@ public final class ServerNode {
          */
         @Override
         public boolean couldReplace(NodeRef node) {
-            return !context.hasFixedVoters() && auctions.all().stream().anyMatch(auction -> auction.isLedBy(node));
+            return !context.policy().keepsSilentVoters()
+                    && auctions.all().stream().anyMatch(auction -> auction.isLedBy(node));
         }
 
         @Override

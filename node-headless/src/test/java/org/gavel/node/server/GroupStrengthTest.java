@@ -103,7 +103,7 @@ class GroupStrengthTest {
         cluster.await("the two elect one of them", () -> cluster.active(lamp) != null, 30_000);
         assertThat(cluster.bid(mika, lamp, cluster.minimumCents(lamp)).accepted()).isTrue();
         assertThat(cluster.group(convinced, lamp).group().committedConfiguration().acceptors())
-            .as("whose copies are taken for lost").noneMatch(a -> a.node().sameStart(late.node.self()) && cluster.group(convinced, lamp).roster().isLost(a));
+            .as("whose copies are taken for lost").noneMatch(a -> a.node().sameStart(late.node.self()) && cluster.group(convinced, lamp).group().replicas().isGone(a));
     }
 
     @Test
@@ -224,9 +224,9 @@ class GroupStrengthTest {
         Consumer<Long> speak = logId -> group.onMessage(other.peer(), other, new Message.Held(1, 0, logId));
 
         speak.accept(counted.logId() + 1);
-        assertThat(group.roster().isLost(counted)).isTrue();
+        assertThat(group.group().replicas().isGone(counted)).isTrue();
         speak.accept(counted.logId());
-        assertThat(group.roster().isLost(counted)).as("what came late was of before").isFalse();
+        assertThat(group.group().replicas().isGone(counted)).as("what came late was of before").isFalse();
     }
 
     @Test

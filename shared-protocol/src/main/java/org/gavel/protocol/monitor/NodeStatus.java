@@ -127,8 +127,14 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param firstIndex    oldest entry kept; what is older is in the snapshot
      * @param holders       what each peer holds, leader only
      * @param endsInMs the time left by an auctioneer's own clock, while its auction runs; otherwise null
+     * @param replicas null on a follower that has a leader, because the leader's table says more
      */
-    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs) {
+    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs, Replicas replicas) {
+
+        /** Describes a log without its table of replicas. */
+        public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs) {
+            this(promisedEpoch, firstIndex, leader, holders, endsInMs, null);
+        }
         /** Describes a log without a clock. */
         public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders) {
             this(promisedEpoch, firstIndex, leader, holders, null);

@@ -57,7 +57,10 @@ final class ReportFields {
         return log == null
                 || isIdOrEmpty(log.leader())
                         && log.holders() != null
-                        && each(log.holders(), holder -> isId(holder.uid()));
+                        && each(log.holders(), holder -> isId(holder.uid()))
+                        && (log.replicas() == null
+                                || log.replicas().rows() != null
+                                        && each(log.replicas().rows(), row -> isId(row.uid()) && row.state() != null));
     }
 
     private static boolean areValid(ElectionReport election) {

@@ -9,6 +9,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.Replicas;
 
 /** What the inspector says of a node, protocol by protocol. Knows no control. */
 final class InspectorModel {
@@ -153,6 +154,12 @@ final class InspectorModel {
         }
     }
 
+    private void replicas(Replicas table) {
+        row("votes", table.present() + ", needs " + table.needed(), "The acceptors that could vote now, and how many make a quorum.");
+        table.rows().stream().filter(replica -> replica.forgotten() || !replica.state().equals("trusted")).forEach(replica ->
+            row("log of " + name(replica.uid()), replica.forgotten() ? "forgotten" : replica.state(), "The group cannot rely on this replica."));
+    }
+
     private void log(String of, NodeStatus.LogStatus log, NodeStatus.LogReport report) {
         if (log == null) {
             row(of, "none", "The node has not joined a ring.");
@@ -170,6 +177,9 @@ final class InspectorModel {
             report.holders().forEach(h -> row((h.acceptor() ? "acceptor " : "learner ") + name(h.uid()),
                 h.heldIndex() < 0 ? "unknown" : h.heldIndex() + (h.lag() > 0 ? ", " + h.lag() + " behind" : "") + (h.up() ? "" : ", down"),
                 "The last entry that this peer has acknowledged."));
+        }
+        if (report != null && report.replicas() != null) {
+            replicas(report.replicas());
         }
         if (log.notice() != null && !log.notice().isEmpty()) {
             row("notice", log.notice(), "Why the log cannot commit.");

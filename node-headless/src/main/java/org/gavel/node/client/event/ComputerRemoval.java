@@ -15,6 +15,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.RemovalException.Obstacle;
 import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.Computer;
@@ -132,11 +133,10 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
             throw new RemovalException(Obstacle.OTHER_LEAVING, leaving);
         }
         List<Computer> voters = others.stream().filter(presence::isMember).toList();
-        List<Computer> off = voters.stream()
-                .filter(one -> presence.state(one) != ComputerState.CONNECTED)
-                .toList();
-        if (2 * off.size() >= voters.size()) {
-            throw new RemovalException(Obstacle.PAUSED, off);
+        Quorum.Tally<Computer> connected =
+                Quorum.majority(voters, one -> presence.state(one) == ComputerState.CONNECTED);
+        if (!connected.isReached()) {
+            throw new RemovalException(Obstacle.PAUSED, connected.missing());
         }
         return new ComputerRemoval(Kind.HAND_OVER, chosen);
     }

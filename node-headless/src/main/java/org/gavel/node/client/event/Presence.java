@@ -12,6 +12,7 @@ import org.gavel.protocol.client.Census;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.Uid;
@@ -44,7 +45,8 @@ record Presence(ClusterStatus status, Census census) {
     boolean hasMajority() {
         return isWritable()
                 || !status.quorums().blocked()
-                        && 2 * missing().size() < status.nodes().size();
+                        && Quorum.majority(status.nodes(), node -> !node.isMissing())
+                                .isReached();
     }
 
     /** Returns true if the ring or a sale has been paused for long, with the same nodes running. */

@@ -7,9 +7,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.catalogue.ItemPage;
+import org.gavel.node.server.context.MembershipPolicy;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
@@ -25,6 +25,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quorums;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
@@ -129,7 +130,8 @@ final class ClusterReporter {
                     false,
                     Map.of(),
                     false,
-                    context.hasFixedVoters() && !current.ring().group().isQuorumReachable());
+                    context.policy().keepsSilentVoters()
+                            && !current.ring().group().isQuorumReachable());
         }
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
@@ -138,9 +140,9 @@ final class ClusterReporter {
                     && isCurrent(auction)
                     && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
                     && auctioneerOf(auction) != null
-                    && 2 * reachableAcceptors(report).size()
-                            > Math.max(
-                                    report.acceptors().size(), report.voters().size())) {
+                    && Quorum.isMajority(
+                            reachableAcceptors(report).size(),
+                            Math.max(report.acceptors().size(), report.voters().size()))) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()
@@ -152,7 +154,7 @@ final class ClusterReporter {
                 true,
                 current.manager().otherRings().splitNotice() != null,
                 acceptors,
-                context.hasFixedVoters() && current.manager().voters().areSettled(),
+                current.desk().staffing().isSettled(),
                 false);
     }
 
@@ -181,7 +183,7 @@ final class ClusterReporter {
                                 .filter(node -> auction.group().contains(node.uid()))
                                 .toList(),
                         reachableAcceptors(report),
-                        context.hasFixedVoters() ? current.view().size() : AuctionGroup.ACCEPTORS));
+                        current.desk().staffing().acceptorsWanted()));
             }
         }
         List<NodeRef> idle =
@@ -189,7 +191,7 @@ final class ClusterReporter {
         List<MachineId> lost = lostMachines.find(reachable);
         return new MachineRisks(
                         context::machineOf,
-                        context.hasFixedVoters(),
+                        context.policy() == MembershipPolicy.EVENT,
                         current.view().size(),
                         reachable,
                         idle,
@@ -292,7 +294,7 @@ final class ClusterReporter {
         String state = auctioneer == null
                 ? AuctionStatus.ELECTING.word()
                 : report == null ? AuctionStatus.RUNNING.word() : report.state();
-        String notice = auctioneer != null && !context.hasFixedVoters() && followers.size() < 2
+        String notice = auctioneer != null && !context.policy().keepsSilentVoters() && followers.size() < 2
                 ? "no fault tolerance: " + (followers.isEmpty() ? "no followers" : "only 1 follower")
                 : null;
         return new AuctionInfo(

@@ -11,6 +11,7 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.MachineRisk;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
@@ -78,7 +79,7 @@ final class MachineRisks {
 
     /** Returns true if the voters are a majority of the group, but would not be without that machine. */
     private boolean losesQuorum(List<NodeRef> voters, int groupSize, MachineId machine) {
-        return voters.size() > groupSize / 2 && elsewhere(voters, machine) <= groupSize / 2;
+        return Quorum.isMajority(voters.size(), groupSize) && !Quorum.isMajority(elsewhere(voters, machine), groupSize);
     }
 
     private long elsewhere(List<NodeRef> nodes, MachineId machine) {
@@ -140,14 +141,14 @@ final class MachineRisks {
 
     /** Offers to stop the machine's extra nodes only if a manager and an auction's acceptors would remain. */
     private String ringRemedy(MachineId machine) {
-        long more = ringSize + 1 - 2 * elsewhere(reachable, machine);
+        long more = Quorum.newVotersNeeded(elsewhere(reachable, machine), ringSize);
         String nodes = more == 1 ? "one more node on another machine." : more + " more nodes on other machines.";
         int extra = extraNodes(machine);
         int remaining = reachable.size() - extra;
         if (extra <= 0 || remaining <= AuctionGroup.ACCEPTORS) {
             return "Start " + nodes;
         }
-        String pace = remaining > ringSize / 2 ? "" : ", one at a time";
+        String pace = Quorum.isMajority(remaining, ringSize) ? "" : ", one at a time";
         return "Stop " + extra + " of the nodes at " + machine + pace + ", or start " + nodes;
     }
 

@@ -147,7 +147,7 @@ public final class ReplicaReports {
                 .orElseGet(() -> isUnreachable(auction)
                         ? new Message.CopyReport(
                                 auction.auctionId(),
-                                context.hasFixedVoters()
+                                context.policy().keepsSilentVoters()
                                         ? auction.group().members().size()
                                         : auction.group().acceptors().size(),
                                 auction.group().members(),
@@ -161,7 +161,7 @@ public final class ReplicaReports {
 
     private boolean isUnreachable(DirectoryEntry auction) {
         AuctionGroup own = auctions.byAuctionId(auction.auctionId());
-        if (context.hasFixedVoters() && health.isManagerWithQuorum()) {
+        if (context.policy().keepsSilentVoters() && health.isManagerWithQuorum()) {
             // Every member is listed, whether or not it has a replica.
             return (own == null || own.group().configurations().isEmpty())
                     && auction.stage() == AuctionStage.RUNNING

@@ -181,7 +181,7 @@ public final class RequestHandler {
     }
 
     private void start(NodeRef client, Message.Request request) {
-        if (current.manager().isDraining()) {
+        if (current.desk().staffing().isDraining()) {
             reply(client, request, ReplyCode.NOT_MANAGER, "this manager is stepping down");
         } else {
             current.desk().starts().onStart(client, request, StartArguments.parse(request.argument()));

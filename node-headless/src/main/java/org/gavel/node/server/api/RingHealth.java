@@ -2,32 +2,24 @@ package org.gavel.node.server.api;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import org.gavel.node.server.context.MembershipPolicy;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.MissingNodes;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.heartbeat.PeerTable;
-import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.ClusterListing;
-import org.gavel.protocol.wire.Message;
 
 /** Knows which members are reachable, which node answers clients, and what the ring needs to regain its quorum. */
 public final class RingHealth {
-    /** This covers three rounds of {@code Hello}. */
-    private static final long OUTDATED_MS = 3_500;
 
     private final NodeContext context;
     private final CurrentRing current;
     private final LeftoverNodes leftovers;
+    private final OutdatedViews views;
     private final long startedMs;
-    /** When each node, this one included, was last seen to have an earlier view than another. */
-    private final Map<Uid, Long> outdatedAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
-
-    /** When each voter of an event last named its view in a heartbeat. */
-    private final Map<Uid, Long> heartbeatAtMs = BoundedCollections.map(RingView.MEMBERS_MAX);
 
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
@@ -36,7 +28,12 @@ public final class RingHealth {
         this.context = context;
         this.current = current;
         this.leftovers = leftovers;
+        views = new OutdatedViews(context, current);
         startedMs = context.host().nowMs();
+    }
+
+    public OutdatedViews views() {
+        return views;
     }
 
     /**
@@ -56,46 +53,11 @@ public final class RingHealth {
         return manager != null
                 ? manager
                 : view.members().stream()
-                        .filter(member -> !current.ring().lostCopies().isGone(member))
+                        .filter(member -> !current.ring().isLost(member))
                         .map(Member::node)
-                        .filter(node -> isReachable(node) && !isOutdated(node))
+                        .filter(node -> isReachable(node) && !views.isOutdated(node))
                         .max(Comparator.comparing(NodeRef::uid))
                         .orElse(null);
-    }
-
-    /** Notes a node with a later view. A restarted member keeps sending {@code Hello} until it has a manager. */
-    public void onHelloReply(Message.HelloReply reply) {
-        if (current.view() != null && reply.view().isNewerThan(current.view().id())) {
-            outdatedAtMs.put(context.self().uid(), context.host().nowMs());
-        }
-    }
-
-    /** Notes a node with an earlier view, which will learn that from this node's reply and leave clients to others. */
-    public void onHello(Message.Hello hello) {
-        if (context.hasFixedVoters()
-                && !isManagerWithQuorum()
-                && current.view() != null
-                && (hello.view().isNone() || current.view().id().isNewerThan(hello.view()))
-                && current.view().contains(hello.node().peer())
-                && !context.isSelf(hello.node())) {
-            // A voter that has lost its ring, or does not know this node, sends only Hello, and may be deaf.
-            context.detector().check(hello.node());
-        }
-        if (current.view() != null
-                && current.view().id().isNewerThan(hello.view())
-                && !hello.node().uid().equals(context.self().uid())) {
-            outdatedAtMs.put(hello.node().uid(), context.host().nowMs());
-        }
-    }
-
-    /** Compares the views of two voters of an event. One that has slept through a change sends no {@code Hello}. */
-    public void onHeartbeat(NodeRef sender, Message.Heartbeat heartbeat) {
-        heartbeatAtMs.put(sender.uid(), context.host().nowMs());
-        RingView view = current.view();
-        if (context.hasFixedVoters() && view != null && !view.id().equals(heartbeat.view())) {
-            NodeRef outdated = view.id().isNewerThan(heartbeat.view()) ? sender : context.self();
-            outdatedAtMs.put(outdated.uid(), context.host().nowMs());
-        }
     }
 
     /** Returns true if this node is the one that answers clients. */
@@ -129,7 +91,7 @@ public final class RingHealth {
                 && !watched.hasCrashed(member)
                 && watched.lastHeardAgoMs(member.uid())
                         < context.settings().timeouts().silenceMs();
-        return isReachable(member) || context.hasFixedVoters() && stalls;
+        return isReachable(member) || context.policy().keepsSilentVoters() && stalls;
     }
 
     /** Describes the cluster to a stranger. A node without a ring counts only itself. */
@@ -161,19 +123,6 @@ public final class RingHealth {
     /** Returns the members of the view that are not reachable. */
     public List<NodeRef> missing(RingView view) {
         return view.nodes().stream().filter(node -> !isReachable(node)).toList();
-    }
-
-    /** A voter that answers probes but sends no heartbeats here has a view from before this node joined. */
-    private boolean isOutdated(NodeRef node) {
-        long silentMs = context.host().nowMs() - heartbeatAtMs.getOrDefault(node.uid(), startedMs);
-        return isRecent(outdatedAtMs.get(node.uid()))
-                || context.hasFixedVoters()
-                        && !context.isSelf(node)
-                        && silentMs > context.settings().timeouts().silenceMs();
-    }
-
-    private boolean isRecent(Long atMs) {
-        return atMs != null && context.host().nowMs() - atMs < OUTDATED_MS;
     }
 
     private boolean hasListenedLongEnough() {
@@ -225,13 +174,22 @@ public final class RingHealth {
         if (view == null || isManagerWithQuorum()) {
             return null;
         }
-        List<NodeRef> missing = missing(view);
-        int needed = view.members().size() / 2 + 1 - (view.members().size() - missing.size());
-        List<NodeRef> durable =
-                missing.stream().filter(node -> node.process().isLasting()).toList();
+        Quorum.Tally<Member> tally = tally(view);
+        int needed = tally.shortfall();
+        List<NodeRef> durable = tally.missing().stream()
+                .filter(member -> !current.ring().isLost(member))
+                .map(Member::node)
+                .filter(node -> node.process().isLasting())
+                .toList();
         return needed > 0 && durable.size() >= needed
                 ? MissingNodes.some(needed, durable, current.ring().state())
                 : null;
+    }
+
+    private Quorum.Tally<Member> tally(RingView view) {
+        return Quorum.majority(
+                view.members(),
+                member -> isReachable(member.node()) && !current.ring().isLost(member));
     }
 
     /** Describes another ring of this cluster's name that the manager has heard of, or returns null. */
@@ -254,7 +212,7 @@ public final class RingHealth {
         if (isManagerWithQuorum()) {
             return null;
         }
-        if (context.hasFixedVoters()) {
+        if (context.policy() == MembershipPolicy.EVENT) {
             return "The event is paused, so what was entered last may be missing.";
         }
         int running = view.size() - missing(view).size();
@@ -268,7 +226,7 @@ public final class RingHealth {
     boolean isElecting() {
         return !isManagerWithQuorum()
                 && current.ring().group().isQuorumReachable()
-                && 2 * missing(current.view()).size() < current.view().size();
+                && tally(current.view()).isReached();
     }
 
     boolean isManagerWithQuorum() {

@@ -5,12 +5,14 @@ import java.util.List;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.GroupStatus;
+import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.Replicas;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 
@@ -28,7 +30,7 @@ final class StatusDetails {
         }
         List<NodeStatus.Doubt> doubts = context.health().suspects().entrySet().stream().map(s -> new NodeStatus.Doubt(s.getKey().uid().toString(), s.getValue().sentence())).toList();
         return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
-            current.ring() == null ? null : log(current.ring().group().status(), null), auction == null ? null : log(auction),
+            current.ring() == null ? null : log(current.ring().group(), current.leader(), null), auction == null ? null : log(auction),
             participants(auction), doubts,
             faults.control().isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults(), faults.control().hostName(), others.isEmpty() ? null : others);
     }
@@ -53,13 +55,21 @@ final class StatusDetails {
     }
 
     private static NodeStatus.LogReport log(AuctionGroup auction) {
-        return log(auction.group().status(), auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null);
+        return log(auction.group(), auction.auctioneer(), auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null);
     }
 
-    private static NodeStatus.LogReport log(GroupStatus s, Long endsInMs) {
+    private static NodeStatus.LogReport log(ReplicatedGroup group, NodeRef leader, Long endsInMs) {
+        GroupStatus s = group.status();
         List<NodeStatus.Holder> holders = s.holders().stream()
             .map(h -> new NodeStatus.Holder(h.node().uid().toString(), h.acceptor(), h.up(), h.heldIndex(), h.lag())).toList();
-        return new NodeStatus.LogReport(s.promisedEpoch(), s.firstIndex(), orEmpty(s.leader()), holders, endsInMs);
+        return new NodeStatus.LogReport(s.promisedEpoch(), s.firstIndex(), orEmpty(s.leader()), holders, endsInMs,
+            leader != null && s.role() == GroupStatus.Role.FOLLOWER ? null : replicas(group));
+    }
+
+    private static Replicas replicas(ReplicatedGroup group) {
+        List<Replicas.Row> rows = group.replicas().rows().stream().map(row -> new Replicas.Row(row.node().uid().toString(), Long.toHexString(row.logId()),
+            row.isAcceptor(), row.state().word(), row.isForgotten(), !row.health().isDead(), row.matchIndex())).toList();
+        return group.tally().map(tally -> new Replicas(tally.needed(), tally.present().size(), tally.margin(), rows)).orElse(null);
     }
 
     private static String orEmpty(Uid uid) {

@@ -38,12 +38,14 @@ final class WebPages {
                 return Optional.empty();
             }
             DirectoryPage.Position known = DirectoryPage.Position.fromJson(argument);
-            if (isFromLostHistory(known)) {
+            boolean mayBeRolledBack = context.policy().recoversByItself() && current.isManager();
+            if (mayBeRolledBack && isFromLostHistory(known)) {
                 ReplicatedGroup log = current.ring().group();
                 log.outdatedBy(Math.max(known.epoch(), log.epoch() + 1));
                 return Optional.empty();
             }
-            DirectoryPage.Position from = isFromLostGeneration(known) ? DirectoryPage.Position.START : known;
+            DirectoryPage.Position from =
+                    mayBeRolledBack && isFromLostGeneration(known) ? DirectoryPage.Position.START : known;
             return Optional.of(current.ring().state().webPage(from).toJson().toString());
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
@@ -55,9 +57,7 @@ final class WebPages {
      * has read a history that a rollback has lost, and takes changes again only from a later epoch.
      */
     private boolean isFromLostHistory(DirectoryPage.Position known) {
-        if (!context.hasFixedVoters() || !current.isManager()) {
-            return false;
-        }
+
         ViewId view = current.view().id();
         long epoch = current.ring().group().epoch();
         return known.foundation() == view.foundation()
@@ -74,9 +74,7 @@ final class WebPages {
      * have made this manager start over by now.
      */
     private boolean isFromLostGeneration(DirectoryPage.Position known) {
-        if (!context.hasFixedVoters()
-                || !current.isManager()
-                || current.ring().isPaused()
+        if (current.ring().isPaused()
                 || known.foundation() != current.view().id().foundation()
                 || !EpochGeneration.isHigher(
                         known.epoch(), current.ring().group().epoch())) {

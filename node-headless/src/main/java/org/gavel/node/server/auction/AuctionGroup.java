@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.NodeGroupListener;
 import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
@@ -24,7 +24,6 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.Trust;
 
 /**
  * One node's membership of one auction (protocol.md section 9). This class builds the parts, routes messages and log
@@ -90,11 +89,13 @@ public final class AuctionGroup {
         results = new ResultReporter(context, replica, directory, node::inm, election::isLedByAnother);
         retirement = new Retirement(context, replica, directory, election::leader);
         lookups = new PendingLookups(context, number, terms.auctionId(), election::leader, node::inm);
-        Staffing replacement = context.hasFixedVoters()
-                ? new SaleVoters(context, node, replica, roster, directory, election)
-                : new FollowerReplacement(context, node, replica, roster, directory);
+        Staffing staffing =
+                switch (context.policy()) {
+                    case LAB -> new FollowerReplacement(context, node, replica, roster, directory);
+                    case EVENT -> new SaleVoters(context, node, replica, roster, directory, election);
+                };
         auctioneer = new Auctioneer(
-                context, node, replica, roster, directory, replacement, heartbeats, results, reachable, lookups);
+                context, node, replica, roster, directory, staffing, heartbeats, results, reachable, lookups);
     }
 
     /**
@@ -169,7 +170,7 @@ public final class AuctionGroup {
 
     /** Returns true if this node is the auctioneer or about to be. The others then follow it, so it must not leave. */
     boolean isLeading() {
-        return log.status().role() != GroupStatus.Role.FOLLOWER;
+        return log.role() != GroupStatus.Role.FOLLOWER;
     }
 
     /** Returns the index of the entry that ended the auction, or 0 if it has not ended. */
@@ -381,10 +382,7 @@ public final class AuctionGroup {
                 auctioneer() == null && hasEverElected() ? heartbeats.otherMembers() : Stream.ofNullable(auctioneer());
         // A replica that was restored from a backup may not know the recorded one as a member yet.
         Optional<NodeRef> recorded = retirement.auctioneerToAsk().or(() -> Optional.ofNullable(directory.auctioneer())
-                .filter(node -> context.hasFixedVoters()
-                        && auctioneer() == null
-                        && !context.isSelf(node)
-                        && !isMember(node.peer())));
+                .filter(node -> auctioneer() == null && !context.isSelf(node) && !isMember(node.peer())));
         Stream.concat(recorded.stream(), known).distinct().forEach(heartbeats::sendTo);
     }
 
@@ -403,7 +401,7 @@ public final class AuctionGroup {
     void onDead(Death death) {
         NodeRef dead = death.node();
         if (roster.of(dead.peer()).isGone()) {
-            log.ended(dead);
+            log.onConfirmedDead(dead);
         }
         continueWithout(dead, "is dead: " + death.reason());
     }
@@ -458,35 +456,19 @@ public final class AuctionGroup {
         }
     }
 
-    private final class LogEvents implements GroupListener {
+    private final class LogEvents extends NodeGroupListener {
+        LogEvents() {
+            super(context);
+        }
+
+        @Override
+        protected long ownLogId() {
+            return logId();
+        }
+
         @Override
         public PeerHealth health() {
             return roster;
-        }
-
-        @Override
-        public long graceMs() {
-            return context.detector().graceMs();
-        }
-
-        @Override
-        public boolean keepsReplacedCommands() {
-            return context.hasFixedVoters();
-        }
-
-        @Override
-        public Trust trust() {
-            return context.doubt().of(logId());
-        }
-
-        @Override
-        public void onRefilled() {
-            context.doubt().onRefilled(logId());
-        }
-
-        @Override
-        public boolean survivesLostLog() {
-            return context.hasFixedVoters();
         }
 
         @Override

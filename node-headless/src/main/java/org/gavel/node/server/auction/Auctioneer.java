@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -245,7 +246,7 @@ public final class Auctioneer {
         return acceptors.stream()
                 .mapToLong(a -> context.isSelf(a.node()) ? 0 : silentMs(a.node().uid()))
                 .sorted()
-                .skip(acceptors.size() / 2)
+                .skip(Quorum.majorityOf(acceptors.size()) - 1)
                 .findFirst()
                 .orElse(0);
     }
@@ -560,7 +561,7 @@ public final class Auctioneer {
     /** Returns the acceptors of the committed configuration that are alive and have their replica. */
     private List<Uid> livingAcceptors() {
         return log.committedConfiguration().acceptors().stream()
-                .filter(a -> roster.isLiving(a.node().peer()) && !roster.isLost(a))
+                .filter(a -> roster.isLiving(a.node().peer()) && !log.replicas().isGone(a))
                 .map(a -> a.node().uid())
                 .toList();
     }

@@ -113,7 +113,7 @@ public final class AuctioneerElection extends LeaderElection {
                     .findFirst()
                     .ifPresent(configuration -> {
                         reportedCommitted = configuration;
-                        log.knownCommitted(configuration);
+                        log.onReportedCommitted(configuration);
                         installRing();
                     });
         }
@@ -132,7 +132,7 @@ public final class AuctioneerElection extends LeaderElection {
     protected Ballot ballot(boolean isLastResort) {
         Configuration configuration = configuration();
         boolean isRecorded = configuration != null
-                && (configuration == reportedCommitted || context().hasFixedVoters());
+                && (configuration == reportedCommitted || context().policy().keepsSilentVoters());
         boolean abstains = !isLastResort && isReplacedInRing.getAsBoolean();
         return new Ballot(
                 view(),

@@ -7,9 +7,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -107,11 +109,11 @@ final class FollowerReplacement implements Staffing {
     private boolean wouldDisplaceNeededAcceptor(Acceptor offered) {
         Configuration committed = log.committedConfiguration();
         List<Acceptor> acceptors = committed == null ? List.of() : committed.acceptors();
-        long available = acceptors.stream()
-                .filter(a -> !a.node().uid().equals(offered.node().uid()))
-                .filter(a -> roster.isLiving(a.node().peer()) && !roster.isLost(a))
-                .count();
-        return available <= acceptors.size() / 2
+        Predicate<Acceptor> isAvailable =
+                a -> !a.node().uid().equals(offered.node().uid())
+                        && roster.isLiving(a.node().peer())
+                        && !log.replicas().isGone(a);
+        return !Quorum.majority(acceptors, isAvailable).isReached()
                 && acceptors.stream()
                         .map(Acceptor::node)
                         .anyMatch(n -> n.uid().equals(offered.node().uid())
@@ -125,12 +127,7 @@ final class FollowerReplacement implements Staffing {
      */
     private void addLearner(Acceptor learner) {
         NodeRef member = learner.node();
-        for (Configuration configuration : log.configurations()) {
-            configuration.acceptors().stream()
-                    .filter(a -> a.node().sameStart(member))
-                    .forEach(roster::markLost);
-        }
-        roster.markThere(learner.logId());
+        LostReplicas.markLostExcept(log, member, learner.logId());
         learners.put(member.uid(), learner);
         caughtUp.remove(member.uid());
         lost.remove(member.uid());
@@ -204,7 +201,7 @@ final class FollowerReplacement implements Staffing {
                         wanted.stream().map(Acceptor::node).toList())
                 && current.stream()
                         .anyMatch(a -> !roster.isLiving(a.node().peer())
-                                && !roster.isLost(a)
+                                && !log.replicas().isGone(a)
                                 && directory.isAssigned(a.node()));
     }
 
@@ -234,7 +231,7 @@ final class FollowerReplacement implements Staffing {
         for (Acceptor acceptor : committed.acceptors()) {
             if (!context.isSelf(acceptor.node())
                     && living.stream().anyMatch(acceptor.node()::sameStart)
-                    && !roster.isLost(acceptor)) {
+                    && !log.replicas().isGone(acceptor)) {
                 (directory.isAssigned(acceptor.node()) ? wanted : unassigned).add(acceptor);
             }
         }

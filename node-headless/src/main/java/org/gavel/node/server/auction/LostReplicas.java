@@ -7,7 +7,7 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Works out which replicas of an auction's log no longer exist, and marks them in the roster and the log so that a
+ * Works out which replicas of an auction's log no longer exist, and marks them in the table of replicas so that a
  * leader does not wait for them. A replica is lost when its process is confirmed dead, when its node reports having
  * none, or when its node uses another log ID (protocol.md sections 5 and 9).
  */
@@ -25,7 +25,7 @@ final class LostReplicas {
 
     /** Returns true if the node is a member that was believed to have a replica. */
     boolean onNoReplica(NodeRef node) {
-        markLostExcept(node, NO_LOG_ID);
+        markLostExcept(log, node, NO_LOG_ID);
         return roster.setHasReplica(node.peer(), false);
     }
 
@@ -39,8 +39,8 @@ final class LostReplicas {
         return switch (message.type()) {
             case PREPARE -> onReplicaSeen(sender, ((Message.Prepare) message).logId());
             case PROMISE -> onReplicaSeen(sender, ((Message.Promise) message).logId());
-            case PRE_VOTE -> onVoterSeen(sender, ((Message.PreVote) message).logId());
-            case PRE_VOTE_REPLY -> onVoterSeen(sender, ((Message.PreVoteReply) message).logId());
+            case PRE_VOTE -> onReplicaSeen(sender, ((Message.PreVote) message).logId());
+            case PRE_VOTE_REPLY -> onReplicaSeen(sender, ((Message.PreVoteReply) message).logId());
             case HELD -> onReplicaSeen(sender, ((Message.Held) message).logId());
             case TOKEN, ELECTED, APPEND -> onReplicaSeen(sender, NO_LOG_ID);
             case HEARTBEAT -> isFromMember((Message.Heartbeat) message) && onReplicaSeen(sender, NO_LOG_ID);
@@ -53,29 +53,22 @@ final class LostReplicas {
         return !heartbeat.view().isNone() && heartbeat.epoch() > 0;
     }
 
-    /** A voter that has missed a sale's start may report having no replica, and create it afterwards. */
-    private boolean onVoterSeen(NodeRef node, long logId) {
-        log.found(logId);
-        return onReplicaSeen(node, logId);
-    }
-
     private boolean onReplicaSeen(NodeRef node, long logId) {
         if (logId != NO_LOG_ID) {
-            // A node has one replica of a group at a time, so any other that a configuration lists is gone.
-            markLostExcept(node, logId);
-            roster.markThere(logId);
+            markLostExcept(log, node, logId);
         }
         return roster.setHasReplica(node.peer(), true);
     }
 
-    private void markLostExcept(NodeRef node, long keptLogId) {
+    /** A node has one replica of a group at a time, so any other that a configuration lists is gone. */
+    static void markLostExcept(ReplicatedGroup log, NodeRef node, long presentLogId) {
         for (Configuration configuration : log.configurations()) {
             for (Acceptor acceptor : configuration.acceptors()) {
-                if (acceptor.logId() != keptLogId && acceptor.node().sameStart(node)) {
-                    roster.markLost(acceptor);
-                    log.dropped(acceptor.logId());
+                if (acceptor.logId() != presentLogId && acceptor.node().sameStart(node)) {
+                    log.onLost(acceptor);
                 }
             }
         }
+        log.onFound(presentLogId);
     }
 }

@@ -44,7 +44,7 @@ final class NoReplicaResponder {
      * be given a replica a moment later, and a delayed or duplicated message would then be believed.
      */
     private void sendNoReplica(NodeRef member, long number) {
-        if (context.hasFixedVoters()
+        if (context.policy().keepsSilentVoters()
                 && listener.ringState() != null
                 && listener.ringState().auctionOfGroup(number).isEmpty()) {
             return; // The sale may have begun while this node was off, with a vote for it.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 
@@ -40,7 +41,7 @@ public final class Placement {
 
     private Optional<MachineId> machineOfMajority(List<NodeRef> nodes) {
         return nodes.stream()
-                .filter(node -> 2 * onMachineOf(node, nodes) > nodes.size())
+                .filter(node -> Quorum.isMajority(onMachineOf(node, nodes), nodes.size()))
                 .findFirst()
                 .map(machineOf);
     }

@@ -11,6 +11,7 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
@@ -65,14 +66,16 @@ public final class ReachableReplicas {
         }
         // An uncommitted configuration may have been committed elsewhere, so an election needs its quorum too.
         return log.configurations().stream()
-                .filter(configuration -> 2 * missing(configuration, isReachable).size()
-                        >= configuration.acceptors().size())
+                .filter(configuration -> !tally(configuration, isReachable).isReached())
                 .findFirst();
     }
 
+    private Quorum.Tally<Acceptor> tally(Configuration configuration, Predicate<NodeRef> isReachable) {
+        return Quorum.majority(configuration.acceptors(), one -> isAvailable(one) && isReachable.test(one.node()));
+    }
+
     private List<NodeRef> missing(Configuration configuration, Predicate<NodeRef> isReachable) {
-        return configuration.acceptors().stream()
-                .filter(a -> !isAvailable(a) || !isReachable.test(a.node()))
+        return tally(configuration, isReachable).missing().stream()
                 .map(Acceptor::node)
                 .toList();
     }
@@ -81,7 +84,7 @@ public final class ReachableReplicas {
     private boolean isAvailable(Acceptor acceptor) {
         NodeRef node = acceptor.node();
         boolean isLiving = roster.contains(node.peer()) ? roster.isLiving(node.peer()) : isInRing.test(node);
-        return context.isSelf(node) || isLiving && !roster.isLost(acceptor);
+        return context.isSelf(node) || isLiving && !log.replicas().isGone(acceptor);
     }
 
     private Message.CopyReport report(AuctionState state, Configuration configuration, List<NodeRef> missing) {

@@ -1,6 +1,7 @@
 package org.gavel.node.server.auction;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -8,25 +9,23 @@ import org.gavel.node.server.replication.Configuration;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.heartbeat.PeerTable;
-import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.Acceptor;
 
 /**
- * The members of one auction in ring order, and which of them have lost their replicas. It shows the node's table of
- * health as the auction must see it.
+ * The members of one auction in ring order. It shows the node's table of health as the auction must see it. The state
+ * of each log is in the group's {@code ReplicaTable}.
  */
 public final class Roster implements PeerHealth {
-    /** Only the acceptors' losses matter, so the oldest may be dropped. */
-    private static final int LOSSES_MAX = 256;
 
     private final PeerTable table;
-    private final Set<Long> lostLogs = BoundedCollections.set(LOSSES_MAX);
 
-    /** The members that have reported having no replica, and have not shown one since. */
-    private final Set<PeerId> withoutReplica = BoundedCollections.set(LOSSES_MAX);
+    /**
+     * The members that have reported having no replica, and have not shown one since. Tokens must skip them. They may
+     * be no acceptors, so this node may not know any log ID of theirs.
+     */
+    private final Set<PeerId> withoutReplica = new HashSet<>();
 
     private List<NodeRef> members;
 
@@ -113,18 +112,5 @@ public final class Roster implements PeerHealth {
     /** Records whether a member has any replica, and returns true if that is news. */
     boolean setHasReplica(PeerId peer, boolean hasReplica) {
         return hasReplica ? withoutReplica.remove(peer) : contains(peer) && withoutReplica.add(peer);
-    }
-
-    void markLost(Acceptor replica) {
-        lostLogs.add(replica.logId());
-    }
-
-    /** Takes a loss back, because a delayed assignment has only now created that log. */
-    void markThere(long logId) {
-        lostLogs.remove(logId);
-    }
-
-    public boolean isLost(Acceptor replica) {
-        return of(replica.node().peer()).isGone() || lostLogs.contains(replica.logId());
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -134,7 +135,7 @@ final class SaleVoters implements Staffing {
     private List<Acceptor> wanted() {
         Map<Uid, Acceptor> replicas = new LinkedHashMap<>();
         for (Acceptor acceptor : log.committedConfiguration().acceptors()) {
-            if (!roster.isLost(acceptor) && !node.isKnownEnded(acceptor.node())) {
+            if (!log.replicas().isGone(acceptor) && !node.isKnownEnded(acceptor.node())) {
                 replicas.put(acceptor.node().uid(), acceptor);
             }
         }
@@ -162,7 +163,7 @@ final class SaleVoters implements Staffing {
                 || !members(wanted).equals(GroupMembers.parse(committed.payload()));
         // No acceptor goes until most voters have the log, or the sale would depend on fewer computers than the event.
         boolean isEnough = wanted.containsAll(committed.acceptors())
-                || 2 * wanted.size() > node.ringState().voters().size();
+                || Quorum.isMajority(wanted.size(), node.ringState().voters().size());
         if (isChanged && isEnough) {
             log.callRoll(wanted, () -> {
                 if (knowsVoters() && wanted.equals(wanted())) {

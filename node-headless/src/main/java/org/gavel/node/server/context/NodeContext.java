@@ -43,9 +43,8 @@ public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links 
         return node != null && node.sameStart(self);
     }
 
-    /** Returns true if this node belongs to an event, in which only a person changes who votes (protocol.md section 8). */
-    public boolean hasFixedVoters() {
-        return settings.fixedVoters();
+    public MembershipPolicy policy() {
+        return settings.policy();
     }
 
     public PeerTable health() {

@@ -39,4 +39,8 @@ public record NodeSettings(String cluster, Uid uid, long incarnation, String nam
     public HeartbeatSettings timeouts() {
         return HeartbeatSettings.DEFAULT.withPeriodMs(heartbeatMs).withCrashHints(crashHints);
     }
+
+    public MembershipPolicy policy() {
+        return fixedVoters ? MembershipPolicy.EVENT : MembershipPolicy.LAB;
+    }
 }

@@ -38,7 +38,7 @@ public final class AuctionDesk {
     private final StartAuctionService starts;
     private final ExternalCatalogue external;
     private final ReplacementDesk replacements;
-    private final Rebalancer rebalancer;
+    private final RingStaffing staffing;
     private final RecoveryService recoveries;
     private final NameService names;
     private final LedgerService ledger;
@@ -65,9 +65,12 @@ public final class AuctionDesk {
         ledger = new LedgerService(context, ring, answers);
         web = new WebService(context, ring, answers);
         external = new ExternalCatalogue(context, ring);
-        starts = new StartAuctionService(context, ring, idle, answers, names, external.claims(), reports::get);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
-        rebalancer = new Rebalancer(context, ring, idle);
+        staffing = switch (context.policy()) {
+            case LAB -> new LabStaffing(context, ring, this, idle, replacements);
+            case EVENT -> new EventStaffing(context, ring, this, replacements);
+        };
+        starts = new StartAuctionService(context, ring, staffing, idle, answers, names, external.claims(), reports::get);
         recoveries = new RecoveryService(ring, answers, auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)), this::mayBeLed);
     }
 
@@ -95,6 +98,10 @@ public final class AuctionDesk {
         NodeRef active = auction.group().activeNode();
         Message.ActiveReport report = reports.get(auction.auctionId());
         return active != null && (report == null || report.members().contains(follower.uid())) && lives(active);
+    }
+
+    public RingStaffing staffing() {
+        return staffing;
     }
 
     public Strays strays() {
@@ -153,7 +160,7 @@ public final class AuctionDesk {
         starts.stop();
         external.stop();
         replacements.stop();
-        rebalancer.stop();
+        staffing.stop();
         idle.clear();
         names.stop();
         answers.stop();
@@ -176,7 +183,7 @@ public final class AuctionDesk {
         if (StartAuctionService.isAssigned(auction)) {
             starts.onAssignReply(from, auction, reply.accepted());
         } else if (member != null) {
-            replacements.onAssignReply(member, auction, reply);
+            replacements.onAssignReply(member, auction, reply, staffing);
         } else {
             strays.drop(from, auction.assignment().group(), reply, "the sender is not one of the auction's nodes");
         }
@@ -196,17 +203,14 @@ public final class AuctionDesk {
         heardAtMs.put(report.auctionId(), context.host().nowMs());
         noteWhoSells(report);
         lingeringSinceMs.remove(report.auctionId());
-        if (!context.hasFixedVoters()) {
-            replacements.nameAgain(auction, report);
-            rebalancer.onReport(auction, report);
-        }
+        staffing.onReport(auction, report);
         if (!report.title().isEmpty() && !report.title().equals(auction.assignment().item().title())) {
             ring.group().propose(new RingCommand.Retitle(auction.auctionId(), report.title()).toBytes(), 0);
         }
         if (report.state().equals("over")) {
             ring.group().propose(new RingCommand.Freed(auction.auctionId()).toBytes(), 0);
         } else if (!auction.stage().isOver() && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {
-            ring.group().propose(new RingCommand.Activated(auction.auctionId(), report.epoch(), report.active().uid(), context.hasFixedVoters() ? List.of() : report.members()).toBytes(), 0);
+            ring.group().propose(new RingCommand.Activated(auction.auctionId(), report.epoch(), report.active().uid(), staffing.membersToRecord(report)).toBytes(), 0);
         }
     }
 
@@ -242,7 +246,7 @@ public final class AuctionDesk {
         if (need.epoch() < auction.group().epoch() || !isActive(from, auction)) {
             strays.drop(from, auction.assignment().group(), need, "the sender is not the auctioneer");
         } else {
-            replacements.onNeedMember(from, auction, need);
+            staffing.onNeedMember(from, auction, need);
         }
     }
 

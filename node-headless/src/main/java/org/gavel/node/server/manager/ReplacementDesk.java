@@ -47,10 +47,6 @@ final class ReplacementDesk {
      * directory of before, the second change would undo the first.
      */
     void onNeedMember(NodeRef active, DirectoryEntry auction, Message.NeedMember need) {
-        if (context.hasFixedVoters()) {
-            ring.state().voters().stream().filter(n -> isThere(n) && !need.members().contains(n.uid())).forEach(n -> invite(auction, n));
-            return;
-        }
         if (idle.isUnderWay(auction.auctionId())) {
             waiting.put(auction.auctionId(), new Waiting(active, need));
             return;
@@ -77,6 +73,11 @@ final class ReplacementDesk {
             // All four are there; one of them has not got its log id across yet: remind it.
             kept.stream().filter(m -> !m.sameStart(active)).forEach(m -> invite(auction, m));
         }
+    }
+
+    /** Invites those of the nodes that respond, and that the auctioneer does not count yet. */
+    void inviteMissing(DirectoryEntry auction, List<NodeRef> nodes, Message.NeedMember need) {
+        nodes.stream().filter(n -> isThere(n) && !need.members().contains(n.uid())).forEach(n -> invite(auction, n));
     }
 
     private void fill(NodeRef active, DirectoryEntry auction, List<NodeRef> present, Message.NeedMember need, boolean nobodyComes) {
@@ -141,7 +142,7 @@ final class ReplacementDesk {
     }
 
     /** A newcomer's word. The active hears of its log; one that refuses is left out again, and the next one is asked in its place. */
-    void onAssignReply(NodeRef from, DirectoryEntry auction, Message.AssignReply reply) {
+    void onAssignReply(NodeRef from, DirectoryEntry auction, Message.AssignReply reply, RingStaffing staffing) {
         Message.ActiveReport report = reports.apply(auction.auctionId());
         if (report == null) {
             return; // an INM that has just begun: the active will ask again
@@ -152,9 +153,14 @@ final class ReplacementDesk {
         }
         idle.refused(from);
         context.trace("ring", TraceKind.REFUSED, auction.assignment().group(), from.uid(), from + " refused to join " + auction.auctionId() + ": " + reply.reason());
+        staffing.onRefusal(from, auction, report);
+    }
+
+    /** Gives the place of a node that has refused it to an idle one. */
+    void replace(NodeRef from, DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> kept = auction.group().members().stream().filter(m -> !m.sameStart(from)).toList();
         boolean inTheMaking = auction.group().contains(from.uid()) && !report.members().contains(from.uid());
-        if (inTheMaking && !context.hasFixedVoters() && !idle.isUnderWay(auction.auctionId())) {
+        if (inTheMaking && !idle.isUnderWay(auction.auctionId())) {
             propose(auction, kept, placement.replacements(kept, report.active(), idle.candidatesFor(auction)).stream().limit(1).toList());
         }
     }

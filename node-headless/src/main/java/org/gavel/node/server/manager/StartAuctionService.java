@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.catalogue.DatabaseClaims;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
@@ -60,7 +59,7 @@ public final class StartAuctionService {
     private final NodeContext context;
     private final RingGroup ring;
     private final IdleNodes idle;
-    private final Placement placement;
+    private final RingStaffing staffing;
     private final Answers answers;
     private final NameService names;
     private final DatabaseClaims database;
@@ -90,6 +89,7 @@ public final class StartAuctionService {
     StartAuctionService(
             NodeContext context,
             RingGroup ring,
+            RingStaffing staffing,
             IdleNodes idle,
             Answers answers,
             NameService names,
@@ -102,7 +102,7 @@ public final class StartAuctionService {
         this.answers = answers;
         this.names = names;
         this.database = database;
-        placement = new Placement(context::machineOf);
+        this.staffing = staffing;
         timers = new Timers<>(context.host(), this::onTimer);
     }
 
@@ -234,12 +234,11 @@ public final class StartAuctionService {
     }
 
     private boolean claim(RingCommand.Start start) {
-        List<NodeRef> members = context.hasFixedVoters()
-                ? state().voters()
-                : ring.view().nodes().stream()
-                        .filter(placement.firstMembers(idle.free())::contains)
-                        .toList();
-        return idle.propose(start.requestId(), members, new RingCommand.Claim(start, members, acceptors(members)));
+        List<NodeRef> members = staffing.chooseMembers();
+        List<Acceptor> acceptors = staffing.chooseAcceptors(members).stream()
+                .map(node -> new Acceptor(node, context.randomId()))
+                .toList();
+        return idle.propose(start.requestId(), members, new RingCommand.Claim(start, members, acceptors));
     }
 
     private static RingCommand.Start start(Message.Request request, StartArguments arguments) {
@@ -277,30 +276,7 @@ public final class StartAuctionService {
     }
 
     private String refusal(RingCommand.Start start) {
-        if (!state().founded()) {
-            return Founding.explain("auctions start", context, ring);
-        }
-        if (context.hasFixedVoters()) {
-            return state().voters().isEmpty() ? "the event's computers are changing; try again in a moment" : null;
-        }
-        int needed = 1 + context.settings().minFollowers();
-        int free = idle.free().size();
-        // If the item is unavailable, more nodes would not help, so that reason takes precedence.
-        return free >= needed
-                ? null
-                : state().startRefusal(start)
-                        .orElse("an auction needs at least " + needed
-                                + " idle nodes (1 auctioneer and "
-                                + context.settings().minFollowers() + " followers), but " + free
-                                + (free == 1 ? " is" : " are") + " free; start more nodes"
-                                + (state().auctions().stream().allMatch(DirectoryEntry::freed)
-                                        ? ""
-                                        : ", or try again when an auction is over"));
-    }
-
-    private List<Acceptor> acceptors(List<NodeRef> members) {
-        List<NodeRef> nodes = context.hasFixedVoters() ? members : placement.firstAcceptors(members);
-        return nodes.stream().map(n -> new Acceptor(n, context.randomId())).toList();
+        return state().founded() ? staffing.refusal(start) : Founding.explain("auctions start", context, ring);
     }
 
     private void answer(NodeRef client, long requestId, DirectoryEntry auction) {
@@ -346,9 +322,9 @@ public final class StartAuctionService {
             Message.Assign assign = auction.toAssign(
                     ring.view().id(),
                     ring.group().epoch(),
-                    firstMembers(auction),
+                    staffing.firstMembers(auction),
                     auction.group().acceptors());
-            firstMembers(auction)
+            staffing.firstMembers(auction)
                     .forEach(m -> context.links().send(m, auction.assignment().group(), assign));
             timers.set(new Timer(auction.auctionId(), Due.ASK_AGAIN), ASSIGN_TIMEOUT_MS);
         }
@@ -362,13 +338,7 @@ public final class StartAuctionService {
 
     private boolean haveAllAccepted(DirectoryEntry auction) {
         return accepted.getOrDefault(auction.auctionId(), Set.of()).size()
-                == firstMembers(auction).size();
-    }
-
-    private List<NodeRef> firstMembers(DirectoryEntry auction) {
-        return context.hasFixedVoters()
-                ? auction.firstVoters()
-                : auction.group().members();
+                == staffing.firstMembers(auction).size();
     }
 
     /** Handles the reply of one of the auction's initial members. */
@@ -417,10 +387,7 @@ public final class StartAuctionService {
     }
 
     private boolean haveEnoughAccepted(DirectoryEntry auction) {
-        return accepted.getOrDefault(auction.auctionId(), Set.of()).size()
-                > (context.hasFixedVoters()
-                        ? firstMembers(auction).size() / 2
-                        : context.settings().minFollowers());
+        return accepted.getOrDefault(auction.auctionId(), Set.of()).size() >= staffing.acceptancesNeeded(auction);
     }
 
     private void onLate(DirectoryEntry auction, Due due) {

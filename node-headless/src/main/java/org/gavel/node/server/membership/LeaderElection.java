@@ -38,6 +38,7 @@ public abstract class LeaderElection {
     private Uid leader = Uid.NOBODY;
     private long lastLedMs;
     private LastLeader last;
+    private boolean wasLeaderQuiet;
 
     /** The members of a view in ring order, and those that may win. */
     public record Ballot(ViewId view, List<NodeRef> members, Predicate<NodeRef> isCandidate) {}
@@ -79,6 +80,11 @@ public abstract class LeaderElection {
 
     /** Called with the view that another member has named. */
     protected abstract void onViewSeen(NodeRef sender, ViewId view);
+
+    /** Returns true if any leader would send this node a heartbeat in every period. */
+    protected boolean expectsHeartbeats() {
+        return false;
+    }
 
     protected final NodeContext context() {
         return context;
@@ -218,12 +224,24 @@ public abstract class LeaderElection {
         }
     }
 
-    /** Notices a leader whose first append arrived after its verdict, and which has answered no probe since. */
-    public void beat() {
+    /**
+     * Gives up a leader whose first append arrived after its verdict. It also gives up one that is alive but has
+     * stopped leading, for example because it left while this node slept. That takes two beats, because the first may
+     * come right after the sleep.
+     */
+    public final void beat() {
         NodeRef current = leader();
+        boolean isQuiet = current != null
+                && !context.isSelf(current)
+                && expectsHeartbeats()
+                && !hasRecentLeader()
+                && !context.health().isSuspected(current);
         if (current != null && health.isDead(current)) {
             elect(current + " is dead: it was declared dead earlier");
+        } else if (isQuiet && wasLeaderQuiet) {
+            elect(current + " is no longer the " + office);
         }
+        wasLeaderQuiet = isQuiet && leader() != null;
     }
 
     /**
@@ -245,10 +263,7 @@ public abstract class LeaderElection {
         if (message instanceof Message.PreVote question) {
             if (isLedBy(sender) && question.epoch() >= group.epoch()) {
                 elect(sender + " is no longer the " + office);
-            } else if (leader() != null
-                    && !isLeading()
-                    && !hasRecentLeader()
-                    && (isLedBy(sender) || context.hasFixedVoters())) {
+            } else if (leader() != null && !isLeading() && !hasRecentLeader()) {
                 // A leader whose data was rolled back answers probes, but knows neither its epoch nor all its
                 // followers.
                 elect(leader() + " is no longer the " + office);
@@ -277,8 +292,7 @@ public abstract class LeaderElection {
         public void onNominated(long epoch) {
             // A race between two elections leaves a gap of one, and a failover may begin a new generation.
             long highest = group.highestEpoch();
-            boolean isFarBehind =
-                    context.hasFixedVoters() && epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
+            boolean isFarBehind = epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
             group.takeOver(epoch);
             if (isFarBehind) {
                 context.host().atEndOfPass(this::skipPromisedEpochs);

@@ -11,7 +11,7 @@ import org.gavel.protocol.ring.RingView;
 /** Says who takes part in the election of a ring's manager. */
 public final class ManagerElection extends LeaderElection {
     private final RingGroup ring;
-    private boolean wasLeaderQuiet;
+
     private NodeRef ahead;
     private ViewId viewAhead = ViewId.NONE;
 
@@ -24,14 +24,12 @@ public final class ManagerElection extends LeaderElection {
     @Override
     protected Ballot ballot(boolean isLastResort) {
         RingView view = ring.view();
-        return view == null ? null : new Ballot(view.id(), view.nodes(), node -> isLastResort || isPreferred(node));
-    }
-
-    /** An event has no idle nodes, and prefers those that are not about to lose their votes. */
-    private boolean isPreferred(NodeRef node) {
-        return context().hasFixedVoters()
-                ? ring.state().web().event().isVoter(node.uid())
-                : ring.state().auctionOf(node.uid()).isEmpty();
+        return view == null
+                ? null
+                : new Ballot(
+                        view.id(),
+                        view.nodes(),
+                        node -> isLastResort || context().policy().isPreferredManager(ring.state(), node));
     }
 
     @Override
@@ -47,24 +45,9 @@ public final class ManagerElection extends LeaderElection {
         }
     }
 
-    /**
-     * A manager that has left the event while this node slept still answers probes, but sends no heartbeat. This takes
-     * two beats, because the first may come right after the sleep.
-     */
     @Override
-    public void beat() {
-        super.beat();
-        NodeRef manager = leader();
-        boolean isQuiet = context().hasFixedVoters()
-                && ring.hasThisNode()
-                && manager != null
-                && !context().isSelf(manager)
-                && !hasRecentLeader()
-                && !context().health().isSuspected(manager);
-        if (isQuiet && wasLeaderQuiet) {
-            elect(manager + " is no longer the manager");
-        }
-        wasLeaderQuiet = isQuiet;
+    protected boolean expectsHeartbeats() {
+        return ring.hasThisNode();
     }
 
     /** Returns a member that knows a later view of this ring, or null. */

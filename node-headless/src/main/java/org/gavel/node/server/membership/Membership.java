@@ -345,7 +345,7 @@ public final class Membership {
 
     public void onRefused(NodeRef refuser, Message.Refused refused) {
         boolean isTwin = phase != Phase.MEMBER && refused.code().equals("uid-taken");
-        if (context.hasFixedVoters() && (refused.code().equals(Message.Refused.SUPERSEDED) || isTwin && listener.boundTo() != 0)) {
+        if (context.policy().recoversByItself() && (refused.code().equals(Message.Refused.SUPERSEDED) || isTwin && listener.boundTo() != 0)) {
             // Its data may have been rolled back to an earlier incarnation. A new one is refused only if the other node runs.
             context.restarts().startOver("the event counts another incarnation of this node");
         } else if (isTwin && listener.keepsAuction()) {
@@ -362,7 +362,7 @@ public final class Membership {
 
     private void onOtherVersion(String mismatch) {
         String sentence = mismatch + ": stop all nodes, upgrade them and start them again; no stored data is lost";
-        if (phase != Phase.MEMBER && !context.hasFixedVoters()) {
+        if (phase != Phase.MEMBER && !context.policy().recoversByItself()) {
             control.onRefused(sentence);
         } else if (!otherVersionHeard) {
             otherVersionHeard = true;

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupSettings;
 import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
@@ -25,7 +24,6 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.Trust;
 
 /**
  * The ring as one of its members sees it (protocol.md sections 6 and 8): the replicated group of all members, its state (views, catalogue,
@@ -61,7 +59,6 @@ public final class RingGroup {
     private final RingState state = new RingState();
     private final ReplicatedGroup group;
     private final ManagerElection election;
-    private final LostCopies lostCopies;
     private ViewId installed = ViewId.NONE;
     /** Why it stands still; empty while it does not. */
     private String pausedSentence = "";
@@ -76,7 +73,6 @@ public final class RingGroup {
         group = new ReplicatedGroup(Links.RING_GROUP, context.self(), logId, base, context.host(), links, state, new Applied(),
             GroupSettings.defaults());
         election = new ManagerElection(context, this);
-        lostCopies = new LostCopies(group);
     }
 
     /** Goes on with the copy that an earlier process kept. */
@@ -117,8 +113,18 @@ public final class RingGroup {
         return election;
     }
 
-    public LostCopies lostCopies() {
-        return lostCopies;
+    /** Returns true if the member no longer has the log with which the view lists it. */
+    public boolean isLost(Member member) {
+        return group.replicas().isLost(member.acceptor());
+    }
+
+    /**
+     * Records that a member has lost its replica.
+     *
+     * @param presentLogId the log that the node has now, or 0 if it has none
+     */
+    public void onReplicaLost(NodeRef node, long presentLogId) {
+        view().member(node.uid()).filter(m -> m.node().sameStart(node) && m.logId() != presentLogId).map(Member::acceptor).ifPresent(group::onLost);
     }
 
     /** The INM that this node believes in, or null during an election. */
@@ -197,7 +203,7 @@ public final class RingGroup {
             return;
         }
         if (context.health().of(node.peer()) == Health.CONFIRMED_DEAD) {
-            group.ended(node);
+            group.onConfirmedDead(node);
         }
         group.peerDown(node);
         if (isMember(node.peer())) {
@@ -215,7 +221,7 @@ public final class RingGroup {
     /** The operator's word: it leaves every count, and what only it held is given up. */
     public void forget(NodeRef node) {
         context.detector().declare(node, Health.FORGOTTEN, FailureCause.FORGOTTEN);
-        group.forgotten(node);
+        group.onForgotten(node);
         if (leader() == null) {
             election.elect("the operator forgot " + node);
         }
@@ -277,35 +283,19 @@ public final class RingGroup {
         listener.onView(view);
     }
 
-    private final class Applied implements GroupListener {
+    private final class Applied extends NodeGroupListener {
+        Applied() {
+            super(context);
+        }
+
+        @Override
+        protected long ownLogId() {
+            return logId;
+        }
+
         @Override
         public PeerHealth health() {
             return context.health();
-        }
-
-        @Override
-        public long graceMs() {
-            return context.detector().graceMs();
-        }
-
-        @Override
-        public boolean keepsReplacedCommands() {
-            return context.hasFixedVoters();
-        }
-
-        @Override
-        public Trust trust() {
-            return context.doubt().of(logId);
-        }
-
-        @Override
-        public void onRefilled() {
-            context.doubt().onRefilled(logId);
-        }
-
-        @Override
-        public boolean survivesLostLog() {
-            return context.hasFixedVoters();
         }
 
         @Override

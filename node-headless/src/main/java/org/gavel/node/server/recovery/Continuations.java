@@ -54,7 +54,7 @@ public final class Continuations {
 
     /** Handles a request that needs no ring, and returns false for any other. */
     public boolean onRequest(NodeRef client, Message.Request request) {
-        if (!context.hasFixedVoters()) {
+        if (!context.policy().recoversByItself()) {
             return false;
         }
         try {
@@ -164,10 +164,11 @@ public final class Continuations {
 
     /** Starts over if the event has continued in a generation that this node's logs do not belong to. */
     public void onViewHeard(ViewId view) {
-        if (!context.hasFixedVoters()
+        if (!context.policy().recoversByItself()
                 || view.isNone()
                 || !EpochGeneration.isHigher(view.epoch(), highestEpoch())
                 || handover.replaces(view.epoch())) {
+
             return;
         }
         if (current.ring() != null
@@ -192,7 +193,7 @@ public final class Continuations {
      * Starts over if this node keeps a sale's log from another history than the ring's, which no leader would replace.
      */
     public void beat() {
-        boolean isForeign = context.hasFixedVoters()
+        boolean isForeign = context.policy().recoversByItself()
                 && current.membership().phase() == Membership.Phase.MEMBER
                 && current.ring().isLed()
                 && own.hasCaughtUp(current.ring().group())

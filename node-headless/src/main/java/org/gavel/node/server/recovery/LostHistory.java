@@ -24,7 +24,7 @@ public final class LostHistory {
      */
     public void onTurnedAway(RingGroup ring, ViewId managersView) {
         ViewId own = ring.view().id();
-        if (!context.hasFixedVoters()
+        if (!context.policy().recoversByItself()
                 || ring.isLed()
                 || own.foundation() != managersView.foundation()
                 || EpochGeneration.isHigher(own.epoch(), managersView.epoch())) {

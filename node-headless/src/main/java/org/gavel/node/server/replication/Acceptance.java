@@ -1,5 +1,6 @@
 package org.gavel.node.server.replication;
 
+import java.util.Arrays;
 import java.util.List;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -12,29 +13,25 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Trust;
 
 /**
- * The side of a replica that answers: promises to candidates, gives its log to the one it promised to, holds what a leader appends (protocol.md section 7).
+ * The acceptor's side of the protocol (protocol.md section 7). It promises epochs to candidates, and stores and
+ * acknowledges a leader's entries. It answers only once its disk has what the answer claims.
  */
 final class Acceptance {
-    /** How it asks its group to change roles. */
+    /** Lets this class read and change the node's role. */
     interface Roles {
-        /** A candidate's higher epoch was promised: whatever this node led or asked for is over. */
-        void outdated(long higherEpoch);
+        /** Ends this node's own leadership or candidacy, if it has one. */
+        void stepDown(long higherEpoch);
 
-        /**
-         * {@code leader} leads {@code epoch}, which is not below the promised one.
-         *
-         * @return false if it is a stranger that contradicts what is known here
-         */
+        /** Follows the leader of an epoch that is not below the promised one. Returns false if it is ignored. */
         boolean follow(long epoch, PeerId leader);
 
-        /** True if {@code leader} is followed in {@code epoch} already. */
         boolean follows(long epoch, PeerId leader);
 
-        /** True for an acceptor of any configuration in the log, a member or a learner. */
-        boolean isParty(PeerId peer);
+        /** Returns true for an acceptor, a member or a learner of this group. */
+        boolean isInGroup(PeerId peer);
 
-        /** A stranger spoke of another log: dropped. */
-        void foreign(PeerId peer, String sentence);
+        /** Reports that a node outside the group has sent a message about another log. */
+        void onStranger(PeerId peer, String description);
     }
 
     private final Replica replica;
@@ -44,184 +41,283 @@ final class Acceptance {
     private final GroupSettings settings;
     private final Roles roles;
     private final Refill refill;
-    /** To the candidate promised to, while its window is full. */
-    private SnapshotSender sender;
-    private final SnapshotAssembly assembly;
-    /** Highest index known equal to the present leader's log. */
-    private long verifiedIndex;
-    private PeerId heldDueTo;
-    private long heldDueEpoch;
-    private boolean heldScheduled;
-    private PeerId promiseStoredTo = PeerId.UNKNOWN;
-    private long promiseStoredEpoch;
-    /** Given to the store, which has not completed them. */
-    private int promisesUnderWay;
+    private final SnapshotAssembly incomingSnapshot;
 
-    Acceptance(Replica replica, GroupLinks links, Host host, GroupListener listener, GroupSettings settings, Roles roles, Refill refill) {
-        this.refill = refill;
+    /** The snapshot that a candidate is fetching, while its link is full. */
+    private SnapshotSender outgoingSnapshot;
+
+    /** The highest index at which this log is known to match that of the current leader. */
+    private long matchIndex;
+
+    /** The leader that is owed an acknowledgement, or null. */
+    private PeerId ackDueTo;
+
+    private long ackEpoch;
+    private boolean isAckScheduled;
+
+    /** The last promise to a candidate that has reached the disk. */
+    private PeerId storedPromiseTo = PeerId.UNKNOWN;
+
+    private long storedPromiseEpoch;
+    private int unstoredPromises;
+
+    Acceptance(
+            Replica replica,
+            GroupLinks links,
+            Host host,
+            GroupListener listener,
+            GroupSettings settings,
+            Roles roles,
+            Refill refill) {
         this.replica = replica;
         this.links = links;
         this.host = host;
         this.listener = listener;
         this.settings = settings;
         this.roles = roles;
-        this.assembly = new SnapshotAssembly(settings);
+        this.refill = refill;
+        incomingSnapshot = new SnapshotAssembly(settings);
     }
 
-    // ---------------------------------------------------------------- promises
+    // ---------------------------------------------------------------- answering a candidate
 
-    void onPrepare(PeerId from, Message.Prepare m) {
-        if (replica.knowsConfiguration() && !isPutOut(from.uid(), m)) {
-            refill.onAsked(m.epoch());
-        }
-        if (!replica.knowsConfiguration() || m.epoch() < replica.promisedEpoch()
-                || m.epoch() == replica.promisedEpoch() && !replica.promisedTo().equals(from)) {
-            refusePromise(from, m.epoch());
+    /**
+     * Takes step 2 of a {@link Failover}: it promises each epoch to one candidate only, and no lower epoch afterwards.
+     */
+    void promise(PeerId candidate, Message.Prepare prepare) {
+        long epoch = prepare.epoch();
+        if (!replica.knowsConfiguration() || hasBeenRemoved(candidate.uid(), prepare)) {
+            refuse(candidate, epoch);
             return;
         }
-        if (isPutOut(from.uid(), m)) {
-            refusePromise(from, m.epoch());
-            return;
+        refill.onAsked(epoch);
+        if (epoch > replica.promisedEpoch()) {
+            roles.stepDown(epoch);
+            storePromise(epoch, candidate, () -> {
+                if (isPromised(epoch, candidate)) {
+                    storedPromiseEpoch = epoch;
+                    storedPromiseTo = candidate;
+                    sendPromise(candidate, epoch);
+                }
+            });
+        } else if (!isPromised(epoch, candidate)) {
+            refuse(candidate, epoch);
+        } else if (isPromiseStored(epoch, candidate)) {
+            sendPromise(candidate, epoch);
         }
-        if (m.epoch() == replica.promisedEpoch()) {
-            if (promiseStoredEpoch == m.epoch() && promiseStoredTo.equals(from)) {
-                sendPromise(from, m.epoch());
-            }
-            return;
-        }
-        roles.outdated(m.epoch());
-        promise(m.epoch(), from, () -> {
-            if (replica.promisedEpoch() == m.epoch() && replica.promisedTo().equals(from)) {
-                promiseStoredEpoch = m.epoch();
-                promiseStoredTo = from;
-                sendPromise(from, m.epoch());
-            }
-        });
     }
 
     /** Repeats the promise that a candidate may have missed, because its link was renewed. */
-    void repeatPromise(PeerId to) {
-        if (promiseStoredEpoch == replica.promisedEpoch() && promiseStoredTo.equals(to) && !roles.follows(promiseStoredEpoch, to)) {
-            sendPromise(to, promiseStoredEpoch);
+    void repeatPromise(PeerId candidate) {
+        if (isPromiseStored(replica.promisedEpoch(), candidate) && !roles.follows(storedPromiseEpoch, candidate)) {
+            sendPromise(candidate, storedPromiseEpoch);
         }
     }
 
-    /** Nothing is said to be held before it is stored: one that forgot it in a crash would be counted for that epoch, and might help a former one. */
-    void promise(long epoch, PeerId to, Runnable onPromiseStored) {
-        promisesUnderWay++;
+    private boolean isPromiseStored(long epoch, PeerId to) {
+        return storedPromiseEpoch == epoch && storedPromiseTo.equals(to);
+    }
+
+    private boolean isPromised(long epoch, PeerId to) {
+        return replica.promisedEpoch() == epoch && replica.promisedTo().equals(to);
+    }
+
+    /**
+     * Acknowledgements wait for the promise too. A node that forgot it in a crash could help an earlier epoch commit.
+     */
+    void storePromise(long epoch, PeerId to, Runnable onPromiseStored) {
+        unstoredPromises++;
         replica.promise(epoch, to, () -> {
-            promisesUnderWay--;
+            unstoredPromises--;
             onPromiseStored.run();
             onStored();
         });
     }
 
     /**
-     * A candidate that starts from an older configuration than the one known committed here, and is in none since, was put out and has missed it. It is told the
-     * newest configuration, nothing else: a promise would end a leader for one who may not lead. Nor may the node's former copy, whose question, long under way, comes
-     * after the node was taken in anew: nobody would lead that epoch.
+     * Returns true if the candidate's replica has missed its own removal. A promise would depose the leader for a node
+     * that should not lead, so the candidate gets the newest configuration instead.
      */
-    private boolean isPutOut(Uid candidate, Message.Prepare m) {
-        return replica.configurations().committed().index() > m.configIndex()
-                && replica.configurations().all().stream().noneMatch(c -> c.contains(candidate, m.logId()));
+    private boolean hasBeenRemoved(Uid candidate, Message.Prepare prepare) {
+        return replica.configurations().committed().index() > prepare.configIndex()
+                && replica.configurations().all().stream().noneMatch(one -> one.contains(candidate, prepare.logId()));
     }
 
-    private void refusePromise(PeerId from, long epoch) {
-        byte[] newest = replica.knowsConfiguration() ? EntryBytes.ofConfigurations(List.of(replica.configurations().committed())) : new byte[0];
-        reply(from, new Message.PromiseRefused(epoch, replica.promisedEpoch(), newest));
+    private void refuse(PeerId candidate, long epoch) {
+        byte[] newest = replica.knowsConfiguration()
+                ? EntryBytes.ofConfigurations(List.of(replica.configurations().committed()))
+                : new byte[0];
+        reply(candidate, new Message.PromiseRefused(epoch, replica.promisedEpoch(), newest));
     }
 
-    private void sendPromise(PeerId to, long epoch) {
+    private void sendPromise(PeerId candidate, long epoch) {
         ReplicaLog log = replica.log();
-        reply(to, new Message.Promise(epoch, replica.logId(), log.lastEpoch(), log.last(), replica.committedIndex(), log.base(),
-                listener.groupTimeMs(),
-                listener.trust() != Trust.TRUSTED, listener.trust() == Trust.CONFIRMED, EntryBytes.ofConfigurations(replica.configurations().all())));
+        Trust trust = listener.trust();
+        reply(
+                candidate,
+                new Message.Promise(
+                        epoch,
+                        replica.logId(),
+                        log.lastEpoch(),
+                        log.last(),
+                        replica.committedIndex(),
+                        log.base(),
+                        listener.groupTimeMs(),
+                        trust != Trust.TRUSTED,
+                        trust == Trust.CONFIRMED,
+                        EntryBytes.ofConfigurations(replica.configurations().all())));
     }
 
-    /** The candidate that holds this node's promise asks for its log. */
-    void onFetch(PeerId from, Message.Fetch m) {
-        if (m.epoch() != replica.promisedEpoch() || !replica.promisedTo().equals(from)) {
-            reply(from, new Message.Fenced(m.epoch(), replica.promisedEpoch()));
+    /** Sends the next part of the log to the candidate that has this node's promise, which describes that log. */
+    void onFetch(PeerId from, Message.Fetch fetch) {
+        if (!isPromised(fetch.epoch(), from)) {
+            reply(from, new Message.Fenced(fetch.epoch(), replica.promisedEpoch()));
             return;
         }
-        NodeRef to = links.sender(from);
-        if (to == null || !replica.knowsConfiguration()) {
+        NodeRef candidate = links.sender(from);
+        if (candidate == null || !isPromiseStored(fetch.epoch(), from)) {
             return;
         }
         ReplicaLog log = replica.log();
-        if (m.afterIndex() < log.base()) {
-            sender = new SnapshotSender(links, to, m.epoch(), replica.committedIndex(), replica.snapshot(), replica.snapshotBytes(),
+        long after = fetch.afterIndex();
+        if (after < log.base()) {
+            outgoingSnapshot = new SnapshotSender(
+                    links,
+                    candidate,
+                    fetch.epoch(),
+                    replica.committedIndex(),
+                    replica.snapshot(),
+                    replica.snapshotBytes(),
                     settings.snapshotPieceBytes());
-            onRoom(to);
-            return;
-        }
-        byte[] bytes = m.afterIndex() >= log.last() ? new byte[0]
-                : EntryBytes.join(log, m.afterIndex() + 1, log.last(), settings.fetchBytesMax());
-        boolean last = m.afterIndex() >= log.last() || endsAtLast(bytes, log);
-        links.send(to, new Message.Fetched(m.epoch(), m.afterIndex(), last, bytes));
-    }
-
-    private static boolean endsAtLast(byte[] bytes, ReplicaLog log) {
-        byte[] lastEntry = log.entry(log.last()).bytes();
-        return bytes.length >= lastEntry.length
-                && java.util.Arrays.equals(bytes, bytes.length - lastEntry.length, bytes.length, lastEntry, 0, lastEntry.length);
-    }
-
-    /** The window to a peer has room again. */
-    void onRoom(NodeRef peer) {
-        if (sender != null && sender.to().sameStart(peer) && sender.pump()) {
-            sender = null;
+            onRoom(candidate);
+        } else if (after >= log.last()) {
+            links.send(candidate, new Message.Fetched(fetch.epoch(), after, true, new byte[0]));
+        } else {
+            byte[] bytes = EntryBytes.join(log, after + 1, log.last(), settings.fetchBytesMax());
+            links.send(
+                    candidate,
+                    new Message.Fetched(
+                            fetch.epoch(),
+                            after,
+                            endsWith(bytes, log.entry(log.last()).bytes()),
+                            bytes));
         }
     }
 
-    // ---------------------------------------------------------------- appends
-
-    /** Forgets what was known equal to a former leader's log. */
-    void newLeader() {
-        verifiedIndex = 0;
-        heldDueTo = null;
-        assembly.clear();
-        sender = null;
+    private static boolean endsWith(byte[] bytes, byte[] end) {
+        return bytes.length >= end.length
+                && Arrays.equals(bytes, bytes.length - end.length, bytes.length, end, 0, end.length);
     }
 
-    void onAppend(PeerId from, Message.Append m) {
-        ReplicaLog log = replica.log();
-        long prev = m.prevIndex();
-        boolean known = prev <= log.last() && prev >= log.base();
-        boolean equal = known && log.checksumAt(prev) == m.prevChecksum();
-        boolean contradicts = known && !equal && prev <= replica.committedIndex() && replica.knowsConfiguration() && m.epoch() >= replica.promisedEpoch();
-        // An entry inside the snapshot cannot be compared. The leader of a new generation sends one only if it lacks what is committed here.
-        boolean isBehind = prev < log.base() && m.epoch() >= replica.promisedEpoch() && EpochGeneration.isHigher(m.epoch(), log.epochAt(replica.committedIndex()));
-        if (contradicts || isBehind) {
-            foreign(from, prev, m.epoch());
-            return;
+    void onRoom(NodeRef node) {
+        if (outgoingSnapshot != null && outgoingSnapshot.to().sameStart(node) && outgoingSnapshot.pump()) {
+            outgoingSnapshot = null;
         }
-        if (!isCurrent(from, m.epoch())) {
-            return;
-        }
-        if (!replica.knowsConfiguration()) {
-            reply(from, new Message.Mismatch(m.epoch(), -1, -1));
-            return;
-        }
-        if (prev > log.last() || known && !equal) {
-            mismatch(from, m.epoch());
-            return;
-        }
-        try {
-            if (!take(from, m)) {
-                mismatch(from, m.epoch());
-            }
-        } catch (MalformedException e) {
-            listener.onCorruption("an append of epoch " + m.epoch() + " cannot be read: " + e.getMessage());
-            mismatch(from, m.epoch());
-        }
-        commitTo(Math.min(m.commitIndex(), verifiedIndex));
-        dueHeld(from, m.epoch());
+    }
+
+    // ---------------------------------------------------------------- following a leader
+
+    /** Forgets how far the log matched that of the former leader. */
+    void onLeaderChanged() {
+        matchIndex = 0;
+        ackDueTo = null;
+        incomingSnapshot.clear();
+        outgoingSnapshot = null;
     }
 
     /**
-     * The leader waits for 'held', and nobody for what is applied here: so that comes second. Not with a change of acceptors: whoever holds an entry behind it is taken to know
-     * it committed.
+     * This is Raft's AppendEntries. The checksums are chained, so one equal checksum proves that all earlier entries
+     * match.
+     */
+    void onAppend(PeerId from, Message.Append append) {
+        ReplicaLog log = replica.log();
+        long previous = append.prevIndex();
+        boolean differs =
+                previous >= log.base() && previous <= log.last() && log.checksumAt(previous) != append.prevChecksum();
+        // An entry inside the snapshot cannot be compared. The leader of a new generation sends one only if it lacks
+        // what is committed here.
+        boolean contradicts = differs && previous <= replica.committedIndex() && replica.knowsConfiguration()
+                || previous < log.base() && isOfNewGeneration(append.epoch());
+        if (contradicts && append.epoch() >= replica.promisedEpoch()) {
+            onContradiction(from, previous, append.epoch());
+            return;
+        }
+        if (!acceptLeader(from, append.epoch())) {
+            return;
+        }
+        if (!replica.knowsConfiguration()) {
+            reply(from, new Message.Mismatch(append.epoch(), -1, -1));
+            return;
+        }
+        if (previous > log.last() || differs) {
+            sendMismatch(from, append.epoch());
+            return;
+        }
+        try {
+            appendEntries(from, append);
+        } catch (MalformedException e) {
+            listener.onCorruption("an append of epoch " + append.epoch() + " cannot be read: " + e.getMessage());
+            sendMismatch(from, append.epoch());
+        }
+        commitTo(Math.min(append.commitIndex(), matchIndex));
+        scheduleAck(from, append.epoch());
+    }
+
+    /** Returns true if this node follows that leader. Otherwise the leader is told why not. */
+    private boolean acceptLeader(PeerId leader, long epoch) {
+        if (epoch < replica.promisedEpoch()) {
+            reply(leader, new Message.Fenced(epoch, replica.promisedEpoch()));
+            return false;
+        }
+        if (!refill.mayFollow(epoch)) {
+            reply(leader, new Message.Doubtful(epoch, replica.logId()));
+            return false;
+        }
+        return roles.follow(epoch, leader);
+    }
+
+    /** Appends the entries that this log lacks, in place of any that conflict. It stops at the first wrong checksum. */
+    private void appendEntries(PeerId from, Message.Append append) throws MalformedException {
+        ReplicaLog log = replica.log();
+        long index = append.prevIndex();
+        matchIndex = Math.max(matchIndex, index);
+        for (LogEntry entry : EntryBytes.read(append.bytes())) {
+            index++;
+            if (entry.index() != index || entry.epoch() > append.epoch()) {
+                throw new MalformedException("found entry " + entry + " where index " + index + " was expected");
+            }
+            boolean isNew = index > log.base() && (index > log.last() || log.checksumAt(index) != entry.checksum());
+            if (isNew && !entry.follows(log.checksumAt(index - 1))) {
+                listener.onCorruption("entry " + entry + " does not match its checksum and is not acknowledged");
+                sendMismatch(from, append.epoch());
+                return;
+            }
+            if (isNew && index <= replica.committedIndex()) {
+                onContradiction(from, index, append.epoch());
+                return;
+            }
+            if (isNew) {
+                replaceFrom(entry);
+            }
+            matchIndex = Math.max(matchIndex, index);
+        }
+    }
+
+    private void replaceFrom(LogEntry entry) throws MalformedException {
+        long index = entry.index();
+        if (index <= replica.lastIndex()) {
+            if (replica.log().epochAt(index) == entry.epoch()) {
+                listener.onCorruption("entry " + entry + " differs from the local entry with the same epoch and index");
+            }
+            replica.truncateFrom(index);
+            matchIndex = Math.min(matchIndex, index - 1);
+        }
+        replica.append(entry);
+    }
+
+    /**
+     * The leader is waiting for the acknowledgement, so applying comes second. A configuration is applied at once,
+     * because the leader assumes that a node knows of its commit if it acknowledges a later entry.
      */
     private void commitTo(long index) {
         if (settings.isPaced() && !replica.configurations().isPending()) {
@@ -232,143 +328,83 @@ final class Acceptance {
     }
 
     /**
-     * An append that contradicts a known committed entry. That can be where the group goes on by an operator's word, which did not count this copy, nor the one that it was
-     * made from. From a stranger it means another log under the same number, such as that of a ring which this node has left for another foundation.
+     * Handles a leader whose log contradicts a committed entry. That is legitimate in a new generation, which an
+     * operator has started without this replica. A stranger may be leading another log with the same group number,
+     * unless disks may have been rolled back: it can then be a voter of a history that this replica does not know.
      */
-    private void foreign(PeerId from, long index, long epoch) {
-        String sentence = "entry " + index + " is committed on this node but differs at the leader of epoch " + epoch;
-        if (EpochGeneration.isHigher(epoch, replica.log().epochAt(replica.committedIndex()))) {
+    private void onContradiction(PeerId from, long index, long epoch) {
+        String description =
+                "entry " + index + " is committed on this node but differs at the leader of epoch " + epoch;
+        if (isOfNewGeneration(epoch)) {
             listener.onOverruled();
-        } else if (roles.isParty(from) || listener.keepsReplacedCommands()) {
-            // An event has one foundation, so a stranger there is a voter of a history that this copy does not know.
-            throw new InvariantViolation(InvariantViolation.COMMITTED_AGREE, sentence);
+        } else if (roles.isInGroup(from) || listener.expectsRollbacks()) {
+            throw new InvariantViolation(InvariantViolation.COMMITTED_AGREE, description);
         } else {
-            roles.foreign(from, sentence);
+            roles.onStranger(from, description);
         }
     }
 
-    /** True if a message of a leader counts; else it was told why not. */
-    private boolean isCurrent(PeerId from, long epoch) {
-        if (epoch < replica.promisedEpoch()) {
-            reply(from, new Message.Fenced(epoch, replica.promisedEpoch()));
-            return false;
-        }
-        if (!refill.mayFollow(epoch)) {
-            reply(from, new Message.Doubtful(epoch, replica.logId()));
-            return false;
-        }
-        return roles.follow(epoch, from);
+    private boolean isOfNewGeneration(long epoch) {
+        return EpochGeneration.isHigher(epoch, replica.log().epochAt(replica.committedIndex()));
     }
 
-    /** Takes the entries that follow a matching one; false if a checksum was wrong, then only those before it count. */
-    private boolean take(PeerId from, Message.Append m) throws MalformedException {
-        long index = m.prevIndex();
-        verifiedIndex = Math.max(verifiedIndex, index);
-        for (LogEntry entry : EntryBytes.read(m.bytes())) {
-            index++;
-            if (entry.index() != index || entry.epoch() > m.epoch()) {
-                throw new MalformedException("found entry " + entry + " where index " + index + " was expected");
-            }
-            if (contradictsCommitted(entry)) {
-                foreign(from, index, m.epoch());
-                return true;
-            }
-            if (!takeOne(entry)) {
-                return false;
-            }
-            verifiedIndex = Math.max(verifiedIndex, index);
-        }
-        return true;
-    }
-
-    private boolean contradictsCommitted(LogEntry entry) {
-        ReplicaLog log = replica.log();
-        long index = entry.index();
-        return index > log.base() && index <= replica.committedIndex() && log.checksumAt(index) != entry.checksum() && entry.follows(log.checksumAt(index - 1));
-    }
-
-    private boolean takeOne(LogEntry entry) throws MalformedException {
-        ReplicaLog log = replica.log();
-        long index = entry.index();
-        if (index <= log.base() || index <= log.last() && log.checksumAt(index) == entry.checksum()) {
-            return true; // a mere repeat: nothing is cut
-        }
-        if (!entry.follows(log.checksumAt(index - 1))) {
-            listener.onCorruption("entry " + entry + " does not match its checksum and is not acknowledged");
-            return false;
-        }
-        if (index <= log.last()) {
-            if (log.epochAt(index) == entry.epoch()) {
-                listener.onCorruption("entry " + entry + " differs from the local entry with the same epoch and index");
-            }
-            replica.truncateFrom(index);
-            verifiedIndex = Math.min(verifiedIndex, index - 1);
-        }
-        replica.append(entry);
-        return true;
-    }
-
-    /** A leader sends an append first. Who is not followed was asked for its log by a take-over of this node that is over, and leads nobody. */
-    void onSnapshotPiece(PeerId from, Message.SnapshotPiece m) {
-        boolean asked = m.epoch() >= replica.promisedEpoch() && !roles.follows(m.epoch(), from);
-        if (asked || !isCurrent(from, m.epoch())) {
+    void onSnapshotPiece(PeerId from, Message.SnapshotPiece piece) {
+        // A leader always sends an append first, so any other sender is answering a fetch of an abandoned failover.
+        boolean isLateAnswer = piece.epoch() >= replica.promisedEpoch() && !roles.follows(piece.epoch(), from);
+        if (isLateAnswer || !acceptLeader(from, piece.epoch())) {
             return;
         }
         try {
-            SnapshotImage image = assembly.add(from, m);
-            if (image == null) {
-                return;
+            SnapshotImage image = incomingSnapshot.add(from, piece);
+            if (image != null) {
+                replica.install(image);
+                matchIndex = Math.max(matchIndex, image.index());
+                scheduleAck(from, piece.epoch());
             }
-            replica.install(image);
-            verifiedIndex = Math.max(verifiedIndex, image.index());
-            dueHeld(from, m.epoch());
         } catch (MalformedException e) {
             listener.onCorruption("a snapshot from " + from + " was discarded: " + e.getMessage());
         }
     }
 
-    private void mismatch(PeerId from, long epoch) {
-        reply(from, new Message.Mismatch(epoch, replica.committedIndex(), replica.log().last()));
+    private void sendMismatch(PeerId leader, long epoch) {
+        reply(leader, new Message.Mismatch(epoch, replica.committedIndex(), replica.lastIndex()));
     }
 
-    // ---------------------------------------------------------------- held
+    // ---------------------------------------------------------------- acknowledging
 
-    private void dueHeld(PeerId leader, long epoch) {
-        heldDueTo = leader;
-        heldDueEpoch = epoch;
-        if (!heldScheduled) {
-            heldScheduled = true;
-            host.atEndOfPass(this::endOfPass);
+    /** All appends of one event-loop iteration share one fsync and one acknowledgement. */
+    private void scheduleAck(PeerId leader, long epoch) {
+        ackDueTo = leader;
+        ackEpoch = epoch;
+        if (!isAckScheduled) {
+            isAckScheduled = true;
+            host.atEndOfPass(this::flush);
         }
     }
 
-    private void endOfPass() {
-        heldScheduled = false;
+    private void flush() {
+        isAckScheduled = false;
         replica.flush();
-        // With nothing to be stored no completion will come: a repeat or a mere commit index is answered at once.
-        if (heldDueTo != null && replica.storedIndex() >= verifiedIndex) {
-            sendHeld();
+        if (replica.storedIndex() >= matchIndex) {
+            onStored(); // Nothing was written, so the store will not call back.
         }
     }
 
-    /** The store completed. */
+    /**
+     * Acknowledges the entries that both match the leader's log and are on disk, unless a higher epoch has been
+     * promised.
+     */
     void onStored() {
-        if (heldDueTo != null) {
-            sendHeld();
+        if (ackDueTo == null || unstoredPromises > 0) {
+            return;
         }
-    }
-
-    private void sendHeld() {
-        if (promisesUnderWay > 0) {
-            return; // the store's completion sends it
+        long index = Math.min(matchIndex, replica.storedIndex());
+        PeerId leader = ackDueTo;
+        if (index >= matchIndex) {
+            ackDueTo = null;
         }
-        long held = Math.min(verifiedIndex, replica.storedIndex());
-        PeerId to = heldDueTo;
-        if (held >= verifiedIndex) {
-            heldDueTo = null;
-        }
-        if (heldDueEpoch == replica.promisedEpoch()) {
-            reply(to, new Message.Held(heldDueEpoch, held, replica.logId()));
+        if (ackEpoch == replica.promisedEpoch()) {
+            reply(leader, new Message.Held(ackEpoch, index, replica.logId()));
         }
     }
 

@@ -1,8 +1,7 @@
 package org.gavel.node.server.replication;
 
 import java.util.List;
-import java.util.Map;
-import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.wire.Acceptor;
 
 /**
@@ -18,16 +17,18 @@ final class AppendBatching {
     /** Under heavy load, entries are held back this many times longer, which leaves the other replicas fewer fsyncs. */
     static final int BUSY_FACTOR = 5;
 
-    private final Leadership leadership;
+    private final LogSender sender;
     private final Replica replica;
-    private final Map<Uid, Cursor> cursors;
+    private final ReplicaTable replicas;
+    private final Quorum quorum;
     /** The last log index at the time of the latest send to all replicas. */
     private long sentToAllIndex;
 
-    AppendBatching(Leadership leadership, Replica replica, Map<Uid, Cursor> cursors) {
-        this.leadership = leadership;
+    AppendBatching(LogSender sender, Replica replica, ReplicaTable replicas, Quorum quorum) {
+        this.sender = sender;
         this.replica = replica;
-        this.cursors = cursors;
+        this.replicas = replicas;
+        this.quorum = quorum;
     }
 
     /**
@@ -35,36 +36,36 @@ final class AppendBatching {
      *
      * @return the time for which the next entries go only to a quorum, which is 0 if the log has not grown
      */
-    long toAll(long spareMs) {
+    long toAll(long deferMs) {
         long before = sentToAllIndex;
         sentToAllIndex = replica.lastIndex();
-        cursors.values().forEach(cursor -> cursor.spare = false);
+        replicas.progress().forEach(peer -> peer.isDeferred = false);
         replica.flushAsLeader();
-        leadership.sendAppends();
+        sender.sendAppends();
         if (sentToAllIndex == before) {
             return 0;
         }
         // A new leader's first send covers the whole log, which says nothing about the load.
-        return before > 0 && sentToAllIndex - before >= BUSY_ENTRIES ? BUSY_FACTOR * spareMs : spareMs;
+        return before > 0 && sentToAllIndex - before >= BUSY_ENTRIES ? BUSY_FACTOR * deferMs : deferMs;
     }
 
     /** Sends to the most up-to-date acceptors that form a quorum. */
     void toQuorum() {
         List<Acceptor> acceptors = replica.configurations().committed().acceptors();
         for (Acceptor acceptor : acceptors) {
-            Cursor cursor = cursors.get(acceptor.node().uid());
-            if (cursor == null) {
+            Progress peer = replicas.progress(acceptor.node().uid());
+            if (peer == null) {
                 replica.flush(); // This acceptor is the leader itself.
             } else {
-                cursor.spare = replica.lastIndex() - cursor.next < DEFERRED_ENTRIES_MAX
-                        && leadership.quorum().reached(acceptors, other -> isAhead(other, acceptor));
+                peer.isDeferred = replica.lastIndex() - peer.nextIndex < DEFERRED_ENTRIES_MAX
+                        && quorum.isReached(acceptors, other -> isAhead(other, acceptor));
             }
         }
-        leadership.sendAppends();
+        sender.sendAppends();
     }
 
     private boolean isAhead(Acceptor one, Acceptor other) {
-        long lead = leadership.heldBy(one) - leadership.heldBy(other);
+        long lead = replicas.matchIndex(one) - replicas.matchIndex(other);
         return lead > 0 || lead == 0 && one.logId() > other.logId();
     }
 }

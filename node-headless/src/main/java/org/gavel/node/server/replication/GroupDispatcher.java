@@ -12,11 +12,13 @@ final class GroupDispatcher {
     private final GroupLinks links;
     private final MessageTrace messages;
     private final GroupRoles roles;
+    private final GroupPeers peers;
 
-    GroupDispatcher(GroupLinks links, MessageTrace messages, GroupRoles roles) {
+    GroupDispatcher(GroupLinks links, MessageTrace messages, GroupRoles roles, GroupPeers peers) {
         this.links = links;
         this.messages = messages;
         this.roles = roles;
+        this.peers = peers;
     }
 
     /**
@@ -45,9 +47,8 @@ final class GroupDispatcher {
         if (fromNode != null) {
             links.learn(fromNode);
             if (links.sender(from) == null && isAcceptor(fromNode)) {
-                links.admit(
-                        fromNode); // This acceptor is alive, so the later incarnation was a duplicate node ID, which
-                // all members refuse.
+                // This acceptor is alive, so the later incarnation was a duplicate node ID, which all members refuse.
+                links.admit(fromNode);
             }
         }
         messages.received(from, message);
@@ -56,8 +57,7 @@ final class GroupDispatcher {
     }
 
     private boolean isAcceptor(NodeRef node) {
-        return roles.replica().configurations().all().stream()
-                .anyMatch(c -> c.acceptors().stream().anyMatch(a -> a.node().sameStart(node)));
+        return roles.replicas().acceptors().anyMatch(acceptor -> acceptor.node().sameStart(node));
     }
 
     /** Returns true if the message comes from a leader or a candidate. */
@@ -83,8 +83,8 @@ final class GroupDispatcher {
         switch (message.type()) {
             case PREPARE -> onPrepare(from, (Message.Prepare) message);
             case PROMISE -> {
-                if (roles.takeOver() != null) {
-                    roles.takeOver().onPromise(from, (Message.Promise) message);
+                if (roles.failover() != null) {
+                    roles.failover().onPromise(from, (Message.Promise) message);
                 }
             }
             case PROMISE_REFUSED -> onPromiseRefused(from, (Message.PromiseRefused) message);
@@ -101,63 +101,62 @@ final class GroupDispatcher {
     }
 
     private void onPrepare(PeerId from, Message.Prepare m) {
-        roles.heardOf(m.epoch());
-        roles.acceptance().onPrepare(from, m);
+        roles.noteEpoch(m.epoch());
+        roles.acceptance().promise(from, m);
     }
 
     private void onPromiseRefused(PeerId from, Message.PromiseRefused m) {
-        roles.heardOf(m.promisedEpoch());
-        TakeOver takeOver = roles.takeOver();
-        if (takeOver != null && m.epoch() == takeOver.epoch()) {
+        roles.noteEpoch(m.promisedEpoch());
+        Failover failover = roles.failover();
+        if (failover != null && m.epoch() == failover.epoch()) {
             if (m.promisedEpoch() > m.epoch()) {
-                roles.outdated(m.promisedEpoch());
+                roles.stepDown(m.promisedEpoch());
             } else {
-                takeOver.onRefused(from, m);
+                failover.onRefused(from, m);
             }
         }
     }
 
     private void onFetched(PeerId from, Message.Fetched m) {
-        if (roles.takeOver() != null) {
-            roles.takeOver().onFetched(from, m);
+        if (roles.failover() != null) {
+            roles.failover().onFetched(from, m);
         }
     }
 
     private void onAppend(PeerId from, Message.Append m) {
-        roles.heardOf(m.epoch());
+        roles.noteEpoch(m.epoch());
         roles.acceptance().onAppend(from, m);
     }
 
     private void onSnapshotPiece(PeerId from, Message.SnapshotPiece m) {
-        if (roles.takeOver() != null && m.epoch() == roles.takeOver().epoch()) {
-            roles.takeOver().onSnapshotPiece(from, m);
+        if (roles.failover() != null && m.epoch() == roles.failover().epoch()) {
+            roles.failover().onSnapshotPiece(from, m);
         } else {
             roles.acceptance().onSnapshotPiece(from, m);
         }
     }
 
     private void onHeld(PeerId from, Message.Held m) {
+        peers.onFound(m.logId());
         Leadership leadership = roles.leadership();
-        if (links.setThere(m.logId()) && leadership != null) {
-            leadership.judgePause();
-        }
+
         if (leadership != null && m.epoch() == leadership.epoch() && leadership.onHeld(from, m)) {
-            roles.progress();
+            roles.onAcknowledged();
         }
     }
 
     private void onMismatch(PeerId from, Message.Mismatch m) {
         Leadership leadership = roles.leadership();
         if (leadership != null && m.epoch() == leadership.epoch()) {
-            leadership.onMismatch(from, m);
+            leadership.sender().onMismatch(from, m);
         }
     }
 
     private void onFenced(PeerId from, Message.Fenced m) {
-        roles.heardOf(m.promisedEpoch());
+        roles.noteEpoch(m.promisedEpoch());
         // An evicted node is ignored, whatever it has promised. It must not depose the leader that could tell it of its
         // eviction.
-        if (m.epoch() == roles.ownEpoch() && roles.isParty(from)) {
+        if (m.epoch() == roles.ownEpoch() && roles.isInGroup(from)) {
             roles.outdatedBy(m.promisedEpoch());
         }
     }

@@ -6,59 +6,65 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Trust;
 
-/** What a replicated group tells its node. All calls come on the host's thread, never from within a call into the group's own {@code takeOver}. */
+/**
+ * Receives what happens in a {@link ReplicatedGroup}, and answers its questions. All calls come on the host's thread,
+ * and none comes from within {@link ReplicatedGroup#takeOver}.
+ */
 public interface GroupListener {
-    /** This node's own empty entry of {@code epoch} is committed: it is the serving leader and may propose. */
+    /** This node's no-op entry is committed, so it takes commands as the leader of that epoch. */
     void onServing(long epoch);
 
-    /** A leader of a new, higher epoch was accepted (its first append arrived), or serves here no longer unknown. */
+    /** This node follows that leader. */
     void onLeader(long epoch, Uid leader);
 
-    /** This node led or asked for {@code epoch} and has learnt of {@code higherEpoch}: it leads no more. */
+    /** This node was the leader or a candidate, and has learnt of a higher epoch. */
     void onDeposed(long epoch, long higherEpoch);
 
-    /** A take-over did not reach its promises in time, or its log source died; another election is due. */
+    /** This node's failover has failed, so another election is due. */
     void onTakeOverFailed(long epoch, String reason);
 
-    /** An entry was committed and applied here, in log order, on every replica. */
+    /** An entry is committed and applied. Every replica gets these calls in log order. */
     void onApplied(LogEntry entry, LazyOutcome outcome);
 
-    /** Leader only: all entries that one word of an acceptor committed have been applied. */
-    default void onCommitted() { }
+    /** The leader has applied all entries that one acknowledgement has committed. */
+    default void onCommitted() {}
 
-    /** The state was replaced by a snapshot at {@code index}; nothing is called for the entries up to it. */
+    /** A snapshot has replaced the state. There are no calls for the entries up to that index. */
     void onRestored(long index);
 
-    /** A configuration came into this node's log, or ({@code committed}) became known committed. */
+    /** A configuration has entered this node's log, or is now known to be committed. */
     void onConfiguration(Configuration configuration, boolean committed);
 
-    /** Leader only: a learner now holds the whole log. */
+    /** A learner has nearly the whole log of this leader, and may become an acceptor. */
     void onCaughtUp(NodeRef learner);
 
-    /** Leader only: 'paused: 1 of 3 acceptors' or, with {@code paused} false, going on. A notice, never an answer. */
-    void onPaused(boolean paused, String sentence);
+    /** This leader has lost or regained its quorum. Commands that are in the log may still be committed. */
+    void onPaused(boolean paused, String description);
 
-    /** Two copies disagree, or a copy's own checksum is wrong: reported, the copy counts as not held. */
-    void onCorruption(String sentence);
+    /** An entry or a snapshot is damaged, and is not acknowledged. */
+    void onCorruption(String description);
 
-    /** The group goes on by an operator's word ({@link org.gavel.protocol.identity.EpochGeneration}), from another log than this node's: its copy counts nowhere any more. */
-    default void onOverruled() { }
+    /** An operator has continued the group from another log, so this node's replica no longer counts. */
+    default void onOverruled() {}
+
+    /** A change of acceptors was cancelled, because a new acceptor did not catch up in time. */
+    default void onReconfigurationFailed(String reason) {}
+
+    /** A doubtful replica has stored everything that its group has committed, and is trusted from now on. */
+    default void onRefilled() {}
+
+    /** This node has won a failover, and should continue the group's clock from that time. */
+    default void onGroupTime(long epoch, long timeMs) {}
+
+    /** Returns the group's clock, as far as this node knows. An auction's clock stands still while it has no leader. */
+    default long groupTimeMs() {
+        return 0;
+    }
 
     /** Returns how much longer than usual a failover may take, because this machine is slow. */
     default long graceMs() {
         return 0;
     }
-
-    /** How late it is for this group, as far as this node was told; goes with each promise. */
-    default long groupTimeMs() {
-        return 0;
-    }
-
-    /** Candidate only, before it serves: by those who promised it is so late, whatever this node was told itself. */
-    default void onGroupTime(long epoch, long timeMs) { }
-
-    /** Leader only: a change of acceptors that waited for its newcomers was given up, nothing is changed. */
-    default void onReconfigurationFailed(String reason) { }
 
     /** Returns true if one of two acceptors may continue alone once the other has reported the loss of its log. */
     default boolean survivesLostLog() {
@@ -66,10 +72,10 @@ public interface GroupListener {
     }
 
     /**
-     * Returns true if a copy of the log is set aside before a leader replaces commands in it. After a rollback that nobody noticed, they may have been
-     * acknowledged.
+     * Returns true if disks may have been rolled back unnoticed. Even commands that seem uncommitted may then have been
+     * acknowledged, so a copy of the log is set aside before a leader replaces them.
      */
-    default boolean keepsReplacedCommands() {
+    default boolean expectsRollbacks() {
         return false;
     }
 
@@ -77,9 +83,6 @@ public interface GroupListener {
     default Trust trust() {
         return Trust.TRUSTED;
     }
-
-    /** A doubtful replica has stored everything that its group has committed, and is trusted from now on. */
-    default void onRefilled() { }
 
     /** Returns the table that says which peers are dead. */
     default PeerHealth health() {

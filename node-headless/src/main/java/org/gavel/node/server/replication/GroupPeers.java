@@ -3,157 +3,167 @@ package org.gavel.node.server.replication;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 
-/**
- * What becomes of a group's peers, as its node hears it: down, up again, ended, forgotten, with room in the window. Whoever takes over or leads stops asking those
- * who are gone, and asks those again who come back.
- */
+/** Passes news about the other nodes on to the {@link ReplicaTable}, and to this node's failover or leadership. */
 final class GroupPeers {
-    /** Pause before a peer is asked again to whom something got lost. */
-    private static final long ASK_AGAIN_MS = 50;
+    /** A lost message is repeated after this pause, so that it does not reopen a link that is just being closed. */
+    private static final long RESEND_PAUSE_MS = 50;
 
     private final Host host;
     private final GroupLinks links;
     private final GroupRoles roles;
-    private final Replica replica;
-    private final Parties parties;
-    /** Peers to whom something got lost a moment ago; no more than there are links. */
-    private final Set<PeerId> askAgainDue = new HashSet<>();
+    private final ReplicaTable replicas;
+    private final Set<PeerId> resendsDue = new HashSet<>();
 
     GroupPeers(Host host, GroupLinks links, GroupRoles roles) {
         this.host = host;
         this.links = links;
         this.roles = roles;
-        this.replica = roles.replica();
-        this.parties = roles.parties();
+        replicas = roles.replicas();
     }
 
-    // ---------------------------------------------------------------- members and newcomers
+    // ---------------------------------------------------------------- members and learners
 
     void setMembers(List<NodeRef> nodes) {
-        parties.setMembers(nodes);
+        nodes.forEach(links::learn);
+        replicas.setMembers(nodes);
         if (roles.leadership() != null) {
-            roles.leadership().refreshTargets();
-            roles.wake();
+            roles.leadership().sender().updateRecipients();
+            roles.scheduleSend();
         }
     }
 
     void addLearner(Acceptor learner) {
-        parties.addLearner(learner);
+        links.admit(learner.node());
+        replicas.addLearner(learner);
         if (roles.leadership() != null) {
-            roles.leadership().onLearner(learner);
-            roles.wake();
+            roles.leadership().sender().onLearnerAdded(learner);
+            roles.scheduleSend();
         }
     }
 
     void removeLearner(Uid uid) {
-        parties.removeLearner(uid);
+        replicas.removeLearner(uid);
         if (roles.leadership() != null) {
-            roles.leadership().refreshTargets();
+            roles.leadership().sender().updateRecipients();
         }
     }
 
-    // ---------------------------------------------------------------- gone
+    // ---------------------------------------------------------------- failures
 
-    /** True if the living cannot be enough in this node's own epoch but can in one asked for now. */
-    boolean ended(NodeRef node) {
-        lost(node, "it is confirmed dead");
-        Quorum quorum = quorum();
+    void onDown(NodeRef node, String reason) {
+        if (roles.failover() != null) {
+            roles.failover().onDown(node, reason);
+        }
+        if (roles.leadership() != null) {
+            roles.leadership().sender().onDown(node);
+        }
+        updatePause();
+    }
+
+    /** Returns true if this node's epoch has no quorum without the dead node, and a new epoch would have one. */
+    boolean onConfirmedDead(NodeRef node) {
+        onDown(node, "it is confirmed dead");
+        Quorum quorum = ownQuorum();
         return quorum != null
-                && replica.configurations().all().stream().anyMatch(c -> quorum.wouldGainByFreshEpoch(c.acceptors(), links.ended()));
+                && roles.replica().configurations().all().stream()
+                        .anyMatch(one -> quorum.needsNewEpoch(one.acceptors(), replicas.confirmedDead()));
     }
 
-    /** True if this node leads, or wants to, and those in reach are enough only without the copies that the operator forgot. */
-    boolean forgotten(NodeRef node) {
-        links.setForgotten(replica.configurations().all().stream().flatMap(c -> c.acceptors().stream())
-                .filter(a -> a.node().sameStart(node)).map(Acceptor::logId).toList());
-        lost(node, "an operator removed it");
-        Set<Long> leftOut = roles.reach().excludedLogIds();
-        return quorum() != null && !leftOut.isEmpty() && !quorum().leavesOut(leftOut) && roles.reach().isQuorumReachable(leftOut);
+    /**
+     * Returns true if this node's epoch still counts forgotten replicas, and a quorum is reachable only without them.
+     */
+    boolean onForgotten(NodeRef node) {
+        replicas.markForgotten(node);
+        onDown(node, "an operator removed it");
+        return ownQuorum() != null
+                && !ownQuorum().excludesAll(roles.reachability().excludedLogIds());
     }
 
-    /** Of this node's own epoch; null if it has none. */
-    private Quorum quorum() {
-        return roles.leadership() != null ? roles.leadership().quorum() : roles.takeOver() != null ? roles.takeOver().quorum() : null;
+    /** Returns true if this node's epoch waits for the lost replica, and a new epoch would not. */
+    boolean onLost(Acceptor replica) {
+        replicas.markLost(replica.logId());
+        updatePause();
+        return ownQuorum() != null
+                && !ownQuorum().knowsLossOf(roles.reachability().lostLogIds());
     }
 
-    void down(NodeRef node) {
-        lost(node, "it is down");
-    }
-
-    private void lost(NodeRef node, String reason) {
-        if (roles.takeOver() != null) {
-            roles.takeOver().peerDown(node, reason);
+    void onFound(long logId) {
+        if (replicas.markFound(logId)) {
+            updatePause();
         }
+    }
+
+    /** Returns null unless this node leads or is a candidate. */
+    private Quorum ownQuorum() {
+        return roles.leadership() != null
+                ? roles.leadership().quorum()
+                : roles.failover() != null ? roles.failover().quorum() : null;
+    }
+
+    private void updatePause() {
         if (roles.leadership() != null) {
-            roles.leadership().refreshTargets();
-            roles.leadership().peerDown(node);
+            roles.leadership().updatePause();
         }
     }
 
-    /** Returns true if this node leads, or wants to, and needs a new epoch to do without that replica. */
-    boolean dropped(long logId) {
-        links.setDropped(logId);
-        if (roles.leadership() != null) {
-            roles.leadership().judgePause();
+    /** If the outsider had a member's node ID, that member gets its messages again. */
+    void onOutsiderGone(PeerId outsider) {
+        boolean wasLearner = replicas.isLearner(outsider);
+        if (wasLearner) {
+            removeLearner(outsider.uid());
         }
-        return quorum() != null && !quorum().knowsLossOf(roles.reach().lostLogIds());
-    }
-
-    void outsiderGone(PeerId gone) {
-        boolean learnt = parties.isLearner(gone);
-        if (learnt) {
-            removeLearner(gone.uid());
-        }
-        if (links.forget(gone) || learnt) {
-            Stream<NodeRef> acceptors = replica.configurations().all().stream().flatMap(c -> c.acceptors().stream()).map(Acceptor::node);
-            Stream.concat(acceptors, parties.members().stream()).filter(n -> n.uid().equals(gone.uid())).findFirst().ifPresent(this::askAgain);
+        if (links.drop(outsider) || wasLearner) {
+            replicas.nodes()
+                    .filter(node -> node.uid().equals(outsider.uid()) && !replicas.isLearner(node.peer()))
+                    .findFirst()
+                    .ifPresent(this::resend);
         }
     }
 
-    // ---------------------------------------------------------------- there again
+    // ---------------------------------------------------------------- resending
 
-    void up(NodeRef node) {
+    void onUp(NodeRef node) {
         links.learn(node);
-        askAgain(node);
+        resend(node);
     }
 
-    /** Asks again a little later, so that a link that is just being closed is not opened by it. */
     void onUndelivered(NodeRef node) {
-        if (askAgainDue.add(node.peer())) {
-            host.schedule(ASK_AGAIN_MS, () -> {
-                if (askAgainDue.remove(node.peer()) && links.isUp(node)) {
+        if (resendsDue.add(node.peer())) {
+            host.schedule(RESEND_PAUSE_MS, () -> {
+                if (resendsDue.remove(node.peer()) && replicas.isUp(node)) {
                     roles.acceptance().repeatPromise(node.peer());
-                    askAgain(node);
+                    resend(node);
                 }
             });
         }
     }
 
-    private void askAgain(NodeRef node) {
-        if (roles.takeOver() != null) {
-            roles.takeOver().reachable(node);
+    private void resend(NodeRef node) {
+        if (roles.failover() != null) {
+            roles.failover().askAgain(node);
         }
         if (roles.leadership() != null) {
-            roles.leadership().peerUp(node);
-            roles.wake();
+            roles.leadership().sender().onUp(node);
+            updatePause();
+            roles.scheduleSend();
         }
     }
 
     void onRoom(NodeRef node) {
         roles.acceptance().onRoom(node);
-        if (roles.takeOver() != null) {
-            roles.takeOver().onRoom(node);
+        if (roles.failover() != null) {
+            roles.failover().onRoom(node);
         }
         if (roles.leadership() != null) {
-            roles.leadership().onRoom(node);
-            roles.wake();
+            roles.leadership().sender().onRoom(node);
+            roles.scheduleSend();
         }
     }
 }

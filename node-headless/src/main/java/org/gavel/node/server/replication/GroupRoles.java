@@ -14,9 +14,15 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
-/** Which role this node has in its group, the turns from one to the other, and the deadlines of each. */
-final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
-    private enum TimerKey { TAKE_OVER, COMMIT, SPARE, STALL, NEWCOMER }
+/** Changes this node's role in its group, and runs each role's timers. protocol.md section 7 has the state diagram. */
+final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
+    private enum TimerKey {
+        FAILOVER,
+        COMMIT,
+        BATCH,
+        STALL,
+        RECONFIGURATION
+    }
 
     private final long group;
     private final NodeRef self;
@@ -25,84 +31,123 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     private final GroupSettings settings;
     private final GroupLinks links;
     private final Replica replica;
-    private final Parties parties;
-    private final Reachability reach;
+    private final ReplicaTable replicas;
+    private final Reachability reachability;
     private final Refill refill;
     private final Acceptance acceptance;
     private final CommandIntake intake;
     private final Timers<TimerKey> timers;
+
     private GroupStatus.Role role = GroupStatus.Role.FOLLOWER;
-    /** Not null as a candidate only. */
-    private TakeOver takeOver;
-    /** Not null as a leader only. */
+
+    /** This is null unless the node is a candidate. */
+    private Failover failover;
+
+    /** This is null unless the node is the leader. */
     private Leadership leadership;
-    /** Not null as a leader only. */
-    private Reconfiguration reconfiguration;
+
     private long followedEpoch;
     private PeerId followedLeader;
     private long highestEpoch;
-    private boolean endOfPassDue;
-    private long promisesTimeoutMs;
+    private boolean isSendScheduled;
+    private long failoverTimeoutMs;
 
-    GroupRoles(long group, NodeRef self, long logId, Host host, GroupLinks links, StateMachine machine, GroupListener listener,
-               GroupSettings settings) {
+    GroupRoles(
+            long group,
+            NodeRef self,
+            long logId,
+            Host host,
+            GroupLinks links,
+            StateMachine machine,
+            GroupListener listener,
+            GroupSettings settings) {
         this.group = group;
         this.self = self;
         this.host = host;
         this.listener = listener;
         this.settings = settings;
         this.links = links;
-        this.timers = new Timers<>(host, this::onTimer);
-        this.replica = new Replica(group, logId, host, machine, listener, settings, this::onStored, this::onApplied);
-        this.parties = new Parties(replica);
-        this.reach = new Reachability(self, replica, links, listener);
-        this.intake = new CommandIntake(replica, settings);
-        this.refill = new Refill(replica, listener);
-        this.acceptance = new Acceptance(replica, links, host, listener, settings, this, refill);
+        timers = new Timers<>(host, this::onTimer);
+        replica = new Replica(group, logId, host, machine, listener, settings, this::onStored, this::onApplied);
+        replicas = new ReplicaTable(self, replica, listener);
+        reachability = new Reachability(replica.configurations(), replicas, listener);
+        intake = new CommandIntake(replica, settings);
+        refill = new Refill(replica, listener);
+        acceptance = new Acceptance(replica, links, host, listener, settings, this, refill);
     }
 
-    /** Begins from what the store kept, else from the base configuration. */
-    void start(Configuration base, boolean ownLogIdKnown) {
-        replica.start(base, ownLogIdKnown);
+    /** Begins as a follower, with the stored log or else with the base configuration. */
+    void start(Configuration base, boolean isLogIdKnown) {
+        replica.start(base, isLogIdKnown);
         highestEpoch = replica.promisedEpoch();
     }
 
-    /** Drops all timers; nothing is answered any more. */
     void close() {
         leaveRole();
         role = GroupStatus.Role.CLOSED;
-        acceptance.newLeader();
+        acceptance.onLeaderChanged();
         replica.close();
     }
 
-    // ---------------------------------------------------------------- roles
+    // ---------------------------------------------------------------- follower
 
     @Override
-    public void outdated(long higherEpoch) {
-        becomeDeposed(higherEpoch);
+    public void stepDown(long higherEpoch) {
+        long own = ownEpoch();
+        noteEpoch(higherEpoch);
+        followedLeader = null;
+        if (own != 0) {
+            leaveRole();
+            trace(
+                    TraceKind.FENCED,
+                    Uid.NOBODY,
+                    "steps down from epoch " + own + " because epoch " + higherEpoch + " has been promised");
+            listener.onDeposed(own, higherEpoch);
+        }
     }
 
-    /** Hearing of a later epoch ends a leader or candidate. */
+    /** Steps down if this node leads, or is a candidate for, an earlier epoch. */
     void outdatedBy(long epoch) {
         if (ownEpoch() != 0 && epoch > ownEpoch()) {
-            becomeDeposed(epoch);
+            stepDown(epoch);
         }
     }
 
     @Override
     public boolean follow(long epoch, PeerId leader) {
-        PeerId present = leadership != null && leadership.epoch() == epoch ? self.peer() : epoch == followedEpoch ? followedLeader : null;
-        if (present == null) {
+        PeerId known = leadership != null && leadership.epoch() == epoch
+                ? self.peer()
+                : epoch == followedEpoch ? followedLeader : null;
+        if (known == null) {
             becomeFollower(epoch, leader);
-        } else if (!present.equals(leader)) {
-            String sentence = leader + " appends in epoch " + epoch + " of group " + group + ", which " + present + " leads";
-            if (isParty(leader)) {
-                throw new InvariantViolation(InvariantViolation.ONE_LEADER, sentence);
+        } else if (!known.equals(leader)) {
+            String description =
+                    leader + " appends in epoch " + epoch + " of group " + group + ", which " + known + " leads";
+            if (isInGroup(leader)) {
+                throw new InvariantViolation(InvariantViolation.ONE_LEADER, description);
             }
-            foreign(leader, sentence);
+            onStranger(leader, description);
             return false;
         }
         return true;
+    }
+
+    private void becomeFollower(long epoch, PeerId leader) {
+        stepDown(epoch);
+        if (epoch > replica.promisedEpoch()) {
+            acceptance.storePromise(epoch, leader, () -> {});
+        }
+        followedEpoch = epoch;
+        followedLeader = leader;
+        replicas.onLeader();
+        acceptance.onLeaderChanged();
+        trace(TraceKind.FOLLOWS, leader.uid(), "follows the leader of epoch " + epoch, epoch, null);
+        listener.onLeader(epoch, leader.uid());
+    }
+
+    void followAgain() {
+        trace(TraceKind.FOLLOWS, leader(), "follows the leader of epoch " + followedEpoch + " again");
+        listener.onLeader(followedEpoch, leader());
     }
 
     @Override
@@ -111,37 +156,36 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
     }
 
     @Override
-    public boolean isParty(PeerId peer) {
-        return parties.contains(peer.uid());
+    public boolean isInGroup(PeerId peer) {
+        return replicas.contains(peer.uid());
     }
 
     @Override
-    public void foreign(PeerId peer, String sentence) {
-        trace(TraceKind.FOREIGN_LOG, peer.uid(), sentence + "; it is not a member of this group and is ignored");
+    public void onStranger(PeerId peer, String description) {
+        trace(TraceKind.FOREIGN_LOG, peer.uid(), description + "; it is not a member of this group and is ignored");
     }
 
-    @Override
-    public void won() {
-        becomeLeader();
+    /** Returns to being a follower without a leader, and tells nobody. */
+    private void leaveRole() {
+        role = GroupStatus.Role.FOLLOWER;
+        failover = null;
+        leadership = null;
+        followedLeader = null;
+        replicas.clearProgress();
+        intake.close();
+        timers.cancelAll();
     }
 
-    @Override
-    public void failed(String reason) {
-        becomeFailed(reason);
-    }
+    // ---------------------------------------------------------------- candidate
 
-    @Override
-    public void fetchedMore() {
-        awaitPromises();
-    }
-
-    /** Nominated: asks for promises, unless it cannot be. */
+    /** Starts a failover, unless that of this epoch has been started: an election may nominate a node twice. */
     void takeOver(long epoch) {
         if (role == GroupStatus.Role.CLOSED || epoch == ownEpoch()) {
-            return; // an election begun anew may nominate twice: the take-over of that epoch is under way, or done
+            return;
         }
         if (epoch <= replica.promisedEpoch() || !replica.knowsConfiguration()) {
-            String reason = replica.knowsConfiguration() ? "epoch " + replica.promisedEpoch() + " has already been promised by this node"
+            String reason = replica.knowsConfiguration()
+                    ? "epoch " + replica.promisedEpoch() + " has already been promised by this node"
                     : "this node has not received a configuration yet";
             host.atEndOfPass(() -> listener.onTakeOverFailed(epoch, reason));
             return;
@@ -149,21 +193,48 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         becomeCandidate(epoch);
     }
 
-    /** A doubtful acceptor follows only a new epoch. Any other replica is counted by no quorum yet, and is asked for the present one. */
-    void onDoubtful(NodeRef node, Message.Doubtful m) {
-        if (leadership == null || m.epoch() != leadership.epoch()) {
+    private void becomeCandidate(long wanted) {
+        leaveRole();
+        role = GroupStatus.Role.CANDIDATE;
+        Set<Long> excluded = reachability.excludedLogIds();
+        long epoch = excluded.isEmpty() ? wanted : EpochGeneration.above(Math.max(wanted, highestEpoch), host.random());
+        noteEpoch(epoch);
+        Failover attempt = new Failover(
+                epoch, self, replica, replicas, links, reachability.quorumWithout(excluded), listener, settings, this);
+        failover = attempt;
+        refill.onAsked(epoch);
+        trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, null);
+        startFailoverTimer();
+        replica.promise(epoch, self.peer(), () -> {
+            if (failover == attempt) {
+                attempt.onOwnPromiseStored();
+            }
+        });
+        attempt.prepare();
+    }
+
+    /**
+     * A doubtful acceptor follows only a new epoch. A learner is in no quorum yet, so it may promise the present one.
+     */
+    void onDoubtful(NodeRef node, Message.Doubtful answer) {
+        if (leadership == null || answer.epoch() != leadership.epoch()) {
             return;
         }
-        if (replica.configurations().all().stream().anyMatch(c -> c.contains(node.uid(), m.logId()))) {
+        if (replica.configurations().all().stream().anyMatch(one -> one.contains(node.uid(), answer.logId()))) {
             takeOver(highestEpoch + 1);
         } else {
-            links.send(node, new Message.Prepare(m.epoch(), replica.logId(), replica.configurations().committed().index()));
+            links.send(
+                    node,
+                    new Message.Prepare(
+                            answer.epoch(),
+                            replica.logId(),
+                            replica.configurations().committed().index()));
         }
     }
 
     void continueAlone(long epoch, String payload) {
-        becomeDeposed(epoch);
-        acceptance.newLeader();
+        stepDown(epoch);
+        acceptance.onLeaderChanged();
         replica.beginGeneration(epoch, List.of(new Acceptor(self, replica.logId())), payload);
         takeOver(epoch + 1);
     }
@@ -172,239 +243,186 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         listener.onTakeOverFailed(epoch(), reason);
     }
 
-    void followAgain() {
-        trace(TraceKind.FOLLOWS, leader(), "follows the leader of epoch " + followedEpoch + " again");
-        listener.onLeader(followedEpoch, leader());
+    @Override
+    public void onFetchProgress() {
+        startFailoverTimer();
     }
 
-    private void becomeCandidate(long wanted) {
+    private void startFailoverTimer() {
+        failoverTimeoutMs = settings.takeOverTimeoutMs() + listener.graceMs();
+        timers.set(TimerKey.FAILOVER, failoverTimeoutMs);
+    }
+
+    @Override
+    public void onFailed(String reason) {
+        long epoch = failover.epoch();
         leaveRole();
-        role = GroupStatus.Role.CANDIDATE;
-        Set<Long> leftOut = reach.excludedLogIds();
-        long epoch = leftOut.isEmpty() ? wanted : EpochGeneration.above(Math.max(wanted, highestEpoch), host.random());
-        highestEpoch = Math.max(highestEpoch, epoch);
-        TakeOver attempt = new TakeOver(epoch, self, replica, links, new Quorum(links.ended(), leftOut, reach.lostLogIds()), listener, settings, this);
-        takeOver = attempt;
-        refill.onAsked(epoch);
-        trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, replica.committedIndex());
-        awaitPromises();
-        replica.promise(epoch, self.peer(), () -> {
-            if (takeOver == attempt) {
-                attempt.ownPromiseStored();
-            }
-        });
-        attempt.start();
-    }
-
-    private void becomeLeader() {
-        TakeOver won = takeOver;
-        leaveRole();
-        role = GroupStatus.Role.LEADER;
-        leadership = new Leadership(won.epoch(), self, replica, links, won.quorum(), listener, settings);
-        reconfiguration = new Reconfiguration(self, replica, leadership, settings);
-        trace(TraceKind.PROMISED, Uid.NOBODY, "has a quorum of promises for epoch " + won.epoch() + " and the most up-to-date log, up to entry " + replica.lastIndex(), won.epoch(), replica.lastIndex(),
-            won.promisers());
-        leadership.start(parties);
-        wake();
-    }
-
-    private void becomeServing() {
-        role = GroupStatus.Role.SERVING;
-        links.clearDoubts();
-        intake.open(leadership.epoch());
-        trace(TraceKind.SERVING, self.uid(), "serves as leader of epoch " + leadership.epoch(), leadership.epoch(), replica.committedIndex());
-        Leadership now = leadership;
-        listener.onServing(now.epoch());
-        if (leadership == now && !now.paused().isEmpty()) {
-            listener.onPaused(true, now.paused()); // said before it served: by the change of acceptors with which its own entry was committed, say
-        }
-    }
-
-    private void becomeFailed(String reason) {
-        long epoch = takeOver.epoch();
-        leaveRole();
-        trace(TraceKind.TAKE_OVER_FAILED, Uid.NOBODY, reason, epoch, replica.committedIndex());
+        trace(TraceKind.TAKE_OVER_FAILED, Uid.NOBODY, reason, epoch, null);
         listener.onTakeOverFailed(epoch, reason);
     }
 
-    private void becomeDeposed(long higherEpoch) {
-        long own = ownEpoch();
-        highestEpoch = Math.max(highestEpoch, higherEpoch);
-        followedLeader = null;
-        if (own != 0) {
-            leaveRole();
-            trace(TraceKind.FENCED, Uid.NOBODY, "steps down from epoch " + own + " because epoch " + higherEpoch + " has been promised");
-            listener.onDeposed(own, higherEpoch);
+    // ---------------------------------------------------------------- leader
+
+    @Override
+    public void onWon() {
+        Failover won = failover;
+        leaveRole();
+        role = GroupStatus.Role.LEADER;
+        leadership = new Leadership(won.epoch(), self, replica, replicas, links, won.quorum(), listener, settings);
+        trace(
+                TraceKind.PROMISED,
+                Uid.NOBODY,
+                "has a quorum of promises for epoch " + won.epoch() + " and the most up-to-date log, up to entry "
+                        + replica.lastIndex(),
+                won.epoch(),
+                won.promisers());
+        leadership.start();
+        scheduleSend();
+    }
+
+    private void beginServing() {
+        Leadership current = leadership;
+        role = GroupStatus.Role.SERVING;
+        replicas.onLeader();
+        intake.open(current.epoch());
+        trace(TraceKind.SERVING, self.uid(), "serves as leader of epoch " + current.epoch(), current.epoch(), null);
+        listener.onServing(current.epoch());
+        if (leadership == current && !current.pauseReason().isEmpty()) {
+            listener.onPaused(true, current.pauseReason()); // The listener takes a new leader to have a quorum.
         }
     }
-
-    private void becomeFollower(long epoch, PeerId leader) {
-        becomeDeposed(epoch);
-        if (epoch > replica.promisedEpoch()) {
-            acceptance.promise(epoch, leader, () -> { });
-        }
-        followedEpoch = epoch;
-        followedLeader = leader;
-        links.clearDoubts();
-        acceptance.newLeader();
-        trace(TraceKind.FOLLOWS, leader.uid(), "follows the leader of epoch " + epoch, epoch, replica.committedIndex());
-        listener.onLeader(epoch, leader.uid());
-    }
-
-    /** To a plain follower, without a word. */
-    private void leaveRole() {
-        role = GroupStatus.Role.FOLLOWER;
-        takeOver = null;
-        leadership = null;
-        reconfiguration = null;
-        followedLeader = null;
-        intake.close();
-        timers.cancelAll();
-    }
-
-    /** Epoch led or asked for; 0 for a follower. */
-    long ownEpoch() {
-        return leadership != null ? leadership.epoch() : takeOver != null ? takeOver.epoch() : 0;
-    }
-
-    // ---------------------------------------------------------------- a leader's progress
 
     private void onStored() {
         refill.onProgress();
         acceptance.onStored();
         if (leadership != null) {
-            progress();
+            onAcknowledged();
         }
     }
 
-    /** Someone holds more than before. */
-    void progress() {
-        Leadership now = leadership;
-        if (now.advance() && leadership == now && role == GroupStatus.Role.LEADER && now.isServing()) {
-            becomeServing();
+    /** Lets the leader continue after any replica has stored more. The listener may end its epoch at each step. */
+    void onAcknowledged() {
+        Leadership current = leadership;
+        if (current.commit() && leadership == current && role == GroupStatus.Role.LEADER && current.isServing()) {
+            beginServing();
         }
-        if (leadership == now) {
-            if (reconfiguration.continueIfReady()) {
-                timers.cancel(TimerKey.NEWCOMER);
+        if (leadership == current) {
+            if (current.reconfiguration().appendIfReady()) {
+                timers.cancel(TimerKey.RECONFIGURATION);
             }
-            unblock();
-            wake();
-            now.completeRollCall();
+            appendWaitingCommands();
+            current.completeRollCall();
         }
     }
 
-    void unblock() {
-        if (role == GroupStatus.Role.SERVING && !reconfiguration.isBlocking()) {
+    private void appendWaitingCommands() {
+        if (takesCommands()) {
             intake.unblock();
         }
+        scheduleSend();
+    }
+
+    private boolean takesCommands() {
+        return role == GroupStatus.Role.SERVING && !leadership.reconfiguration().isBlocking();
+    }
+
+    /** Begins a change of acceptors, and limits how long it may hold commands back. */
+    boolean reconfigure(List<Acceptor> acceptors, String payload) {
+        if (!leadership.reconfiguration().begin(acceptors, payload)) {
+            return false;
+        }
+        if (leadership.reconfiguration().isWaiting()) {
+            timers.set(TimerKey.RECONFIGURATION, settings.queueTimeoutMs());
+        }
+        scheduleSend();
+        return true;
     }
 
     private void onApplied(LogEntry entry, LazyOutcome outcome) {
-        if (leadership == null && takeOver == null) {
+        if (ownEpoch() == 0) {
             links.trace().committed(entry, links.logNumber(), followedEpoch, leader());
         }
         if (entry.kind() == LogEntry.Kind.CONFIG) {
-            parties.onConfiguration();
+            replicas.onConfigurationCommitted();
         }
         refill.onProgress();
         intake.onApplied(entry, outcome);
         listener.onApplied(entry, outcome);
     }
 
-    void wake() {
-        if (!endOfPassDue) {
-            endOfPassDue = true;
-            host.atEndOfPass(this::endOfPass);
+    /** Makes the leader send at the end of this event-loop iteration, so that its entries share messages. */
+    void scheduleSend() {
+        if (!isSendScheduled) {
+            isSendScheduled = true;
+            host.atEndOfPass(this::send);
         }
     }
 
-    private void endOfPass() {
-        endOfPassDue = false;
-        if (leadership != null) {
-            boolean paced = settings.isPaced() && role == GroupStatus.Role.SERVING && !reconfiguration.isBlocking();
-            if (paced && timers.isRunning(TimerKey.SPARE)) {
-                leadership.pace().toQuorum();
-            } else {
-                long holdMs = leadership.pace().toAll(paced ? settings.spareMs() : 0);
-                if (holdMs > 0) {
-                    timers.set(TimerKey.SPARE, holdMs);
-                }
-            }
-            if (!timers.isRunning(TimerKey.COMMIT) && leadership.hasUntoldCommit()) {
-                timers.set(TimerKey.COMMIT, settings.commitDelayMs());
-            }
-            timers.setIfIdle(TimerKey.STALL, settings.stallMs());
+    private void send() {
+        isSendScheduled = false;
+        if (leadership == null) {
+            return;
         }
-    }
-
-    private void awaitPromises() {
-        promisesTimeoutMs = settings.takeOverTimeoutMs() + listener.graceMs();
-        timers.set(TimerKey.TAKE_OVER, promisesTimeoutMs);
+        boolean mayDefer = settings.isPaced() && takesCommands();
+        if (mayDefer && timers.isRunning(TimerKey.BATCH)) {
+            leadership.batching().toQuorum();
+        } else {
+            long deferMs = leadership.batching().toAll(mayDefer ? settings.deferMs() : 0);
+            if (deferMs > 0) {
+                timers.set(TimerKey.BATCH, deferMs);
+            }
+        }
+        if (!timers.isRunning(TimerKey.COMMIT) && leadership.sender().hasUnsentCommitIndex()) {
+            timers.set(TimerKey.COMMIT, settings.commitDelayMs());
+        }
+        timers.setIfIdle(TimerKey.STALL, settings.stallMs());
     }
 
     private void onTimer(TimerKey key) {
         switch (key) {
-            case TAKE_OVER -> becomeFailed("no majority within " + promisesTimeoutMs + " ms: " + takeOver.missing());
-            case COMMIT -> leadership.tellCommit();
-            case SPARE -> wake();
+            case FAILOVER -> onFailed("no majority within " + failoverTimeoutMs + " ms: " + failover.describeMissing());
+            case COMMIT -> leadership.sender().sendCommitIndex();
+            case BATCH -> scheduleSend();
             case STALL -> {
-                if (leadership.probeStalled()) {
-                    wake();
+                if (leadership.sender().probeStalled()) {
+                    scheduleSend();
                 }
             }
-            case NEWCOMER -> {
-                reconfiguration.giveUp();
-                unblock();
-                wake();
-                listener.onReconfigurationFailed("a joining node did not catch up within " + settings.queueTimeoutMs() + " ms");
+            case RECONFIGURATION -> {
+                leadership.reconfiguration().cancel();
+                appendWaitingCommands();
+                listener.onReconfigurationFailed(
+                        "a joining node did not catch up within " + settings.queueTimeoutMs() + " ms");
             }
         }
     }
 
-    /** Waits for the newcomers of a change of acceptors, but not for ever. */
-    void awaitNewcomers() {
-        if (reconfiguration.isWaiting()) {
-            timers.set(TimerKey.NEWCOMER, settings.queueTimeoutMs());
-        }
-        wake();
-    }
-
-    void heardOf(long epoch) {
-        highestEpoch = Math.max(highestEpoch, epoch);
-    }
-
-    // ---------------------------------------------------------------- what is there
+    // ---------------------------------------------------------------- queries
 
     GroupStatus.Role role() {
         return role;
     }
 
-    /** Null unless a candidate. */
-    TakeOver takeOver() {
-        return takeOver;
+    /** Returns null unless this node is a candidate. */
+    Failover failover() {
+        return failover;
     }
 
-    /** Null unless a leader. */
+    /** Returns null unless this node is the leader. */
     Leadership leadership() {
         return leadership;
-    }
-
-    /** Null unless a leader. */
-    Reconfiguration reconfiguration() {
-        return reconfiguration;
     }
 
     Replica replica() {
         return replica;
     }
 
-    /** Who follows besides the acceptors. */
-    Parties parties() {
-        return parties;
+    ReplicaTable replicas() {
+        return replicas;
     }
 
-    Reachability reach() {
-        return reach;
+    Reachability reachability() {
+        return reachability;
     }
 
     Acceptance acceptance() {
@@ -415,36 +433,38 @@ final class GroupRoles implements Acceptance.Roles, TakeOver.Outcome {
         return intake;
     }
 
-    /** Led, asked for, or followed. */
+    /** Returns the epoch that this node leads or is a candidate for, or 0. */
+    long ownEpoch() {
+        return leadership != null ? leadership.epoch() : failover != null ? failover.epoch() : 0;
+    }
+
     long epoch() {
         return Math.max(ownEpoch(), followedEpoch);
     }
 
-    /** NOBODY while none is known. */
     Uid leader() {
         return leadership != null ? self.uid() : followedLeader != null ? followedLeader.uid() : Uid.NOBODY;
+    }
+
+    /** Notes an epoch that some node has used, so that the next election asks for a higher one. */
+    void noteEpoch(long epoch) {
+        highestEpoch = Math.max(highestEpoch, epoch);
     }
 
     long highestEpoch() {
         return highestEpoch;
     }
 
-    GroupStatus status() {
-        return new GroupStatus(role, epoch(), replica.promisedEpoch(), leader(), replica.firstIndex(), replica.committedIndex(), replica.lastIndex(),
-                GroupStatus.lastEntries(replica), leadership == null ? List.of() : leadership.holders(), leadership == null ? "" : leadership.paused());
-    }
-
     void trace(TraceKind kind, Uid subject, String sentence) {
-        trace(kind, subject, sentence, epoch(), replica.committedIndex());
+        trace(kind, subject, sentence, epoch(), null);
     }
 
-    private void trace(TraceKind kind, Uid subject, String sentence, long epoch, long index) {
-        trace(kind, subject, sentence, epoch, index, null);
-    }
-
-    private void trace(TraceKind kind, Uid subject, String sentence, long epoch, long index, List<Uid> nodes) {
+    private void trace(TraceKind kind, Uid subject, String sentence, long epoch, List<Uid> promisers) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind.word(), group, subject, sentence).with(links.logNumber(), epoch, index, nodes));
+            long index = promisers == null ? replica.committedIndex() : replica.lastIndex();
+            host.trace(
+                    new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind.word(), group, subject, sentence)
+                            .with(links.logNumber(), epoch, index, promisers));
         }
     }
 }

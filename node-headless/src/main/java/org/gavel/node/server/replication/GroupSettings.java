@@ -7,7 +7,7 @@ import org.gavel.protocol.wire.DatagramCodec;
  *
  * @param takeOverTimeoutMs    a take-over without enough promises by then failed; each fetched piece sets it anew
  * @param commitDelayMs        a commit index that rides on no append goes by itself after this long
- * @param spareMs              while entries follow each other, copies that no commit waits for get them in one piece, this often (less often under heavy load, see AppendBatching); 0: all get each at once
+ * @param deferMs              while entries follow each other, copies that no commit waits for get them in one piece, this often (less often under heavy load, see AppendBatching); 0: all get each at once
  * @param stallMs              a follower that is behind and silent this long is probed again
  * @param queueTimeoutMs       longest wait of new commands for a newcomer that is nearly there
  * @param nearlyThereEntries   a learner at most this far behind counts as caught up and may be made an acceptor
@@ -25,7 +25,7 @@ import org.gavel.protocol.wire.DatagramCodec;
  * @param sessionsMax          sessions remembered; the idlest is retired
  * @param repliesMax           replies remembered, and commands under way, per session
  */
-public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long spareMs, long stallMs, long queueTimeoutMs, int nearlyThereEntries,
+public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long deferMs, long stallMs, long queueTimeoutMs, int nearlyThereEntries,
                             int appendBytesMax, int fetchBytesMax, int snapshotPieceBytes, int snapshotBytesMax, int snapshotEveryEntries,
                             int learnerLogBytesMax, int uncommittedMax, int queuedMax, int bodyBytesMax, int sessionsMax, int repliesMax) {
 
@@ -34,7 +34,7 @@ public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long spa
 
     /** What no commit waits for gives way to what one does. */
     boolean isPaced() {
-        return spareMs > 0;
+        return deferMs > 0;
     }
 
     /** What protocol.md names. */
@@ -59,7 +59,7 @@ public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long spa
         return small(snapshotEvery, sessions, 0);
     }
 
-    static GroupSettings small(int snapshotEvery, int sessions, long spareMs) {
-        return new GroupSettings(1_000, 20, spareMs, 2_000, 500, 16, 600, 700, 300, 64 << 20, snapshotEvery, 1_000, 256, 64, 64 << 10, sessions, 1_024);
+    static GroupSettings small(int snapshotEvery, int sessions, long deferMs) {
+        return new GroupSettings(1_000, 20, deferMs, 2_000, 500, 16, 600, 700, 300, 64 << 20, snapshotEvery, 1_000, 256, 64, 64 << 10, sessions, 1_024);
     }
 }

@@ -1,51 +1,92 @@
 package org.gavel.node.server.replication;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
- * What a watcher sees of one replica (protocol.md section 11).
+ * Describes one node's replica for watchers (protocol.md section 11).
  *
- * @param epoch         of the leader that is followed, or of the own leadership or candidacy
- * @param promisedEpoch highest epoch promised: lower ones are refused
- * @param leader        NOBODY where none is known
- * @param lastEntries   the last 8, oldest first
- * @param holders       leader only: what each peer holds
- * @param paused        leader only: 'paused: 1 of 3 acceptors', or empty
+ * @param epoch the epoch that the node leads, is a candidate for, or follows
+ * @param leader {@link Uid#NOBODY} if the node knows none
+ * @param lastEntries the last eight entries, oldest first
+ * @param holders the progress of each node to which a leader sends
+ * @param paused why a leader cannot commit, or an empty string
  */
-public record GroupStatus(Role role, long epoch, long promisedEpoch, Uid leader, long firstIndex, long committedIndex, long lastIndex,
-                          List<Entry> lastEntries, List<Holder> holders, String paused) {
+public record GroupStatus(
+        Role role,
+        long epoch,
+        long promisedEpoch,
+        Uid leader,
+        long firstIndex,
+        long committedIndex,
+        long lastIndex,
+        List<Entry> lastEntries,
+        List<Holder> holders,
+        String paused) {
     private static final int LAST_ENTRIES = 8;
 
-    /** What a replica is doing. */
+    /** A node's role in its group. */
     public enum Role {
-        /** Holds what a leader sends, or waits for one. */
+        /** It stores what a leader sends, or waits for one. */
         FOLLOWER,
-        /** Nominated: collects promises and fetches the best log. */
+        /** It has been nominated, and runs a failover. */
         CANDIDATE,
-        /** Promised by enough; its own empty entry is not committed yet. */
+        /** It has won, but its no-op entry is not committed yet. */
         LEADER,
-        /** Its empty entry is committed: takes commands. */
+        /** It leads, and takes commands. */
         SERVING,
-        /** Answers nothing any more. */
+        /** It has left the group. */
         CLOSED
     }
 
-    /** @param held stored on this node */
-    public record Entry(long index, long epoch, LogEntry.Kind kind, boolean held, boolean committed) { }
+    /**
+     * One entry of the log.
+     *
+     * @param held whether it is on this node's disk
+     */
+    public record Entry(long index, long epoch, LogEntry.Kind kind, boolean held, boolean committed) {}
 
-    static List<Entry> lastEntries(Replica replica) {
-        List<Entry> entries = new ArrayList<>();
-        for (long i = Math.max(replica.firstIndex(), replica.lastIndex() - LAST_ENTRIES + 1); i <= replica.lastIndex(); i++) {
-            LogEntry entry = replica.entry(i);
-            entries.add(new Entry(i, entry.epoch(), entry.kind(), i <= replica.storedIndex(), i <= replica.committedIndex()));
-        }
-        return entries;
+    /**
+     * One node's progress.
+     *
+     * @param heldIndex the highest index that it has acknowledged, or -1
+     * @param lag how many entries it lacks
+     */
+    public record Holder(NodeRef node, boolean acceptor, boolean up, long heldIndex, long lag) {}
+
+    static GroupStatus of(GroupRoles roles) {
+        Replica replica = roles.replica();
+        long last = replica.lastIndex();
+        List<Entry> entries = LongStream.rangeClosed(Math.max(replica.firstIndex(), last - LAST_ENTRIES + 1), last)
+                .mapToObj(replica::entry)
+                .map(entry -> new Entry(
+                        entry.index(),
+                        entry.epoch(),
+                        entry.kind(),
+                        entry.index() <= replica.storedIndex(),
+                        entry.index() <= replica.committedIndex()))
+                .toList();
+        List<Holder> holders = roles.replicas().progress().stream()
+                .map(peer -> new Holder(
+                        peer.node,
+                        replica.configurations().latest().contains(peer.node.uid()),
+                        roles.replicas().isUp(peer.node),
+                        peer.matchIndex,
+                        last - Math.max(0, peer.matchIndex)))
+                .toList();
+        return new GroupStatus(
+                roles.role(),
+                roles.epoch(),
+                replica.promisedEpoch(),
+                roles.leader(),
+                replica.firstIndex(),
+                replica.committedIndex(),
+                last,
+                entries,
+                holders,
+                roles.leadership() == null ? "" : roles.leadership().pauseReason());
     }
-
-    /** @param heldIndex -1 while unknown; {@code lag} in entries */
-    public record Holder(NodeRef node, boolean acceptor, boolean up, long heldIndex, long lag) { }
 }

@@ -23,23 +23,23 @@ final class LeaderSnapshots {
 
     /**
      * What brings this peer up to date. One that is put out and may not hear of it yet gets the older snapshot, and may have to wait even for that
-     * ({@link Cursor#mayKnow}).
+     * ({@link Progress#visibleCommitIndex}).
      *
      * @param known the index that it knows committed; -1 if it knows no configuration
      * @return null if the entries of the log do
      */
-    SnapshotSender senderTo(Cursor cursor, long known) {
+    SnapshotSender senderTo(Progress peer, long known) {
         boolean older = known < replica.log().base();
-        boolean mayKnowAll = cursor.mayKnow(replica.committedIndex()) == replica.committedIndex();
-        boolean newcomer = cursor.learner && !replica.configurations().latest().contains(cursor.node().uid(), cursor.logId);
+        boolean mayKnowAll = peer.visibleCommitIndex(replica.committedIndex()) == replica.committedIndex();
+        boolean newcomer = peer.isCatchingUp && !replica.configurations().latest().contains(peer.node.uid(), peer.logId);
         if (mayKnowAll && (older || newcomer) && presentSavesEnough(Math.max(known, replica.log().base()))) {
-            return sender(cursor, present, presentBytes);
+            return sender(peer, present, presentBytes);
         }
-        return older ? sender(cursor, replica.snapshot(), replica.snapshotBytes()) : null;
+        return older ? sender(peer, replica.snapshot(), replica.snapshotBytes()) : null;
     }
 
-    private SnapshotSender sender(Cursor cursor, SnapshotImage image, byte[] encoded) {
-        return new SnapshotSender(links, cursor.node(), epoch, cursor.mayKnow(replica.committedIndex()), image, encoded, settings.snapshotPieceBytes());
+    private SnapshotSender sender(Progress peer, SnapshotImage image, byte[] encoded) {
+        return new SnapshotSender(links, peer.node, epoch, peer.visibleCommitIndex(replica.committedIndex()), image, encoded, settings.snapshotPieceBytes());
     }
 
     /** True if the image of the present state spares more bytes of entries behind {@code known} than it has, and than are worth the effort. */

@@ -1,28 +1,32 @@
 package org.gavel.node.server.replication;
 
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Trust;
 
-/** Works out whether the reachable replicas form a quorum. */
+/** Applies {@link Quorum} to the replicas that this node can reach at present. */
 final class Reachability {
-    private final NodeRef self;
-    private final Replica replica;
-    private final GroupLinks links;
+    private final ConfigurationHistory configurations;
+    private final ReplicaTable replicas;
     private final GroupListener listener;
 
-    Reachability(NodeRef self, Replica replica, GroupLinks links, GroupListener listener) {
-        this.self = self;
+    Reachability(ConfigurationHistory configurations, ReplicaTable replicas, GroupListener listener) {
+        this.configurations = configurations;
+        this.replicas = replicas;
         this.listener = listener;
-        this.replica = replica;
-        this.links = links;
+    }
+
+    /** Returns the rule of an epoch that begins now, and that does not count these log IDs. */
+    Quorum quorumWithout(Set<Long> excluded) {
+        return new Quorum(replicas.confirmedDead(), excluded, lostLogIds());
     }
 
     /**
@@ -40,49 +44,40 @@ final class Reachability {
      * that living nodes lack. Until then, a missing node may have what such a replica had.
      */
     private Set<Long> givenUp() {
-        Set<Long> forgotten = new HashSet<>();
-        Set<Long> dropped = new HashSet<>();
-        boolean isAnyAwaited = false;
-        for (Configuration configuration : replica.configurations().all()) {
-            for (Acceptor acceptor : configuration.acceptors()) {
-                if (links.forgottenLogs().contains(acceptor.logId())) {
-                    forgotten.add(acceptor.logId());
-                } else if (isLost(acceptor)) {
-                    dropped.add(acceptor.logId());
-                } else {
-                    isAnyAwaited |= acceptor.logId() != replica.logId() && !links.isUp(acceptor);
-                }
-            }
-        }
-        if (!forgotten.isEmpty() && !isAnyAwaited) {
-            forgotten.addAll(dropped);
-        }
-        return forgotten;
+        boolean coversLost = replicas.acceptors().anyMatch(replicas::isForgotten)
+                && replicas.acceptors()
+                        .allMatch(
+                                one -> replicas.isForgotten(one) || replicas.isLost(one) || replicas.isReachable(one));
+        return replicas.acceptors()
+                .filter(one -> replicas.isForgotten(one) || coversLost && replicas.isLost(one))
+                .map(Acceptor::logId)
+                .collect(Collectors.toSet());
     }
 
     /**
-     * Returns true if the reachable replicas form a quorum in every configuration when the given log IDs are not
-     * counted.
+     * Returns true if the reachable replicas form a quorum in every configuration, when these log IDs are not counted.
      */
-    boolean isQuorumReachable(Set<Long> without) {
-        Quorum quorum = new Quorum(links.ended(), without, lostLogIds());
-        Predicate<Acceptor> isUp = a -> a.logId() == replica.logId() || links.isUp(a);
-        boolean countsDoubtful = replica.configurations().all().stream()
-                .allMatch(c -> quorum.countsDoubtful(c.acceptors(), isUp, this::trustOf));
-        return replica.configurations().all().stream()
-                .allMatch(c ->
-                        quorum.reached(c.acceptors(), isUp.and(a -> countsDoubtful || trustOf(a) == Trust.TRUSTED)));
+    boolean isQuorumReachable(Set<Long> excluded) {
+        return tallies(excluded).allMatch(Quorum.Tally::isReached);
+    }
+
+    /** Counts the acceptors that could vote now, in the configuration that has the fewest to spare. */
+    Optional<Quorum.Tally<Acceptor>> weakestTally() {
+        return tallies(Set.of()).min(Comparator.comparingInt(tally -> tally.margin() - tally.shortfall()));
+    }
+
+    private Stream<Quorum.Tally<Acceptor>> tallies(Set<Long> excluded) {
+        Quorum quorum = quorumWithout(excluded);
+        boolean countsDoubtful = configurations.all().stream()
+                .allMatch(one -> quorum.countsDoubtful(one.acceptors(), replicas::isReachable, replicas::trust));
+        Predicate<Acceptor> canVote =
+                one -> replicas.isReachable(one) && (countsDoubtful || replicas.trust(one) == Trust.TRUSTED);
+        return configurations.all().stream().map(one -> quorum.tally(one.acceptors(), canVote));
     }
 
     /** Returns true if an acceptor that is running is known to be doubtful. */
     boolean hasDoubtfulAcceptor() {
-        return replica.configurations().all().stream()
-                .flatMap(c -> c.acceptors().stream())
-                .anyMatch(a -> trustOf(a) != Trust.TRUSTED && links.isUp(a));
-    }
-
-    private Trust trustOf(Acceptor acceptor) {
-        return acceptor.logId() == replica.logId() ? listener.trust() : links.trustOf(acceptor.logId());
+        return replicas.acceptors().anyMatch(one -> replicas.trust(one) != Trust.TRUSTED && replicas.isReachable(one));
     }
 
     /**
@@ -90,13 +85,12 @@ final class Reachability {
      * an operator has removed. The test is lenient, because only the promises decide who leads.
      */
     boolean isQuorumWith(Set<PeerId> peers) {
+        Predicate<Acceptor> isPresent =
+                one -> replicas.isOwn(one) || peers.contains(one.node().peer());
         return Stream.of(Set.<Long>of(), givenUp())
-                .map(without -> new Quorum(links.ended(), without, lostLogIds()))
-                .anyMatch(quorum -> replica.configurations().all().stream()
-                        .anyMatch(c -> quorum.reached(
-                                c.acceptors(),
-                                a -> a.logId() == replica.logId()
-                                        || peers.contains(a.node().peer()))));
+                .map(this::quorumWithout)
+                .anyMatch(quorum ->
+                        configurations.all().stream().anyMatch(one -> quorum.isReached(one.acceptors(), isPresent)));
     }
 
     /** Returns the lost replica of each pair of acceptors. The other one has everything that the pair has committed. */
@@ -104,18 +98,12 @@ final class Reachability {
         if (!listener.survivesLostLog()) {
             return Set.of();
         }
-        return replica.configurations().all().stream()
+        return configurations.all().stream()
                 .map(Configuration::acceptors)
                 .filter(acceptors -> acceptors.size() == 2)
                 .flatMap(List::stream)
-                .filter(this::isLost)
+                .filter(replicas::isLost)
                 .map(Acceptor::logId)
                 .collect(Collectors.toSet());
-    }
-
-    /** A node has one replica of a group, so it knows without being told that an earlier one of its own is lost. */
-    private boolean isLost(Acceptor acceptor) {
-        return links.isDropped(acceptor.logId())
-                || acceptor.node().sameStart(self) && acceptor.logId() != replica.logId();
     }
 }

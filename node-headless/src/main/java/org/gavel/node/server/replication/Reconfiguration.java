@@ -1,84 +1,131 @@
 package org.gavel.node.server.replication;
 
 import java.util.List;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
- * A change of acceptors (protocol.md section 7): one at a time, its newcomers hold the whole log before its entry is appended, nothing is appended behind it until the
- * old acceptors committed it. While a newcomer is nearly there the intake is shut, so that it can get there.
+ * Changes the acceptors, on the leader (protocol.md section 7, "Changing acceptors"). A change has four stages:
+ *
+ * <ol>
+ *   <li>{@link #begin} makes new commands wait, so that the new acceptors can get the last entries.
+ *   <li>{@link #appendIfReady} appends the configuration entry once they have the whole log.
+ *   <li>The old acceptors commit that entry. Commands then continue, and the new acceptors count
+ *       ({@link #onCommitted}).
+ *   <li>{@link #releaseRemovedAcceptors} lets the removed ones discard their logs.
+ * </ol>
  */
 final class Reconfiguration {
-    private final NodeRef self;
+    private final long epoch;
     private final Replica replica;
-    private final Leadership leadership;
+    private final ReplicaTable replicas;
+    private final LogSender sender;
+    private final Quorum quorum;
     private final GroupSettings settings;
-    private List<Acceptor> acceptors;
-    private String payload;
 
-    Reconfiguration(NodeRef self, Replica replica, Leadership leadership, GroupSettings settings) {
-        this.self = self;
+    /** The configuration that is waiting for its new acceptors, or null. It has no index or epoch yet. */
+    private Configuration waiting;
+
+    /** Every entry after this index was sent with the news that the current configuration is committed. */
+    private long unannouncedIndex;
+
+    Reconfiguration(
+            long epoch,
+            Replica replica,
+            ReplicaTable replicas,
+            LogSender sender,
+            Quorum quorum,
+            GroupSettings settings) {
+        this.epoch = epoch;
         this.replica = replica;
-        this.leadership = leadership;
+        this.replicas = replicas;
+        this.sender = sender;
+        this.quorum = quorum;
         this.settings = settings;
+        unannouncedIndex = replica.lastIndex();
     }
 
-    /** True if nothing may be appended. */
+    /** Returns true if no command may be appended. */
     boolean isBlocking() {
-        return acceptors != null || replica.configurations().isPending();
+        return isWaiting() || replica.configurations().isPending();
     }
 
     boolean isWaiting() {
-        return acceptors != null;
+        return waiting != null;
     }
 
-    /** Begins one; false, and nothing changes, if another is pending or a newcomer is not nearly there. */
-    boolean begin(List<Acceptor> wanted, String wantedPayload) {
-        if (isBlocking() || wanted.isEmpty() || !wanted.stream().allMatch(a -> lag(a) <= settings.nearlyThereEntries())) {
+    /** Returns false, and changes nothing, if another change is in progress or a new acceptor is far behind. */
+    boolean begin(List<Acceptor> acceptors, String payload) {
+        if (isBlocking() || acceptors.isEmpty() || !haveCaughtUp(acceptors, settings.nearlyThereEntries())) {
             return false;
         }
-        acceptors = List.copyOf(wanted);
-        payload = wantedPayload;
-        continueIfReady();
+        waiting = new Configuration(0, 0, acceptors, payload);
+        appendIfReady();
         return true;
     }
 
-    /** Appends the entry once every newcomer holds all; true if it was appended. */
-    boolean continueIfReady() {
-        if (acceptors == null || !acceptors.stream().allMatch(a -> lag(a) == 0)) {
+    /** Returns true if it has appended the configuration entry. */
+    boolean appendIfReady() {
+        if (waiting == null || !haveCaughtUp(waiting.acceptors(), 0)) {
             return false;
         }
-        byte[] body = new Configuration(0, 0, acceptors, payload).body();
-        acceptors = null;
-        replica.sequence(leadership.epoch(), 0, LogEntry.Kind.CONFIG, Uid.NOBODY, 0, 0, 0, body);
-        leadership.refreshTargets();
+        byte[] body = waiting.body();
+        waiting = null;
+        replica.sequence(epoch, 0, LogEntry.Kind.CONFIG, Uid.NOBODY, 0, 0, 0, body);
+        sender.updateRecipients();
         return true;
     }
 
-    void giveUp() {
-        acceptors = null;
+    private boolean haveCaughtUp(List<Acceptor> acceptors, long lagMax) {
+        return acceptors.stream()
+                .filter(one ->
+                        !replica.configurations().latest().contains(one.node().uid(), one.logId()))
+                .mapToLong(replicas::matchIndex)
+                .allMatch(index -> index >= 0 && replica.lastIndex() - index <= lagMax);
     }
 
-    /**
-     * No configuration in the log counts that start of a node, and a majority of the committed one holds its entry and was told that it is committed: nobody can need
-     * its log or promise any more (protocol.md section 7, change of acceptors).
-     */
+    void cancel() {
+        waiting = null;
+    }
+
+    /** Sends each acceptor that has left the group nothing after the entry that removes it. */
+    void onCommitted(Configuration before) {
+        unannouncedIndex = replica.lastIndex();
+        for (Acceptor acceptor : before.acceptors()) {
+            Progress peer = replicas.progress(acceptor.node().uid());
+            if (peer != null && !replicas.contains(acceptor.node().uid()) && replicas.isUp(peer.node)) {
+                peer.removalIndex = replica.configurations().committed().index();
+            }
+        }
+    }
+
+    /** Until a quorum knows of the change, a candidate may start from the old configuration, and need its acceptors. */
+    void releaseRemovedAcceptors() {
+        if (isKnownToQuorum()) {
+            replicas.progress().forEach(peer -> peer.isReleased |= peer.isRemoved());
+        }
+    }
+
+    /** Returns true if a quorum of the current acceptors knows that their configuration is committed. */
+    boolean isKnownToQuorum() {
+        return replica.committedIndex() > unannouncedIndex;
+    }
+
+    /** Returns how many of the current acceptors know that. */
+    int informedAcceptors() {
+        return (int) replica.configurations().committed().acceptors().stream()
+                .filter(acceptor -> replicas.matchIndex(acceptor) > unannouncedIndex)
+                .count();
+    }
+
+    /** Returns true if no candidate can need the log or the promise of that incarnation any more. */
     boolean isDoneWithout(NodeRef node) {
-        Configuration now = replica.configurations().committed();
-        return leadership.isConfigurationKnown()
-                && replica.configurations().all().stream().flatMap(c -> c.acceptors().stream()).noneMatch(a -> a.node().sameStart(node))
-                && leadership.quorum().reached(now.acceptors(), a -> leadership.heldBy(a) >= now.index());
-    }
-
-    /** Entries that a newcomer lacks; 0 for who is an acceptor already. */
-    private long lag(Acceptor acceptor) {
-        if (replica.configurations().latest().contains(acceptor.node().uid(), acceptor.logId())) {
-            return 0;
-        }
-        long held = leadership.heldBy(acceptor);
-        boolean own = acceptor.node().uid().equals(self.uid());
-        return held < 0 ? (own ? replica.log().last() : Long.MAX_VALUE) : replica.log().last() - held;
+        Configuration current = replica.configurations().committed();
+        return isKnownToQuorum()
+                && replicas.acceptors().noneMatch(acceptor -> acceptor.node().sameStart(node))
+                && quorum.isReached(current.acceptors(), acceptor -> replicas.matchIndex(acceptor) >= current.index());
     }
 }

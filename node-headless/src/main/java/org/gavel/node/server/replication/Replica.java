@@ -189,7 +189,7 @@ final class Replica implements EntrySource {
 
     /** The snapshot, which ends at the log's base, is assumed to contain commands. */
     private void keepCopyIfCommandsFrom(long index) {
-        if (listener.keepsReplacedCommands()
+        if (listener.expectsRollbacks()
                 && LongStream.rangeClosed(index, log.last()).anyMatch(i -> i == log.base() || log.entry(i).kind() == LogEntry.Kind.COMMAND)) {
             host.store().copyAside(group);
         }

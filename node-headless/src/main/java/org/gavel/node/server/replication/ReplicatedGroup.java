@@ -1,7 +1,10 @@
 package org.gavel.node.server.replication;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -14,85 +17,111 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
 /**
- * One node's part in one replicated group (protocol.md section 7): the ring's, whose members are all acceptors, or an auction's, whose leader often is none. What a
- * role does stands in {@link Acceptance}, {@link TakeOver} and {@link Leadership}; here is only who does what when.
+ * One node's part in one replicated log (protocol.md section 7). This is the package's entry point, and only delegates.
  */
 public final class ReplicatedGroup implements EntrySource {
     private final GroupLinks links;
     private final GroupRoles roles;
     private final Replica replica;
     private final GroupPeers peers;
-    private final GroupDispatcher inlet;
+    private final GroupDispatcher dispatcher;
 
-    private Configuration learntFrom;
+    /** The last configuration whose addresses were passed to the links. */
+    private Configuration addressed;
 
     /**
-     * @param logId this node's own log id, or 0 if it is no acceptor yet: then one is drawn (see {@link #logId})
-     * @param base  the configuration that the group is born with (index 0, committed by definition), or null for a newcomer that knows none
+     * Opens the stored replica, or creates one.
+     *
+     * @param logId the ID of this node's log, or 0 to use the stored one or else a new one
+     * @param base the first configuration of a new group, or null for a node that joins one
      */
-    public ReplicatedGroup(long group, NodeRef self, long logId, Configuration base, Host host, Links links, StateMachine machine,
-                           GroupListener listener, GroupSettings settings) {
+    public ReplicatedGroup(
+            long group,
+            NodeRef self,
+            long logId,
+            Configuration base,
+            Host host,
+            Links links,
+            StateMachine machine,
+            GroupListener listener,
+            GroupSettings settings) {
         MessageTrace messages = new MessageTrace(group, self.uid(), host);
         this.links = new GroupLinks(links, group, messages, listener);
-        this.roles = new GroupRoles(group, self, logId, host, this.links, machine, listener, settings);
-        this.replica = roles.replica();
-        this.peers = new GroupPeers(host, this.links, roles);
-        this.inlet = new GroupDispatcher(this.links, messages, roles);
+        roles = new GroupRoles(group, self, logId, host, this.links, machine, listener, settings);
+        replica = roles.replica();
+        peers = new GroupPeers(host, this.links, roles);
+        dispatcher = new GroupDispatcher(this.links, messages, roles, peers);
         messages.reads(replica.log());
         roles.start(base, logId != 0);
         learnAddresses();
     }
 
-    /** Goes on with what the store kept of an earlier process: applies all that was known committed then. Nothing happens where it kept nothing. */
+    /** Applies the stored entries that an earlier process knew to be committed. */
     public void resume() {
         replica.resume();
     }
 
-    /** Runs in a later step, once {@link #resume} would get at least as far as this copy is now; never after {@link #close}. */
-    public void whenAppliedIsStored(Runnable done) {
-        replica.whenAppliedIsStored(done);
+    /**
+     * Runs the action once a later process would resume with all that is applied now, unless the group is closed first.
+     */
+    public void whenAppliedIsStored(Runnable action) {
+        replica.whenAppliedIsStored(action);
     }
 
-    /** Replaces all committed entries with a snapshot, in memory and in the store. Peers that lack them get the snapshot. */
+    /**
+     * Replaces all committed entries with a snapshot, in memory and in the store. Peers that lack them get the
+     * snapshot.
+     */
     public void compact() {
         replica.compact();
     }
 
-    // ---------------------------------------------------------------- messages
+    /** Stops all timers and answers. The stored log stays. */
+    public void close() {
+        roles.close();
+    }
 
     /**
-     * A message of this group arrived.
+     * Handles a message of this group.
      *
-     * @param fromNode where its sender receives; null if unknown: only known acceptors and members are answered
+     * @param sender the sender with its address, or null if that is unknown
      */
-    public void onMessage(PeerId from, NodeRef fromNode, Message message) {
-        if (roles.role() == GroupStatus.Role.CLOSED || !inlet.receive(from, fromNode, message, highestEpoch())) {
-            return;
-        }
-        learnAddresses();
-        if (roles.leadership() != null) {
-            roles.wake();
+    public void onMessage(PeerId from, NodeRef sender, Message message) {
+        if (role() != GroupStatus.Role.CLOSED && dispatcher.receive(from, sender, message, highestEpoch())) {
+            learnAddresses();
+            if (roles.leadership() != null) {
+                roles.scheduleSend();
+            }
         }
     }
 
-    /** Hearing of a later epoch ends a leader or candidate. */
-    public void outdatedBy(long epoch) {
-        roles.outdatedBy(epoch);
+    private void learnAddresses() {
+        Configuration latest = latestConfiguration();
+        if (latest != addressed) {
+            addressed = latest;
+            latest.acceptors().forEach(acceptor -> links.learn(acceptor.node()));
+        }
     }
+
+    // ---------------------------------------------------------------- elections
 
     /**
-     * The election nominated this node: asks for promises for {@code epoch}, which must be above {@link #highestEpoch}. The end is told to the listener, never
-     * within this call.
+     * Starts a {@link Failover} for an epoch above {@link #highestEpoch}, because an election has nominated this node.
      */
     public void takeOver(long epoch) {
         roles.takeOver(epoch);
     }
 
+    /** Steps down if this node leads, or is a candidate for, an earlier epoch. */
+    public void outdatedBy(long epoch) {
+        roles.outdatedBy(epoch);
+    }
+
     /**
      * Makes this replica the only acceptor and takes over, at an operator's command (protocol.md section 9).
      *
-     * @param epoch   of a new generation, which no other replica may use
-     * @param payload of the new configuration
+     * @param epoch an epoch of a new generation, which no other replica may use
+     * @param payload the state machine's part of the new configuration
      */
     public void continueAlone(long epoch, String payload) {
         roles.continueAlone(epoch, payload);
@@ -108,39 +137,42 @@ public final class ReplicatedGroup implements EntrySource {
         roles.followAgain();
     }
 
-    /** Returns true if this node and these peers may be enough to elect a leader. */
-    public boolean isQuorumWith(Set<PeerId> peers) {
-        return !replica.knowsConfiguration() || roles.reach().isQuorumWith(peers);
-    }
-
-    /** Returns true if the replicas that are neither lost nor presumed dead are a quorum in every configuration. */
-    public boolean isQuorumReachable() {
-        return roles.reach().isQuorumReachable(Set.of());
-    }
-
-    /** Returns true if an acceptor that is running is known to be doubtful. */
-    public boolean hasDoubtfulAcceptor() {
-        return roles.reach().hasDoubtfulAcceptor();
-    }
-
-    /** Returns the highest index that is on this node's disk. */
-    public long storedIndex() {
-        return replica.storedIndex();
+    /**
+     * Accepts another follower's report that a configuration in this log is committed. Without a leader nobody else
+     * says so, and a candidate would wait for old acceptors that may be gone. A replica that the configuration removes
+     * ignores the report, because it must keep its log until a leader releases it.
+     */
+    public void onReportedCommitted(Configuration configuration) {
+        boolean isAcceptor = configuration.acceptors().stream().anyMatch(replicas()::isOwn);
+        if (isAcceptor
+                && role() == GroupStatus.Role.FOLLOWER
+                && replica.configurations().all().contains(configuration)) {
+            replica.commitTo(configuration.index());
+        }
     }
 
     // ---------------------------------------------------------------- commands
 
     /**
-     * The serving leader's own command.
+     * Appends a command of the leader itself.
      *
-     * @return its index; 0 if it was queued behind a pending configuration and will be appended by itself; -1 if this node does not serve or too many wait
+     * @return its index; 0 if it waits behind a change of acceptors; -1 if this node does not serve, or too many wait
      */
     public long propose(byte[] body, long timeMs) {
         if (!isServing()) {
             return -1;
         }
-        roles.wake();
-        return roles.intake().propose(body, timeMs, roles.reconfiguration().isBlocking());
+        roles.scheduleSend();
+        return roles.intake().propose(body, timeMs, isReconfiguring());
+    }
+
+    /** Appends a client's command, unless the log has it already. The time is that of the group's clock. */
+    public SubmitResult submit(Message.Submit command, long timeMs) {
+        if (!isServing()) {
+            return SubmitResult.NOT_SERVING;
+        }
+        roles.scheduleSend();
+        return roles.intake().submit(command, timeMs, isReconfiguring());
     }
 
     /**
@@ -152,42 +184,42 @@ public final class ReplicatedGroup implements EntrySource {
         if (!isServing() || isReconfiguring()) {
             return -1;
         }
-        roles.wake();
-        return roles.leadership().appendEmpty();
+        roles.scheduleSend();
+        return roles.leadership().appendNoOp();
     }
 
-    /** A client's command; {@code timeMs} is group time, never shown lower than an earlier entry's. */
-    public SubmitResult submit(Message.Submit command, long timeMs) {
-        if (!isServing()) {
-            return SubmitResult.NOT_SERVING;
-        }
-        roles.wake();
-        return roles.intake().submit(command, timeMs, roles.reconfiguration().isBlocking());
-    }
-
-    /** From now on this one is told of clients' commands. */
+    /** Reports the clients' commands to this meter from now on. */
     public void measure(CommandMeter meter) {
         roles.intake().measure(meter);
     }
 
-    /**
-     * Changes the acceptors; serving leader only. A newcomer must be a caught-up learner or member; while it gets the last entries new commands wait, at most
-     * {@link GroupSettings#queueTimeoutMs}, then {@link GroupListener#onReconfigurationFailed} tells.
-     *
-     * @return false, and nothing changes, if this node does not serve, another change is pending, or a newcomer is too far behind
-     */
-    public boolean reconfigure(List<Acceptor> acceptors, String payload) {
-        if (!isServing() || !roles.reconfiguration().begin(acceptors, payload)) {
-            return false;
-        }
-        roles.awaitNewcomers();
-        learnAddresses();
-        return true;
+    // ---------------------------------------------------------------- changing the acceptors
+
+    /** Sets the nodes that receive the log whether or not they are acceptors. */
+    public void setMembers(List<NodeRef> nodes) {
+        peers.setMembers(nodes);
     }
 
-    /** Returns true if a command would have to wait behind a change of acceptors before it is appended. */
-    public boolean isReconfiguring() {
-        return isServing() && roles.reconfiguration().isBlocking();
+    /** Sends the log to a joining node. {@link GroupListener#onCaughtUp} says when it may become an acceptor. */
+    public void addLearner(NodeRef node, long logId) {
+        peers.addLearner(new Acceptor(node, logId));
+    }
+
+    public void removeLearner(Uid uid) {
+        peers.removeLearner(uid);
+    }
+
+    /**
+     * Begins a {@link Reconfiguration}.
+     *
+     * @return false if this node does not serve, another change is in progress, or a new acceptor is far behind
+     */
+    public boolean reconfigure(List<Acceptor> acceptors, String payload) {
+        if (!isServing() || !roles.reconfigure(acceptors, payload)) {
+            return false;
+        }
+        learnAddresses();
+        return true;
     }
 
     /**
@@ -196,126 +228,156 @@ public final class ReplicatedGroup implements EntrySource {
      */
     public void callRoll(List<Acceptor> acceptors, Runnable onQuorum) {
         if (isServing()) {
-            roles.wake();
+            roles.scheduleSend();
             roles.leadership().callRoll(acceptors, onQuorum);
         }
     }
 
-    /** True on a serving leader if those of its acceptors that are among these can commit without the others. */
-    public boolean isEnough(List<Acceptor> acceptors) {
-        return isServing() && roles.leadership().quorum().reached(committedConfiguration().acceptors(), a -> acceptors.stream().anyMatch(b -> b.logId() == a.logId()));
+    /** Returns true if a command would have to wait behind a change of acceptors before it is appended. */
+    public boolean isReconfiguring() {
+        return isServing() && reconfiguration().isBlocking();
     }
 
-    /** Returns true on a serving leader if the acceptors are not changing, and no successor can need the former ones. */
+    /**
+     * Returns true on a serving leader if the acceptors are not changing, and no successor can need the former ones.
+     */
     public boolean isConfigurationSettled() {
-        return isServing() && !isReconfiguring() && committedIndex() > committedConfiguration().index() && roles.leadership().isConfigurationKnown();
+        return isServing()
+                && !isReconfiguring()
+                && committedIndex() > committedConfiguration().index()
+                && reconfiguration().isKnownToQuorum();
     }
 
-    /** On a serving leader: how many acceptors were told of the newest committed configuration. Else 0. */
-    public int knowing() {
-        return isServing() ? roles.leadership().knowing() : 0;
+    /** Returns how many acceptors know that their configuration is committed, or 0 if this node does not serve. */
+    public int informedAcceptors() {
+        return isServing() ? reconfiguration().informedAcceptors() : 0;
     }
 
-    // ---------------------------------------------------------------- peers
-
-    /** All who follow besides the acceptors; may repeat them. */
-    public void setMembers(List<NodeRef> nodes) {
-        nodes.forEach(links::learn);
-        peers.setMembers(nodes);
+    /** Returns true on a serving leader if no candidate can need that node's log or promise any more. */
+    public boolean isDoneWithout(NodeRef node) {
+        return isServing() && reconfiguration().isDoneWithout(node);
     }
 
-    /** Streams the log, or snapshot and log, to this very start of a newcomer; {@link GroupListener#onCaughtUp} tells when it is nearly there. */
-    public void addLearner(NodeRef node, long itsLogId) {
-        links.admit(node);
-        peers.addLearner(new Acceptor(node, itsLogId));
+    private Reconfiguration reconfiguration() {
+        return roles.leadership().reconfiguration();
     }
 
-    public void removeLearner(Uid uid) {
-        peers.removeLearner(uid);
-    }
+    // ---------------------------------------------------------------- news about other nodes
 
-    /** That start of a member is known ended (protocol.md section 5). May start a take-over of its own, see {@link Quorum}. */
-    public void ended(NodeRef node) {
-        if (peers.ended(node)) {
-            roles.trace(TraceKind.FRESH_EPOCH, node.uid(), "stops counting confirmed dead nodes towards the quorum, in epoch " + (highestEpoch() + 1));
-            takeOver(highestEpoch() + 1);
-        }
-    }
-
-    /**
-     * The operator's word: the copies that this start has count nowhere any more, if those who are left are too few with them. What only it held may be lost. If it was
-     * asleep, it comes back as a newcomer. May start a take-over of its own.
-     */
-    public void forgotten(NodeRef node) {
-        if (peers.forgotten(node)) {
-            roles.trace(TraceKind.FORGOTTEN, node.uid(), "stops counting nodes that an operator removed towards the quorum");
-            takeOver(highestEpoch() + 1);
-        }
-    }
-
-    /** The node of that copy has given it up, though it may live: whoever leads does not take it for one of those who can be reached. */
-    public void dropped(long logId) {
-        if (peers.dropped(logId)) {
-            roles.trace(TraceKind.FRESH_EPOCH, Uid.NOBODY, "stops counting a lost log towards the quorum, in epoch " + (highestEpoch() + 1));
-            takeOver(highestEpoch() + 1);
-        }
-    }
-
-    /** Takes {@link #dropped} back, because the node has shown that very replica since. */
-    public void found(long logId) {
-        if (links.setThere(logId) && roles.leadership() != null) {
-            roles.leadership().judgePause();
-        }
-    }
-
-    /** Whether {@link #dropped} was told so. */
-    public boolean isDropped(long logId) {
-        return links.isDropped(logId);
-    }
-
-    /** The table of health lists it as dead now. Its promises and what it holds still count. */
+    /** Handles a node that is presumed dead. Its promise and its acknowledgements still count. */
     public void peerDown(NodeRef node) {
-        peers.down(node);
+        peers.onDown(node, "it is down");
+    }
+
+    /** Handles a node that responds, for the first time or again. */
+    public void peerUp(NodeRef node) {
+        peers.onUp(node);
+    }
+
+    /** Handles an incarnation that is confirmed dead. It must never answer again with its log ID. */
+    public void onConfirmedDead(NodeRef node) {
+        if (peers.onConfirmedDead(node)) {
+            startNewEpoch(
+                    TraceKind.FRESH_EPOCH,
+                    node.uid(),
+                    "stops counting confirmed dead nodes towards the quorum, in epoch " + (highestEpoch() + 1));
+        }
     }
 
     /**
-     * A start that is no member of anything answers no more. Had it been taken for a member started again, that member, which lives after all, would not be written
-     * to: whoever came as its twin was refused by it, and ended.
+     * Obeys an operator's {@code forget}. If the group needs the node for a quorum, entries that only it has are lost.
      */
-    public void outsiderGone(PeerId gone) {
-        peers.outsiderGone(gone);
+    public void onForgotten(NodeRef node) {
+        if (peers.onForgotten(node)) {
+            startNewEpoch(
+                    TraceKind.FORGOTTEN,
+                    node.uid(),
+                    "stops counting nodes that an operator removed towards the quorum");
+        }
     }
 
-    /** It is there (again). */
-    public void peerUp(NodeRef node) {
-        peers.up(node);
+    /** Handles a replica whose node no longer has it. */
+    public void onLost(Acceptor lost) {
+        if (peers.onLost(lost)) {
+            startNewEpoch(
+                    TraceKind.FRESH_EPOCH,
+                    Uid.NOBODY,
+                    "stops counting a lost log towards the quorum, in epoch " + (highestEpoch() + 1));
+        }
     }
 
-    /** The link to it was closed or renewed, and something of this group may be lost. */
+    /** An epoch's {@link Quorum} never changes, so counting fewer acceptors takes a new one. */
+    private void startNewEpoch(TraceKind kind, Uid subject, String reason) {
+        roles.trace(kind, subject, reason);
+        takeOver(highestEpoch() + 1);
+    }
+
+    /** Takes {@link #onLost} back, because the node has shown that very replica since. */
+    public void onFound(long logId) {
+        peers.onFound(logId);
+    }
+
+    /** Handles a client or a joining node that has stopped responding. */
+    public void outsiderGone(PeerId outsider) {
+        peers.onOutsiderGone(outsider);
+    }
+
+    /** Handles a link that was closed or renewed while it had messages of this group. */
     public void onUndelivered(NodeRef node) {
         peers.onUndelivered(node);
     }
 
-    /** The window to it has room again. */
+    /** Handles a link whose window has room again. */
     public void onRoom(NodeRef node) {
         peers.onRoom(node);
     }
 
-    private void learnAddresses() {
-        Configuration latest = replica.configurations().latest();
-        if (latest != learntFrom) {
-            learntFrom = latest;
-            latest.acceptors().forEach(a -> links.learn(a.node()));
-        }
+    // ---------------------------------------------------------------- quorums
+
+    public ReplicaTable replicas() {
+        return roles.replicas();
     }
 
-    // ---------------------------------------------------------------- what is there
+    /** Counts the acceptors that could vote now. The result is empty while this node knows no configuration. */
+    public Optional<Quorum.Tally<Acceptor>> tally() {
+        return roles.reachability().weakestTally();
+    }
+
+    /** Returns true if the replicas that are neither lost nor presumed dead are a quorum in every configuration. */
+    public boolean isQuorumReachable() {
+        return roles.reachability().isQuorumReachable(Set.of());
+    }
+
+    /** Returns true if this node and these peers may be enough to elect a leader. */
+    public boolean isQuorumWith(Set<PeerId> others) {
+        return !replica.knowsConfiguration() || roles.reachability().isQuorumWith(others);
+    }
+
+    /** Returns true on a serving leader if the current acceptors among these can commit without the others. */
+    public boolean canCommitWith(List<Acceptor> acceptors) {
+        Predicate<Acceptor> isAmong = one -> acceptors.stream().anyMatch(other -> other.logId() == one.logId());
+        return isServing()
+                && roles.leadership()
+                        .quorum()
+                        .isReached(committedConfiguration().acceptors(), isAmong);
+    }
+
+    /** Returns true if an acceptor that is running is known to be doubtful. */
+    public boolean hasDoubtfulAcceptor() {
+        return roles.reachability().hasDoubtfulAcceptor();
+    }
+
+    // ---------------------------------------------------------------- this node's replica
+
+    public GroupStatus.Role role() {
+        return roles.role();
+    }
 
     public boolean isServing() {
-        return roles.role() == GroupStatus.Role.SERVING;
+        return role() == GroupStatus.Role.SERVING;
     }
 
-    /** Led, asked for, or followed; 0 if none yet. */
+    /** Returns the epoch that this node leads, is a candidate for, or follows. It is 0 at first. */
     public long epoch() {
         return roles.epoch();
     }
@@ -324,60 +386,33 @@ public final class ReplicatedGroup implements EntrySource {
         return replica.promisedEpoch();
     }
 
-    /** Highest epoch heard of, promised ones included: the next election asks for a higher one. */
+    /** Returns the highest epoch that this node has heard of. The next election must use a higher one. */
     public long highestEpoch() {
         return Math.max(roles.highestEpoch(), Math.max(promisedEpoch(), epoch()));
     }
 
+    /** Returns {@link Uid#NOBODY} if this node knows no leader. */
     public Uid leader() {
         return roles.leader();
     }
 
-    /** This node's own: an acceptor is (uid, log id). */
     public long logId() {
         return replica.logId();
     }
 
-    /** Group time of the last entry, ms. */
-    public long lastEpoch() {
-        return replica.log().lastEpoch();
-    }
-
-    /** Of the last entry. */
-    public long lastTimeMs() {
-        return replica.log().lastTimeMs();
-    }
-
-    /** Null in a newcomer that knows none. */
+    /** Returns null while a joining node has received none. */
     public Configuration committedConfiguration() {
         return replica.configurations().committed();
     }
 
-    /** The last in the log, committed or not; null in a newcomer. */
+    /** Returns the last configuration in the log, committed or not, or null. */
     public Configuration latestConfiguration() {
         return replica.configurations().latest();
     }
 
-    /**
-     * A member's word that this configuration, which stands in the log here, is committed: then so is all before it, as logs that have one entry in common are equal
-     * up to there. While nobody leads nobody else says so, and without it the promises of acceptors are asked for that may have ended long ago. One that it puts out
-     * takes no such word: it keeps its copy until enough of the others know.
-     */
-    public void knownCommitted(Configuration configuration) {
-        boolean counted = configuration.acceptors().stream().anyMatch(a -> a.logId() == replica.logId());
-        if (counted && roles.role() == GroupStatus.Role.FOLLOWER && replica.configurations().all().contains(configuration)) {
-            replica.commitTo(configuration.index());
-        }
-    }
-
-    /** The committed one and all later ones, oldest first; none in a newcomer. */
+    /** Returns the committed configuration and all later ones. */
     public List<Configuration> configurations() {
-        return replica.knowsConfiguration() ? List.copyOf(replica.configurations().all()) : List.of();
-    }
-
-    /** True on a serving leader if nobody can need that start's log or promise any more: an acceptor that was put out may go. */
-    public boolean isDoneWithout(NodeRef node) {
-        return isServing() && roles.reconfiguration().isDoneWithout(node);
+        return List.copyOf(replica.configurations().all());
     }
 
     @Override
@@ -390,9 +425,23 @@ public final class ReplicatedGroup implements EntrySource {
         return replica.committedIndex();
     }
 
-    /** Highest index held, committed or not. */
+    /** Returns the highest index that is on this node's disk. */
+    public long storedIndex() {
+        return replica.storedIndex();
+    }
+
     public long lastIndex() {
         return replica.lastIndex();
+    }
+
+    /** Returns the epoch of the last entry. */
+    public long lastEpoch() {
+        return replica.log().lastEpoch();
+    }
+
+    /** Returns the group's clock in the last entry. */
+    public long lastTimeMs() {
+        return replica.log().lastTimeMs();
     }
 
     @Override
@@ -406,11 +455,6 @@ public final class ReplicatedGroup implements EntrySource {
     }
 
     public GroupStatus status() {
-        return roles.status();
-    }
-
-    /** Drops all timers; answers nothing any more. What is stored stays. */
-    public void close() {
-        roles.close();
+        return GroupStatus.of(roles);
     }
 }

@@ -3,6 +3,7 @@ package org.gavel.node.server.replication;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.wire.Acceptor;
 
 /**
@@ -25,7 +26,7 @@ final class RollCall {
     }
 
     boolean isComplete(Quorum quorum) {
-        return quorum.reached(acceptors, acceptor -> answeredLogIds.contains(acceptor.logId()));
+        return quorum.isReached(acceptors, acceptor -> answeredLogIds.contains(acceptor.logId()));
     }
 
     void complete() {

@@ -1,19 +1,25 @@
 /**
- * The replicated group: a leader, a configuration of acceptors, a log. Purpose: nothing that a client was told is lost by a crash; used by the ring's group
- * (all members are acceptors) and by every auction's group (three acceptors, the leader often none of them).
- * <p>Source: protocol.md sections 7 to 9; Lamport, The Part-Time Parliament (1998), the synod of section 2; Oki and Liskov, Viewstamped Replication (1988); the
- * empty entry and the newest-last-entry rule as in Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm (2014), sections 5.4.1 and 5.4.2.
- * <p>Messages: Prepare, Promise, PromiseRefused, Fetch, Fetched (a take-over); Append, Held, Mismatch, SnapshotPiece, Fenced (a leader at work).
- * <p>States: {@link org.gavel.node.server.replication.GroupStatus.Role}; all changes in {@code GroupRoles}' {@code becomeX}.
- * <p>Rooms: {@code Acceptance} answers, {@code TakeOver} asks, {@code Leadership} sends and counts, {@code LeaderSnapshots} chooses who gets the state
- * instead of the log (every newcomer of the ring that lacks much: it reads no view of the past), {@code Reconfiguration} changes the acceptors,
- * {@code MessageTrace} tells watchers of the messages' ways, {@code CommandIntake} takes commands once, {@code Replica} is the copy itself, {@code StoredLog} how far the disk has it, {@code Quorum} says how many are enough,
- * {@code Parties} whom the group concerns, {@code GroupPeers} what becomes of them.
- * <p>Invariants, checked always, thrown by name as
- * {@link org.gavel.node.server.replication.InvariantViolation}: one leader per epoch; committed logs agree; whoever takes
- * over sees every committed entry.
- * <p>Limits: {@link org.gavel.node.server.replication.GroupSettings}. A member that was reported {@code ended} must never answer again under its old log id, disk or no disk.
- * <p>Tested in {@code QuorumTest}, {@code SessionTableTest}, {@code ReplicaLogTest}, {@code ReplicaTest}, {@code ReplicatedGroupTest}, {@code NewcomerTest}, {@code PlantedBugsTest}, {@code AcceptanceTest} and, over seeded runs with crashes,
- * {@code ReplicationSimulationTest}; what watchers are told in the node.server room's {@code MessageTraceTest}.
+ * Replicates a log among a group of nodes, so that no crash loses an acknowledged command (protocol.md section 7). The
+ * ring and every auction each have one {@link org.gavel.node.server.replication.ReplicatedGroup}. The caller decides
+ * who is nominated and who should vote. This package only makes that safe.
+ *
+ * <p>A reader who knows Raft can read the classes in this order:
+ *
+ * <ol>
+ *   <li>{@link org.gavel.protocol.election.Quorum} says how many acceptors are enough, and {@code ReplicaTable} what is
+ *       known of each replica.
+ *   <li>{@code Replica} is this node's own log, promise and state machine. {@code GroupRoles} changes its role.
+ *   <li>{@code Leadership} commits entries, which {@code CommandIntake} appends and {@code LogSender} sends.
+ *   <li>{@code Acceptance} is the acceptor's side. It promises epochs and acknowledges entries.
+ *   <li>{@code Failover} makes a candidate the leader, with every committed entry.
+ *   <li>{@code Reconfiguration} changes the acceptors, and {@code Refill} restores the vote of a doubtful replica.
+ * </ol>
+ *
+ * <p>The promises follow Lamport, "The Part-Time Parliament" (1998), and fetching the log follows Oki and Liskov,
+ * "Viewstamped Replication" (1988). The no-op entry and the most up-to-date log are those of Ongaro and Ousterhout, "In
+ * Search of an Understandable Consensus Algorithm" (2014), section 5.4.
+ *
+ * <p>A node throws an {@link org.gavel.node.server.replication.InvariantViolation} if it sees two leaders of one epoch,
+ * committed logs that differ, or a leader that lacks a committed entry.
  */
 package org.gavel.node.server.replication;

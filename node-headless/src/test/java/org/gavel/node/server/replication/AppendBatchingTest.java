@@ -53,7 +53,7 @@ class AppendBatchingTest {
         cluster.run(1);
         assertThat(upToDateReplicas()).isEqualTo(3);
 
-        cluster.run(SETTINGS.spareMs());
+        cluster.run(SETTINGS.deferMs());
         assertThat(upToDateReplicas()).isEqualTo(4);
     }
 
@@ -79,10 +79,10 @@ class AppendBatchingTest {
         });
         cluster.run(1);
         commitWithin(1);
-        cluster.run(2 * SETTINGS.spareMs());
+        cluster.run(2 * SETTINGS.deferMs());
         assertThat(upToDateReplicas()).isEqualTo(3);
 
-        cluster.run(AppendBatching.BUSY_FACTOR * SETTINGS.spareMs());
+        cluster.run(AppendBatching.BUSY_FACTOR * SETTINGS.deferMs());
         assertThat(upToDateReplicas()).isEqualTo(4);
     }
 
@@ -97,7 +97,7 @@ class AppendBatchingTest {
                 .host
                 .powerOff();
 
-        commitWithin(SETTINGS.spareMs() + 1);
+        commitWithin(SETTINGS.deferMs() + 1);
         for (int i = 0; i < 100; i++) {
             commitWithin(1);
         }

@@ -230,10 +230,10 @@ final class TestNode implements StateMachine, GroupListener, PeerHealth {
     }
 
     void ended(NodeRef node) {
-        group.ended(set(node, Health.CONFIRMED_DEAD));
+        group.onConfirmedDead(set(node, Health.CONFIRMED_DEAD));
     }
 
     void forgotten(NodeRef node) {
-        group.forgotten(set(node, Health.FORGOTTEN));
+        group.onForgotten(set(node, Health.FORGOTTEN));
     }
 }

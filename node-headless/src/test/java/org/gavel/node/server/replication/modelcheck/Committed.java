@@ -29,6 +29,11 @@ final class Committed {
         return extended.computeIfAbsent(new Extension(history, applied), e -> intern(extend(histories.get(history), applied)));
     }
 
+    /** Returns the history that consists of the first entries of another. */
+    int prefix(int history, int length) {
+        return intern(List.copyOf(histories.get(history).subList(0, length)));
+    }
+
     private int intern(List<Entry> entries) {
         return ids.computeIfAbsent(entries, e -> {
             histories.add(e);

@@ -2,6 +2,7 @@ package org.gavel.node.server.replication.modelcheck;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.gavel.node.server.replication.GroupSettings;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -35,13 +36,18 @@ record GroupCast(List<NodeRef> refs, List<Integer> acceptors, List<Integer> resi
         return new GroupCast(usual.refs(), before, after, List.of(), storeIsSlow, usual.settings());
     }
 
+    static GroupCast allVoting(int nodes) {
+        GroupCast usual = of(false, false, false, false);
+        return new GroupCast(usual.refs().subList(0, nodes), IntStream.range(0, nodes).boxed().toList(), List.of(), List.of(), false, usual.settings());
+    }
+
     /** Returns true if the node is an acceptor at first, or may become one. */
     boolean mayVote(int node) {
         return node == SPARE || acceptors.contains(node) || resized.contains(node);
     }
 
     private static GroupSettings oneByOne(GroupSettings s) {
-        return new GroupSettings(s.takeOverTimeoutMs(), s.commitDelayMs(), s.spareMs(), s.stallMs(), s.queueTimeoutMs(), s.nearlyThereEntries(), 1, s.fetchBytesMax(),
+        return new GroupSettings(s.takeOverTimeoutMs(), s.commitDelayMs(), s.deferMs(), s.stallMs(), s.queueTimeoutMs(), s.nearlyThereEntries(), 1, s.fetchBytesMax(),
                 s.snapshotPieceBytes(), s.snapshotBytesMax(), s.snapshotEveryEntries(), s.learnerLogBytesMax(),
                 s.uncommittedMax(), s.queuedMax(), s.bodyBytesMax(), s.sessionsMax(), s.repliesMax());
     }

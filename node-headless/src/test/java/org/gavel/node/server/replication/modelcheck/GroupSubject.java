@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupListener;
 import org.gavel.node.server.replication.GroupStatus;
@@ -15,6 +16,7 @@ import org.gavel.node.server.replication.StateMachine;
 import org.gavel.node.server.replication.SubmitResult;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
@@ -22,7 +24,7 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
 /** The production group of one node. Loaded once more, with a patched group, for every planted bug. */
-final class GroupSubject implements Subject, StateMachine, GroupListener {
+class GroupSubject implements Subject, StateMachine, GroupListener {
     private static final byte[] NOTHING = "{}".getBytes(StandardCharsets.UTF_8);
     private static final Uid CLIENT = new Uid(900);
 
@@ -41,13 +43,17 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
     private int learners;
 
     GroupSubject(GroupCast cast, int node) {
+        this(cast, node, cast.logId(node), node == 0 || cast.acceptors().contains(node));
+    }
+
+    GroupSubject(GroupCast cast, int node, long logId, boolean knowsAcceptors) {
         this.cast = cast;
         self = cast.refs().get(node);
         host = new SmallHost(self, cast.storeIsSlow());
         List<Acceptor> acceptors = cast.acceptors().stream().map(cast::acceptor).toList();
-        Configuration base = node != 0 && !cast.acceptors().contains(node) ? null : new Configuration(0, 0, acceptors, "{}");
+        Configuration base = knowsAcceptors ? new Configuration(0, 0, acceptors, "{}") : null;
         ReplicatedGroup[] made = new ReplicatedGroup[1];
-        host.pass(() -> made[0] = new ReplicatedGroup(7, self, cast.logId(node), base, host, host, this, this, cast.settings()));
+        host.pass(() -> made[0] = new ReplicatedGroup(7, self, logId, base, host, host, this, this, cast.settings()));
         group = made[0];
         while (host.timers().contains("STORE")) {
             host.fire("STORE");
@@ -68,6 +74,11 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
         if (!wanted.isEmpty() && learners == 0) {
             host.pass(this::change);
         }
+    }
+
+    /** Calls the group in an event-loop iteration of its own. */
+    void onGroup(Consumer<ReplicatedGroup> action) {
+        host.pass(() -> action.accept(group));
     }
 
     private void call(Stimulus.Call call) {
@@ -164,7 +175,7 @@ final class GroupSubject implements Subject, StateMachine, GroupListener {
 
     /** A leader's change of acceptors waits for its newcomer to be caught up, to hold all, or for its commit. */
     private boolean isChanging() {
-        return !wanted.isEmpty() || host.timers().contains("NEWCOMER") || group.latestConfiguration().index() > group.committedConfiguration().index();
+        return !wanted.isEmpty() || host.timers().contains("RECONFIGURATION") || group.latestConfiguration().index() > group.committedConfiguration().index();
     }
 
     private static List<Integer> nodes(Configuration configuration) {

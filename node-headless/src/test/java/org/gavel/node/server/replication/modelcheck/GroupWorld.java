@@ -256,7 +256,7 @@ final class GroupWorld extends Ensemble {
             out.add(move(CALL, node, 1, stimulus(new Stimulus.Call(RESIZE, resized.size(), 0))));
         }
         if (node == 0 && state[extra(EARLY_USED)] < bounds.early()) {
-            timers(state, EARLY, List.of("STALL", "TAKE_OVER", "NEWCOMER"), out);
+            timers(state, EARLY, List.of("STALL", "FAILOVER", "RECONFIGURATION"), out);
         }
     }
 

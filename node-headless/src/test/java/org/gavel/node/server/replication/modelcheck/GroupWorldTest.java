@@ -45,7 +45,13 @@ class GroupWorldTest {
         assertThat(reduced.rules.rests).isEqualTo(whole.rules.rests);
     }
 
-    private static void assertHolds(GroupWorld world) {
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DOUBTFUL_LOG_TWO_FAILOVERS")
+    void shouldHoldWhenALogIsLostDoubtfulOrForgotten(Loss loss) {
+        assertHolds(loss.open());
+    }
+
+    private static void assertHolds(World world) {
         Search.Outcome outcome = Search.run(world, WHOLE, line -> { });
         assertThat(outcome.broken()).as(outcome::story).isNull();
         assertThat(outcome.isExhausted()).as(outcome::sentence).isTrue();

@@ -47,12 +47,15 @@ enum Worlds {
         return new GroupWorld(bounds, cast, prelude, reduced, node -> new GroupSubject(cast, node));
     }
 
-    /** Returns the names of these models and of every {@link Resize}. */
+    /** Returns the names of these models and of every {@link Resize} and {@link Loss}. */
     static List<String> names() {
-        return Stream.<Enum<?>>concat(Stream.of(values()), Stream.of(Resize.values())).map(Enum::name).toList();
+        return Stream.<Enum<?>[]>of(values(), Resize.values(), Loss.values()).flatMap(Stream::of).map(Enum::name).toList();
     }
 
-    static GroupWorld open(String name, boolean reduced) {
+    static World open(String name, boolean reduced) {
+        if (Stream.of(Loss.values()).anyMatch(loss -> loss.name().equals(name))) {
+            return Loss.valueOf(name).open();
+        }
         boolean isResize = Stream.of(Resize.values()).anyMatch(resize -> resize.name().equals(name));
         return isResize ? Resize.valueOf(name).open(reduced) : valueOf(name).open(reduced);
     }

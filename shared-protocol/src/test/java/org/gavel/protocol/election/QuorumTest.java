@@ -1,4 +1,4 @@
-package org.gavel.node.server.replication;
+package org.gavel.protocol.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,57 +21,80 @@ class QuorumTest {
     @Test
     void shouldNeedAMajority() {
         List<Acceptor> three = members(3);
-        assertThat(quorum(0).reached(three, in(three, 0b001))).isFalse();
-        assertThat(quorum(0).reached(three, in(three, 0b101))).isTrue();
+        assertThat(quorum(0).isReached(three, in(three, 0b001))).isFalse();
+        assertThat(quorum(0).isReached(three, in(three, 0b101))).isTrue();
         List<Acceptor> four = members(4);
-        assertThat(quorum(0).reached(four, in(four, 0b0011))).isFalse();
-        assertThat(quorum(0).reached(four, in(four, 0b0111))).isTrue();
-        assertThat(quorum(0).reached(List.of(), a -> true)).isFalse();
+        assertThat(quorum(0).isReached(four, in(four, 0b0011))).isFalse();
+        assertThat(quorum(0).isReached(four, in(four, 0b0111))).isTrue();
+        assertThat(quorum(0).isReached(List.of(), a -> true)).isFalse();
+    }
+
+    @Test
+    void shouldSayWhoIsMissingAndHowManyMoreMayFail() {
+        List<Acceptor> five = members(5);
+        assertThat(Quorum.majority(five, in(five, 0b01111)).margin()).isEqualTo(1);
+        Quorum.Tally<Acceptor> paused = Quorum.majority(five, in(five, 0b00001));
+        assertThat(paused.missing()).isEqualTo(five.subList(1, 5));
+        assertThat(paused.shortfall()).isEqualTo(2);
+        assertThat(paused.margin()).isZero();
+        assertThat(Quorum.newVotersNeeded(2, 5)).isEqualTo(2);
+    }
+
+    @Test
+    void shouldTallyByTheSameRuleAsItCommits() {
+        for (int n = 1; n <= MEMBERS_MAX; n++) {
+            List<Acceptor> members = members(n);
+            for (int dead = 0; dead < 1 << n; dead++) {
+                for (int present = 0; present < 1 << n; present++) {
+                    assertThat(quorum(dead).tally(members, in(members, present)).isReached()).isEqualTo(quorum(dead).isReached(members, in(members, present)));
+                }
+            }
+        }
     }
 
     @Test
     void shouldTakeAllOfTheOtherHalfWhereExactlyHalfHasEnded() {
         List<Acceptor> four = members(4);
-        assertThat(quorum(0b0011).reached(four, in(four, 0b1100))).isTrue();
-        assertThat(quorum(0b0011).reached(four, in(four, 0b0100))).isFalse();
-        assertThat(quorum(0b0111).reached(four, in(four, 0b1000))).isFalse();
+        assertThat(quorum(0b0011).isReached(four, in(four, 0b1100))).isTrue();
+        assertThat(quorum(0b0011).isReached(four, in(four, 0b0100))).isFalse();
+        assertThat(quorum(0b0111).isReached(four, in(four, 0b1000))).isFalse();
         List<Acceptor> three = members(3);
-        assertThat(quorum(0b011).reached(three, in(three, 0b100))).isFalse();
+        assertThat(quorum(0b011).isReached(three, in(three, 0b100))).isFalse();
     }
 
     @Test
     void shouldNotCountAKnownEndedMember() {
         List<Acceptor> three = members(3);
-        assertThat(quorum(0b001).reached(three, in(three, 0b011))).isFalse();
-        assertThat(quorum(0b001).reached(three, in(three, 0b110))).isTrue();
+        assertThat(quorum(0b001).isReached(three, in(three, 0b011))).isFalse();
+        assertThat(quorum(0b001).isReached(three, in(three, 0b110))).isTrue();
     }
 
     @Test
     void shouldTakeTheForgottenOutFirst() {
         List<Acceptor> three = members(3);
-        Quorum quorum = new Quorum(Set.of(), Set.of(three.get(0).logId(), three.get(1).logId()));
-        assertThat(quorum.reached(three, in(three, 0b100))).isTrue();
-        assertThat(quorum.reached(three, in(three, 0b011))).isFalse();
+        Quorum quorum = new Quorum(Set.of(), Set.of(three.get(0).logId(), three.get(1).logId()), Set.of());
+        assertThat(quorum.isReached(three, in(three, 0b100))).isTrue();
+        assertThat(quorum.isReached(three, in(three, 0b011))).isFalse();
     }
 
     @Test
     void shouldFindTheLevelThatEnoughHold() {
         List<Acceptor> four = members(4);
         long[] held = {9, 7, 5, 3};
-        assertThat(quorum(0).level(four, a -> held[four.indexOf(a)])).isEqualTo(5);
-        assertThat(quorum(0b1100).level(four, a -> held[four.indexOf(a)])).isEqualTo(7);
-        assertThat(quorum(0).level(four, a -> -1)).isEqualTo(-1);
+        assertThat(quorum(0).storedIndex(four, a -> held[four.indexOf(a)])).isEqualTo(5);
+        assertThat(quorum(0b1100).storedIndex(four, a -> held[four.indexOf(a)])).isEqualTo(7);
+        assertThat(quorum(0).storedIndex(four, a -> -1)).isEqualTo(-1);
     }
 
     @Test
     void shouldSayWhenAFreshEpochWouldHelp() {
         List<Acceptor> four = members(4);
-        assertThat(quorum(0).wouldGainByFreshEpoch(four, peers(four, 0b0001))).isFalse();
-        assertThat(quorum(0).wouldGainByFreshEpoch(four, peers(four, 0b0011))).isTrue();
-        assertThat(quorum(0b0011).wouldGainByFreshEpoch(four, peers(four, 0b0011))).isFalse();
-        assertThat(quorum(0).wouldGainByFreshEpoch(four, peers(four, 0b0111))).isFalse();
+        assertThat(quorum(0).needsNewEpoch(four, peers(four, 0b0001))).isFalse();
+        assertThat(quorum(0).needsNewEpoch(four, peers(four, 0b0011))).isTrue();
+        assertThat(quorum(0b0011).needsNewEpoch(four, peers(four, 0b0011))).isFalse();
+        assertThat(quorum(0).needsNewEpoch(four, peers(four, 0b0111))).isFalse();
         List<Acceptor> three = members(3);
-        assertThat(quorum(0).wouldGainByFreshEpoch(three, peers(three, 0b011))).isFalse();
+        assertThat(quorum(0).needsNewEpoch(three, peers(three, 0b011))).isFalse();
     }
 
     /** Two epochs, each with what its asker knew ended before asking, and with who answered: everything up to six members. */
@@ -107,15 +130,15 @@ class QuorumTest {
     @Test
     void shouldNotTakeOutWhoEndedAfterThePromises() {
         List<Acceptor> four = members(4);
-        assertThat(quorum(0b1100).reached(four, in(four, 0b0011))).as("f commits Y").isTrue();
-        assertThat(quorum(0).reached(four, in(four, 0b1100))).as("e does not commit X").isFalse();
+        assertThat(quorum(0b1100).isReached(four, in(four, 0b0011))).as("f commits Y").isTrue();
+        assertThat(quorum(0).isReached(four, in(four, 0b1100))).as("e does not commit X").isFalse();
     }
 
     private static boolean[][] enough(List<Acceptor> members, int all) {
         boolean[][] enough = new boolean[all][all];
         for (int ended = 0; ended < all; ended++) {
             for (int answered = 0; answered < all; answered++) {
-                enough[ended][answered] = (ended & answered) == 0 && quorum(ended).reached(members, in(members, answered));
+                enough[ended][answered] = (ended & answered) == 0 && quorum(ended).isReached(members, in(members, answered));
             }
         }
         return enough;
@@ -135,7 +158,7 @@ class QuorumTest {
     }
 
     private static Quorum quorum(int ended) {
-        return new Quorum(peers(members(MEMBERS_MAX), ended), Set.of());
+        return new Quorum(peers(members(MEMBERS_MAX), ended), Set.of(), Set.of());
     }
 
     private static Set<PeerId> peers(List<Acceptor> members, int mask) {

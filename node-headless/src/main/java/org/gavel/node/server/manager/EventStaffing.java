@@ -8,34 +8,54 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.WebChange;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.EventProfile;
+import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Tells the manager of an event whom the ring admits and whom it lets go (protocol.md section 8). The event's profile
- * owns that decision, so silence changes nothing. A node leaves the sales first, then the ring, and then the profile.
+ * Staffs a hosted event (protocol.md section 8). The event's profile decides who votes, in the ring and in every sale,
+ * so silence changes nothing. A node leaves the sales first, then the ring, and then the profile.
  */
-public final class RingVoters {
+final class EventStaffing implements RingStaffing {
     private final NodeContext context;
     private final RingGroup ring;
     private final AuctionDesk desk;
+    private final ReplacementDesk replacements;
 
     /** The nodes whose retirement is in the log. Their computers stop them as soon as it is committed. */
     private final Set<Uid> retiring = BoundedCollections.set(RingView.MEMBERS_MAX);
 
-    RingVoters(NodeContext context, RingGroup ring, AuctionDesk desk) {
+    EventStaffing(NodeContext context, RingGroup ring, AuctionDesk desk, ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
         this.desk = desk;
+        this.replacements = replacements;
     }
 
-    /** A new epoch has committed or dropped all earlier proposals. */
-    void start() {
+    @Override
+    public void start() {
+        if (!ring.state().isUnited()) {
+            propose(new RingCommand.Unite());
+        }
+    }
+
+    /** The next epoch commits or drops all proposals of this one. */
+    @Override
+    public void stop() {
         retiring.clear();
+    }
+
+    @Override
+    public void onView() {}
+
+    @Override
+    public boolean isDraining() {
+        return false;
     }
 
     private EventProfile profile() {
@@ -43,18 +63,40 @@ public final class RingVoters {
     }
 
     /** A node that an earlier version has evicted may still lead a sale, and needs the ring to hand that over. */
-    boolean admits(NodeRef node) {
+    @Override
+    public boolean admits(NodeRef node) {
         return profile().isVoter(node.uid())
                 || profile().retiringNodes().contains(node.uid())
                         && !retiring.contains(node.uid())
                         && !haveSalesMoved();
     }
 
+    /**
+     * A later incarnation proves nothing about one that began in another folder, but takes its place once it has caught
+     * up.
+     */
+    @Override
+    public boolean evicts(NodeRef dead, boolean hasSuccessor) {
+        return hasSuccessor || ring.isKnownEnded(dead);
+    }
+
+    /** A manager that is leaving itself leaves this to its successor. */
+    @Override
+    public List<NodeRef> leaving() {
+        List<NodeRef> leaving = dispensable();
+        return leaving.stream().anyMatch(context::isSelf) ? List.of() : leaving;
+    }
+
+    /** A computer that leaves helps to commit its own removal, and runs until that is done. */
+    @Override
+    public boolean mayPropose(List<Acceptor> members) {
+        return true;
+    }
+
     /** Returns the members without a vote, once the sales and the ring can do without them. */
-    List<NodeRef> dispensable() {
+    private List<NodeRef> dispensable() {
         List<NodeRef> voters = ring.state().voters();
-        long living = voters.stream().filter(voter -> !ring.isDead(voter.uid())).count();
-        return 2 * living > voters.size() && haveSalesMoved()
+        return Quorum.majority(voters, voter -> !ring.isDead(voter.uid())).isReached() && haveSalesMoved()
                 ? ring.view().nodes().stream()
                         .filter(node -> !voters.contains(node))
                         .toList()
@@ -77,19 +119,23 @@ public final class RingVoters {
                 });
     }
 
-    /** Returns true if exactly the ring's members vote in every group, and none of them is about to leave. */
-    public boolean areSettled() {
+    @Override
+    public boolean isSettled() {
         Set<Uid> members = Set.copyOf(ring.view().uids());
         return ring.group().isConfigurationSettled()
                 && members.stream().allMatch(profile()::isVoter)
                 && haveAllSales(voters -> members.equals(Set.copyOf(voters)));
     }
 
-    /** Does what is due at a heartbeat, apart from changing the view. */
-    void beat() {
-        if (ring.isPaused() || !ring.group().isConfigurationSettled()) {
-            return;
+    @Override
+    public void beat(Runnable reviewView) {
+        if (!ring.isPaused() && ring.group().isConfigurationSettled()) {
+            followProfile();
         }
+        reviewView.run();
+    }
+
+    private void followProfile() {
         List<Uid> retired = profile().retiringNodes().stream()
                 .filter(node -> !ring.view().contains(node))
                 .toList();
@@ -111,4 +157,54 @@ public final class RingVoters {
     private void propose(RingCommand command) {
         ring.group().propose(command.toBytes(), 0);
     }
+
+    // ---------------------------------------------------------------- a sale's members
+
+    @Override
+    public String refusal(RingCommand.Start start) {
+        return ring.state().voters().isEmpty() ? "the event's computers are changing; try again in a moment" : null;
+    }
+
+    @Override
+    public List<NodeRef> chooseMembers() {
+        return ring.state().voters();
+    }
+
+    @Override
+    public List<NodeRef> chooseAcceptors(List<NodeRef> members) {
+        return members;
+    }
+
+    @Override
+    public List<NodeRef> firstMembers(DirectoryEntry auction) {
+        return auction.firstVoters();
+    }
+
+    @Override
+    public int acceptancesNeeded(DirectoryEntry auction) {
+        return Quorum.majorityOf(auction.firstVoters().size());
+    }
+
+    @Override
+    public int acceptorsWanted() {
+        return ring.view().size();
+    }
+
+    /** Every member of the ring serves every sale. */
+    @Override
+    public List<Uid> membersToRecord(Message.ActiveReport report) {
+        return List.of();
+    }
+
+    @Override
+    public void onReport(DirectoryEntry auction, Message.ActiveReport report) {}
+
+    @Override
+    public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, Message.NeedMember need) {
+        replacements.inviteMissing(auction, ring.state().voters(), need);
+    }
+
+    /** No other node can take a voter's place, and the auctioneer asks for it again. */
+    @Override
+    public void onRefusal(NodeRef node, DirectoryEntry auction, Message.ActiveReport report) {}
 }

@@ -1,0 +1,211 @@
+package org.gavel.node.server.manager;
+
+import java.util.List;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Placement;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.protocol.host.Timers;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.Message;
+
+/**
+ * Staffs a lab (protocol.md sections 6, 8 and 9). Any node may join, a dead one is evicted, and auctions get idle
+ * nodes. The manager steps down for an idle node that an election would choose.
+ */
+final class LabStaffing implements RingStaffing {
+    /** Another node must have been the better manager for this many heartbeats. */
+    private static final int BETTER_BEATS = 3;
+
+    /** A manager steps down at most once in this time. */
+    private static final long STEP_DOWN_PERIOD_MS = 10_000;
+
+    /** It finishes its pending starts for at most this long. */
+    private static final long DRAIN_MS = 2_000;
+
+    private enum Timer {
+        DRAINED
+    }
+
+    private final NodeContext context;
+    private final RingGroup ring;
+    private final AuctionDesk desk;
+    private final IdleNodes idle;
+    private final ReplacementDesk replacements;
+    private final Placement placement;
+    private final Rebalancer rebalancer;
+    private final Timers<Timer> timers;
+    private int betterBeats;
+    private String stepDownReason = "";
+    private long steppedDownMs = Long.MIN_VALUE / 2;
+
+    LabStaffing(NodeContext context, RingGroup ring, AuctionDesk desk, IdleNodes idle, ReplacementDesk replacements) {
+        this.context = context;
+        this.ring = ring;
+        this.desk = desk;
+        this.idle = idle;
+        this.replacements = replacements;
+        placement = new Placement(context::machineOf);
+        rebalancer = new Rebalancer(context, ring, idle);
+        timers = new Timers<>(context.host(), timer -> stepDown());
+    }
+
+    @Override
+    public void start() {
+        betterBeats = 0;
+    }
+
+    @Override
+    public void stop() {
+        timers.cancelAll();
+        rebalancer.stop();
+    }
+
+    /** The events of version 0.4 were labs whose nodes could serve several auctions. */
+    @Override
+    public void onView() {
+        if (context.settings().eventTitle() != null && !ring.state().sharesNodes()) {
+            ring.group().propose(new RingCommand.Share().toBytes(), 0);
+        }
+    }
+
+    // ---------------------------------------------------------------- stepping down
+
+    @Override
+    public void beat(Runnable reviewView) {
+        boolean isBusy = !isIdle(context.self());
+        boolean isOtherBetter = ring.view().nodes().stream()
+                .filter(node -> !context.isSelf(node) && isIdle(node))
+                .filter(node -> !ring.isDead(node.uid()) && !context.health().isSuspected(node))
+                .anyMatch(node -> isBusy || node.uid().compareTo(context.self().uid()) > 0);
+        betterBeats = isOtherBetter && !ring.isPaused() ? betterBeats + 1 : 0;
+        long nowMs = context.host().nowMs();
+        if (betterBeats >= BETTER_BEATS && !isDraining() && nowMs - steppedDownMs >= STEP_DOWN_PERIOD_MS) {
+            steppedDownMs = nowMs;
+            stepDownReason = isBusy
+                    ? "the manager serves an auction while another node is idle"
+                    : "an idle node has a higher ID";
+            context.trace(
+                    "election",
+                    TraceKind.DRAINING,
+                    Links.RING_GROUP,
+                    Uid.NOBODY,
+                    stepDownReason + "; the manager finishes its pending requests and steps down");
+            timers.set(Timer.DRAINED, desk.isBusy() ? DRAIN_MS : 0);
+        }
+    }
+
+    private boolean isIdle(NodeRef node) {
+        return ring.state().auctionOf(node.uid()).isEmpty();
+    }
+
+    @Override
+    public boolean isDraining() {
+        return timers.isRunning(Timer.DRAINED);
+    }
+
+    private void stepDown() {
+        betterBeats = 0;
+        ring.handOver(stepDownReason);
+    }
+
+    // ---------------------------------------------------------------- the ring's members
+
+    @Override
+    public boolean admits(NodeRef node) {
+        return true;
+    }
+
+    @Override
+    public boolean evicts(NodeRef dead, boolean hasSuccessor) {
+        return true;
+    }
+
+    @Override
+    public List<NodeRef> leaving() {
+        return List.of();
+    }
+
+    /** If the commit needed evicted nodes, they would leave as soon as they returned, and too few would remain. */
+    @Override
+    public boolean mayPropose(List<Acceptor> members) {
+        return ring.group().canCommitWith(members);
+    }
+
+    @Override
+    public boolean isSettled() {
+        return false;
+    }
+
+    // ---------------------------------------------------------------- an auction's members
+
+    @Override
+    public String refusal(RingCommand.Start start) {
+        int followers = context.settings().minFollowers();
+        int free = idle.free().size();
+        if (free > followers) {
+            return null;
+        }
+        boolean isAnyBusy = !ring.state().auctions().stream().allMatch(DirectoryEntry::freed);
+        // If the item is unavailable, more nodes would not help, so that reason takes precedence.
+        return ring.state()
+                .startRefusal(start)
+                .orElse("an auction needs at least " + (1 + followers) + " idle nodes (1 auctioneer and " + followers
+                        + " followers), but " + free + (free == 1 ? " is" : " are") + " free; start more nodes"
+                        + (isAnyBusy ? ", or try again when an auction is over" : ""));
+    }
+
+    @Override
+    public List<NodeRef> chooseMembers() {
+        return ring.view().nodes().stream()
+                .filter(placement.firstMembers(idle.free())::contains)
+                .toList();
+    }
+
+    @Override
+    public List<NodeRef> chooseAcceptors(List<NodeRef> members) {
+        return placement.firstAcceptors(members);
+    }
+
+    @Override
+    public List<NodeRef> firstMembers(DirectoryEntry auction) {
+        return auction.group().members();
+    }
+
+    @Override
+    public int acceptancesNeeded(DirectoryEntry auction) {
+        return 1 + context.settings().minFollowers();
+    }
+
+    @Override
+    public int acceptorsWanted() {
+        return AuctionGroup.ACCEPTORS;
+    }
+
+    @Override
+    public List<Uid> membersToRecord(Message.ActiveReport report) {
+        return report.members();
+    }
+
+    @Override
+    public void onReport(DirectoryEntry auction, Message.ActiveReport report) {
+        replacements.nameAgain(auction, report);
+        rebalancer.onReport(auction, report);
+    }
+
+    @Override
+    public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, Message.NeedMember need) {
+        replacements.onNeedMember(auctioneer, auction, need);
+    }
+
+    @Override
+    public void onRefusal(NodeRef node, DirectoryEntry auction, Message.ActiveReport report) {
+        replacements.replace(node, auction, report);
+    }
+}

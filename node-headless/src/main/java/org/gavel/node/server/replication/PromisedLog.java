@@ -1,0 +1,48 @@
+package org.gavel.node.server.replication;
+
+import java.util.List;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
+
+/**
+ * Describes the log that an acceptor had when it promised.
+ *
+ * @param timeMs the group's clock, as the acceptor last heard it from the leader of its last entry
+ * @param configurations the newest one that it knows to be committed, and all later ones
+ */
+record PromisedLog(
+        NodeRef node,
+        long logId,
+        long lastEpoch,
+        long lastIndex,
+        long commitIndex,
+        long timeMs,
+        Trust trust,
+        List<Configuration> configurations) {
+    static PromisedLog of(NodeRef node, Message.Promise promise) throws MalformedException {
+        return new PromisedLog(
+                node,
+                promise.logId(),
+                promise.lastEpoch(),
+                promise.lastIndex(),
+                promise.commitIndex(),
+                promise.timeMs(),
+                promise.trust(),
+                EntryBytes.configurations(promise.bytes()));
+    }
+
+    /** Compares logs as Raft does. The longer log may be that of a deposed leader, so the epoch comes first. */
+    boolean isMoreUpToDateThan(PromisedLog other) {
+        return lastEpoch != other.lastEpoch ? lastEpoch > other.lastEpoch : lastIndex > other.lastIndex;
+    }
+
+    boolean isRepeatedBy(Message.Promise promise) {
+        return logId == promise.logId() && lastEpoch == promise.lastEpoch() && lastIndex == promise.lastIndex();
+    }
+
+    boolean contains(Configuration change) {
+        return configurations.stream().anyMatch(one -> one.index() == change.index() && one.epoch() == change.epoch());
+    }
+}

@@ -1,0 +1,46 @@
+package org.gavel.node.server.replication.modelcheck;
+
+/**
+ * The models in which a replica loses data or an operator gives replicas up. Every node is an acceptor, and the first
+ * one has just sent a bid as their leader. The loss may happen at any moment after that.
+ */
+enum Loss {
+    /** Any one of three nodes loses its log, and continues with a new log ID. */
+    LOST_LOG(3),
+    /** One of two nodes loses its log, and the other may continue alone once it has heard of that. */
+    LOST_LOG_OF_TWO(2),
+    /**
+     * Any one of three nodes forgets all its promises and entries. It keeps its log ID, and knows that it is doubtful.
+     */
+    DOUBTFUL_LOG(3),
+    /** The same with two failovers, which is too large for the build. */
+    DOUBTFUL_LOG_TWO_FAILOVERS(3),
+    /** The last node is told to forget the leader, which is alive. The third acceptor makes that needless. */
+    FORGOTTEN_MINORITY(3),
+    /** The last node is told to forget both others, which are alive, and may hear from them again later. */
+    FORGOTTEN_MAJORITY(3);
+
+    final int nodes;
+
+    Loss(int nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Returns how many nodes an operator forgets, counted from the first. */
+    int forgotten() {
+        return switch (this) {
+            case FORGOTTEN_MINORITY -> 1;
+            case FORGOTTEN_MAJORITY -> 2;
+            case LOST_LOG, LOST_LOG_OF_TWO, DOUBTFUL_LOG, DOUBTFUL_LOG_TWO_FAILOVERS -> 0;
+        };
+    }
+
+    boolean keepsLogId() {
+        return this == DOUBTFUL_LOG || this == DOUBTFUL_LOG_TWO_FAILOVERS;
+    }
+
+    /** Opens the model. The system property {@code worlds.failovers} enlarges it. */
+    LossWorld open() {
+        return new LossWorld(this, Integer.getInteger("worlds.failovers", this == DOUBTFUL_LOG_TWO_FAILOVERS ? 2 : 1));
+    }
+}
