@@ -56,7 +56,7 @@ public final class Quorum {
      *
      * @param deadNodes the nodes that are confirmed dead
      * @param excludedLogs the log IDs that an operator has forgotten, which are not counted as voters at all. Such a
-     *     quorum need not meet earlier ones, so its epoch begins a new generation.
+     *     quorum need not meet earlier ones, so its epoch begins a new {@link EpochGeneration generation}.
      * @param lostLogs the log IDs that count as confirmed dead although their nodes are alive
      */
     public Quorum(Set<PeerId> deadNodes, Set<Long> excludedLogs, Set<Long> lostLogs) {
@@ -93,6 +93,10 @@ public final class Quorum {
         return new Tally<>(all.present(), all.missing(), needed(voters.size(), dead));
     }
 
+    /**
+     * Gives the same answer as {@link #tally}, without building lists. A present acceptor stands for a stored index of
+     * 1.
+     */
     public boolean isReached(List<Acceptor> acceptors, Predicate<Acceptor> isPresent) {
         return storedIndex(acceptors, acceptor -> isPresent.test(acceptor) ? 1 : 0) == 1;
     }

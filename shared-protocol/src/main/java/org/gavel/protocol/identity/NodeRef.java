@@ -12,6 +12,7 @@ import java.util.Objects;
  * @param process     the operating-system process, or {@link ProcessIdentity#UNKNOWN}
  */
 public record NodeRef(Uid uid, long incarnation, Address address, String name, ProcessIdentity process) {
+    /** Returns true for the same incarnation of the same node. An incarnation outlasts restarts that keep the stored data. */
     public boolean sameStart(NodeRef other) {
         return uid.equals(other.uid) && incarnation == other.incarnation;
     }

@@ -16,7 +16,7 @@ public record Replicas(int needed, int present, int margin, List<Row> rows) {
      * One replica.
      *
      * @param uid the ID of its node
-     * @param logId in hexadecimal; {@code 0} for a learner that has not acknowledged anything yet
+     * @param logId in hexadecimal; {@code 0} for a member that has not acknowledged anything yet
      * @param state {@code trusted}, {@code doubtful}, {@code moved} or {@code lost}
      * @param forgotten whether an operator has allowed the group to continue without it
      * @param up false if its node is presumed or confirmed dead

@@ -3,9 +3,9 @@ package org.gavel.protocol.wire;
 import org.gavel.protocol.identity.NodeRef;
 
 /**
- * A member of a configuration whose holding and promising counts.
+ * A replica whose promises and acknowledgements count towards a quorum.
  *
- * @param node  which start of which node
- * @param logId random, drawn when it is admitted, stored with its log: one that comes back without its log is a newcomer
+ * @param node the incarnation of the node that has the replica
+ * @param logId a random number that is stored with the log, so that a node without that log is another acceptor
  */
-public record Acceptor(NodeRef node, long logId) { }
+public record Acceptor(NodeRef node, long logId) {}

@@ -226,7 +226,7 @@ public final class RingHealth {
     boolean isElecting() {
         return !isManagerWithQuorum()
                 && current.ring().group().isQuorumReachable()
-                && tally(current.view()).isReached();
+                && Quorum.majority(current.view().nodes(), this::isReachable).isReached();
     }
 
     boolean isManagerWithQuorum() {

@@ -30,7 +30,7 @@ import org.gavel.protocol.wire.Message;
  * events to them, and switches the node between follower and auctioneer. None of the parts refers back to it.
  */
 public final class AuctionGroup {
-    /** The number of acceptors, and so of replicas of every entry, when enough nodes are alive. */
+    /** The number of acceptors of a lab's auction. */
     public static final int ACCEPTORS = 3;
     /** The size of a full group: one auctioneer and three followers. */
     public static final int MEMBERS = 4;
@@ -130,7 +130,7 @@ public final class AuctionGroup {
         return replica.auctionId();
     }
 
-    /** Returns the ID of this node's log. It differs from the assigned ID if the stored log had a gap. */
+    /** Returns the ID of this node's log. It differs from the assigned ID if a stored entry was damaged. */
     public long logId() {
         return log.logId();
     }

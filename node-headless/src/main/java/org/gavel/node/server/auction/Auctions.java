@@ -30,8 +30,8 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
 /**
- * The auctions that this node serves: it takes assignments, and leaves when a duty is over. A node serves one auction
- * at a time unless its ring shares its nodes; its own word on its duty wins (protocol.md section 8).
+ * The auctions that this node serves. It accepts assignments, and leaves a group that no longer needs it. A lab's node serves one auction at a time, and
+ * refuses another even if the ring takes it for idle (protocol.md section 8).
  */
 public final class Auctions {
     /** After this an assignment that no active has confirmed may be left over. */
@@ -53,7 +53,7 @@ public final class Auctions {
             return ringState() == null ? null : ringState().auction(auctionId).orElse(null);
         }
 
-        /** By the ring's word that start has ended: it knows more than a group's verdicts say, such as that a later start is a member. */
+        /** Returns true if the ring knows that the incarnation is dead, for example because a later one has joined. */
         boolean isKnownEnded(NodeRef node);
 
         /** See {@link Membership#isReplaced}. */
@@ -144,7 +144,7 @@ public final class Auctions {
 
     // ---------------------------------------------------------------- assignments
 
-    /** With acceptors: a new auction's first members. Without: this node is asked to join a running group as a newcomer. */
+    /** Handles an assignment. That of a new auction names the acceptors. One without acceptors invites this node to join a running group as a learner. */
     public void onAssign(NodeRef inm, long number, Message.Assign assign) {
         if (isStray(inm, number, assign)) {
             return;
@@ -185,7 +185,10 @@ public final class Auctions {
         return group;
     }
 
-    /** Creates the empty replicas of the sales that began with a vote for this node while it was off. They have promised nothing, so they count at once. */
+    /**
+     * Creates the empty replicas of the sales that began with a vote for this node while it was off. They count at once, because they have never promised
+     * anything: this incarnation records each log that it has lost, and a wiped disk means a new incarnation.
+     */
     private void takeUpMissedSales() {
         RingState state = listener.ringState();
         if (state == null || !state.isUnited()) {
@@ -310,9 +313,7 @@ public final class Auctions {
             && !group.predates(a.group().epoch())).isPresent();
     }
 
-    /**
-     * This node joins, or founds, the ring of that foundation. Only another one's auctions are given up: one that its ring had put out and that returns keeps its copy.
-     */
+    /** Handles this node's entry into the ring with that cluster instance ID. It gives up its auctions only if they belong to another ring. */
     public void onFoundation(long newFoundation) {
         if (newFoundation != foundation) {
             closeAll("belongs to a ring that this node has left");
@@ -358,9 +359,8 @@ public final class Auctions {
     }
 
     /**
-     * An acceptor put out answers until the new configuration is known committed here. A follower may be counted by an entry that has not come yet: the log counts
-     * whoever holds all of it, and who is cut off just then hears first that the ring gave its place away. As long as the auction goes on only its active can tell
-     * it that nobody needs its copy ({@link Retirement#isReleasedBy}).
+     * Returns true if a configuration may count this replica. A removed acceptor may still be needed, and a learner may have been made an acceptor by an
+     * entry that it has not received. While the auction runs, only its auctioneer can release either ({@link Retirement#isReleasedBy}).
      */
     private boolean mayCount(AuctionGroup group, DirectoryEntry auction) {
         boolean goesOn = auction != null && !auction.freed();

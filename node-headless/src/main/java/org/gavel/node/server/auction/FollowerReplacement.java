@@ -158,7 +158,7 @@ final class FollowerReplacement implements Staffing {
 
     @Override
     public void review() {
-        // A node can be offered after its verdict.
+        // The manager may have offered a node that this one had already presumed dead.
         roster.dead().stream()
                 .filter(member -> learners.containsKey(member.uid()))
                 .forEach(this::onLost);

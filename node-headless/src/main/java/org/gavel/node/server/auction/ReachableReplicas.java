@@ -84,7 +84,7 @@ public final class ReachableReplicas {
     private boolean isAvailable(Acceptor acceptor) {
         NodeRef node = acceptor.node();
         boolean isLiving = roster.contains(node.peer()) ? roster.isLiving(node.peer()) : isInRing.test(node);
-        return context.isSelf(node) || isLiving && !log.replicas().isGone(acceptor);
+        return (context.isSelf(node) || isLiving) && !log.replicas().isGone(acceptor);
     }
 
     private Message.CopyReport report(AuctionState state, Configuration configuration, List<NodeRef> missing) {

@@ -18,11 +18,11 @@ import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
- * How the INM finds nodes for a running auction that lost some (protocol.md section 9, replacement): reserves an idle one in the ring's log, asks it to join as a
- * newcomer, and names it with its fresh log to the active. Who refuses is left out again, and another one is asked.
+ * Finds nodes for a running auction that has lost some, on the manager (protocol.md section 9). It reserves an idle node in the ring's log, invites it,
+ * and tells the auctioneer its log ID. If the node refuses, the next one is invited.
  */
 final class ReplacementDesk {
-    /** The newest word of an active that was not looked at yet. */
+    /** An auctioneer's request that has not been handled yet. */
     private record Waiting(NodeRef active, Message.NeedMember need) { }
 
     private final NodeContext context;
@@ -30,10 +30,10 @@ final class ReplacementDesk {
     private final IdleNodes idle;
     private final Placement placement;
     private final Function<String, Message.ActiveReport> reports;
-    /** By auction, while a change of its nodes is under way; so no more than those. */
+    /** The latest request of each auction whose members are being changed in the ring's log. */
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
 
-    /** @param reports newest report of an auction's active, or null */
+    /** @param reports returns the latest report of an auction's auctioneer, or null */
     ReplacementDesk(NodeContext context, RingGroup ring, IdleNodes idle, Function<String, Message.ActiveReport> reports) {
         this.context = context;
         this.ring = ring;
@@ -43,8 +43,8 @@ final class ReplacementDesk {
     }
 
     /**
-     * The active counts these members and lost those. While a change of that auction's nodes is on its way through the ring's log its newest word waits: judged by the
-     * directory of before, the second change would undo the first.
+     * Handles an auctioneer's request for nodes. It waits while a change of that auction's members is uncommitted, because a second change would undo the
+     * first.
      */
     void onNeedMember(NodeRef active, DirectoryEntry auction, Message.NeedMember need) {
         if (idle.isUnderWay(auction.auctionId())) {
@@ -52,7 +52,7 @@ final class ReplacementDesk {
             return;
         }
         if (ring.state().mayJoin(active, auction) && !auction.stage().isOver()) {
-            nameActiveAgain(auction, active); // before anybody else gets a place
+            nameActiveAgain(auction, active); // The auctioneer gets its place back first.
             return;
         }
         List<NodeRef> kept = new ArrayList<>();
@@ -70,7 +70,7 @@ final class ReplacementDesk {
         if (present.size() < AuctionGroup.MEMBERS) {
             fill(active, auction, present, need, coming.isEmpty());
         } else if (coming.isEmpty()) {
-            // All four are there; one of them has not got its log id across yet: remind it.
+            // All four are assigned, so the auctioneer must have missed a log ID.
             kept.stream().filter(m -> !m.sameStart(active)).forEach(m -> invite(auction, m));
         }
     }
@@ -81,7 +81,7 @@ final class ReplacementDesk {
     }
 
     private void fill(NodeRef active, DirectoryEntry auction, List<NodeRef> present, Message.NeedMember need, boolean nobodyComes) {
-        // One that the active has just lost comes last: it may be as lost as before.
+        // A node that the auctioneer has just lost comes last, because it may still be unreachable.
         Map<Boolean, List<NodeRef>> byLost = idle.candidatesFor(auction).stream().collect(Collectors.partitioningBy(n -> need.lost().contains(n.uid())));
         List<NodeRef> members = new ArrayList<>(present);
         members.addAll(placement.replacements(members, active, byLost.get(false)));
@@ -95,15 +95,14 @@ final class ReplacementDesk {
 
     private void sayNoneIsIdle(NodeRef active, DirectoryEntry auction, Message.NeedMember need) {
         context.links().send(active, auction.assignment().group(), new Message.Replacement(auction.auctionId(), null, 0));
-        // A member that its active lost, does not count again, and that is there for the ring: perhaps reset, and free to join its group anew.
+        // A member that the auctioneer has lost, but that responds here, may have been reset and can join again.
         auction.group().members().stream().filter(m -> need.lost().contains(m.uid()) && !need.members().contains(m.uid()) && isThere(m)).findFirst()
             .ifPresent(m -> invite(auction, m));
     }
 
     /**
-     * Its active counts a node that the ring was asked to do without: a verdict was taken back when its place was already free for others. Where there is room, or
-     * one that is gone has its place, the ring names it again, as a node's own word on its duty wins; where another has come the active sets it free. It may be this INM,
-     * elected as it was idle for the ring: once it is named it yields to one that is.
+     * Assigns a node again that the ring has taken out of the auction, but that the auctioneer still uses, because it was wrongly presumed dead. That needs
+     * a free place, or one whose node is gone. Otherwise the auctioneer releases the node.
      */
     void nameAgain(DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> members = new ArrayList<>(auction.group().members());
@@ -121,7 +120,7 @@ final class ReplacementDesk {
         }
     }
 
-    /** Whose place was given away leads the group still: it comes before those who were only to come. */
+    /** Assigns an auctioneer again whose place the ring has given away. A node that has only been reserved makes room for it. */
     private void nameActiveAgain(DirectoryEntry auction, NodeRef active) {
         propose(auction, auction.group().members().stream().sorted(Comparator.comparing(m -> auction.group().reserved().contains(m.uid())))
             .limit(AuctionGroup.MEMBERS - 1L).toList(), List.of(active));
@@ -141,11 +140,11 @@ final class ReplacementDesk {
         context.links().send(node, auction.assignment().group(), auction.toAssign(ring.view().id(), ring.group().epoch(), auction.group().members(), List.of()));
     }
 
-    /** A newcomer's word. The active hears of its log; one that refuses is left out again, and the next one is asked in its place. */
+    /** Handles an invited node's answer. If it accepts, the auctioneer is told its log ID. */
     void onAssignReply(NodeRef from, DirectoryEntry auction, Message.AssignReply reply, RingStaffing staffing) {
         Message.ActiveReport report = reports.apply(auction.auctionId());
         if (report == null) {
-            return; // an INM that has just begun: the active will ask again
+            return; // This manager is new, and the auctioneer will ask again.
         }
         if (reply.accepted()) {
             context.links().send(report.active(), auction.assignment().group(), new Message.Replacement(auction.auctionId(), from, reply.logId()));
@@ -165,7 +164,7 @@ final class ReplacementDesk {
         }
     }
 
-    /** An entry with this auction's members was applied: whoever is new among them is asked to come. */
+    /** Invites the new members once the ring's log has recorded them. */
     void onMembers(DirectoryEntry auction) {
         idle.applied(auction.auctionId());
         Message.ActiveReport report = reports.apply(auction.auctionId());

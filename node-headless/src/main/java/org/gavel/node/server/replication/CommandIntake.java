@@ -9,18 +9,18 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
 /**
- * The serving leader's door: takes each session's commands in order, each once (protocol.md section 7, exactly once). While a configuration is pending nothing
- * may be appended behind it: commands wait here, in order, at most {@link GroupSettings#queuedMax}.
+ * Appends each session's commands in order and exactly once, on a serving leader (protocol.md section 7). During a change of acceptors, commands wait in
+ * a queue.
  */
 final class CommandIntake {
     private record Queued(Uid client, long session, long sequence, long lowestUnanswered, byte[] body, long timeMs) { }
 
-    /** Each stays in the memory of every copy for 20,000 entries. */
+    /** Long commands may take this many bytes in all, because every replica keeps up to 20,000 entries in memory. */
     private static final long LONG_BYTES_MAX = 64 << 20;
 
     private final Replica replica;
     private final GroupSettings settings;
-    /** Highest sequence under way per session: in the log but not applied, or queued. */
+    /** The highest sequence number of each session that is queued, or in the log but not applied yet. */
     private final Map<SessionTable.Key, Long> underWay = new HashMap<>();
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private CommandMeter meter = CommandMeter.NONE;
@@ -35,13 +35,13 @@ final class CommandIntake {
         meter = itsMeter;
     }
 
-    /** Opens for a leader whose empty entry is committed: the whole old tail before it is applied, so the session table knows all that was under way. */
+    /** Starts once the leader's no-op entry is committed. All inherited entries are applied by then, so the session table knows their commands. */
     void open(long ofEpoch) {
         close();
         epoch = ofEpoch;
     }
 
-    /** Forgets all: the next leader takes what clients send again. */
+    /** Drops the waiting commands. Their clients send them again to the next leader. */
     void close() {
         underWay.clear();
         queue.clear();
@@ -97,7 +97,7 @@ final class CommandIntake {
                 : SubmitResult.refused("command " + sequence + " was executed, but its answer is no longer stored; the client acknowledged it, or newer answers replaced it");
     }
 
-    /** The leader's own command; its index, or 0 if it waits for a pending configuration, or -1 if too many wait. */
+    /** Appends the leader's own command. Returns its index, 0 if it is queued, or -1 if the queue is full. */
     long propose(byte[] body, long timeMs, boolean blocked) {
         if (blocked || !queue.isEmpty()) {
             return queue.size() < settings.queuedMax() && queue.add(new Queued(Uid.NOBODY, 0, 0, 0, body, timeMs)) ? 0 : -1;
@@ -105,7 +105,7 @@ final class CommandIntake {
         return replica.sequence(epoch, timeMs, LogEntry.Kind.COMMAND, Uid.NOBODY, 0, 0, 0, body).index();
     }
 
-    /** Appends what waited. */
+    /** Appends the queued commands. */
     void unblock() {
         for (Queued q = queue.poll(); q != null; q = queue.poll()) {
             replica.sequence(epoch, q.timeMs, LogEntry.Kind.COMMAND, q.client, q.session, q.sequence, q.lowestUnanswered, q.body);

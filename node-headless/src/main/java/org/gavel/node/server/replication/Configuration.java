@@ -10,12 +10,11 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The acceptors of all entries behind {@code index}.
+ * The acceptors that commit the entries after {@code index}, up to and including the next configuration entry.
  *
- * @param index     of its config entry; 0 for the base configuration that a group is born with
- * @param epoch     of its config entry
- * @param acceptors whose promises and holding count
- * @param payload   JSON that belongs to the state machine (the ring: its view; an auction: its members)
+ * @param index the index of its entry, or 0 for a group's first configuration
+ * @param epoch the epoch of its entry
+ * @param payload JSON for the state machine: the ring's view, or an auction's members
  */
 public record Configuration(long index, long epoch, List<Acceptor> acceptors, String payload) {
     private static final Gson GSON = new Gson();
@@ -31,7 +30,7 @@ public record Configuration(long index, long epoch, List<Acceptor> acceptors, St
         return acceptors.stream().anyMatch(a -> a.node().uid().equals(uid));
     }
 
-    /** True if this very log of that node counts here. */
+    /** Returns true if that log of that node is an acceptor. */
     public boolean contains(Uid uid, long logId) {
         return acceptors.stream().anyMatch(a -> a.node().uid().equals(uid) && a.logId() == logId);
     }
@@ -42,9 +41,9 @@ public record Configuration(long index, long epoch, List<Acceptor> acceptors, St
     }
 
     /**
-     * Reads the configuration that a config entry makes; a state machine finds its payload by this.
+     * Reads a configuration entry.
      *
-     * @throws MalformedException if the body is none
+     * @throws MalformedException if the entry holds no configuration
      */
     public static Configuration of(LogEntry entry) throws MalformedException {
         return of(entry.index(), entry.epoch(), entry.body());

@@ -3,11 +3,11 @@ package org.gavel.node.server.replication;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The newest configuration known committed, and those behind it in the log, oldest first. Empty in a newcomer that knows none yet. */
+/** The newest configuration that is known to be committed, and the later ones in the log. It is empty in a joining node. */
 final class ConfigurationHistory {
     private final List<Configuration> known = new ArrayList<>();
 
-    /** Starts anew from one that is committed. */
+    /** Starts again from a committed configuration. */
     void reset(Configuration committed) {
         known.clear();
         known.add(committed);
@@ -17,17 +17,17 @@ final class ConfigurationHistory {
         return known.isEmpty();
     }
 
-    /** Newest known committed. */
+    /** Returns the newest configuration that is known to be committed, or null. */
     Configuration committed() {
         return known.isEmpty() ? null : known.get(0);
     }
 
-    /** The last in the log, committed or not. */
+    /** Returns the last configuration in the log, committed or not, or null. */
     Configuration latest() {
         return known.isEmpty() ? null : known.get(known.size() - 1);
     }
 
-    /** All, the committed one first. */
+    /** Returns all of them, beginning with the committed one. */
     List<Configuration> all() {
         return known;
     }
@@ -52,7 +52,7 @@ final class ConfigurationHistory {
         }
     }
 
-    /** The configuration that decides on the entry at {@code index}: the last one before it. */
+    /** Returns the configuration whose acceptors commit that entry, which is the last one before it. */
     Configuration deciding(long index) {
         Configuration found = known.get(0);
         for (Configuration c : known) {
@@ -63,7 +63,7 @@ final class ConfigurationHistory {
         return found;
     }
 
-    /** The last index that the configuration decides on: the next one's own entry, or all behind it. */
+    /** Returns the last index that a configuration commits. That is the next configuration's entry, if there is one. */
     long decidesUpTo(Configuration configuration) {
         int next = known.indexOf(configuration) + 1;
         return next < known.size() ? known.get(next).index() : Long.MAX_VALUE;

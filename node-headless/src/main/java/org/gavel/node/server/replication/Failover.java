@@ -334,7 +334,11 @@ final class Failover {
         return new Count(isQuorum, 0);
     }
 
-    /** An acceptor that has promised without the entry will never acknowledge it. Any other may have done so. */
+    /**
+     * An acceptor that has promised without the entry will never acknowledge it. Any other may have done so, also a
+     * dead one. If half a configuration has committed the entry, the dead half is counted here too, which makes a
+     * majority.
+     */
     private boolean mayBeCommitted(Configuration change, Configuration previous) {
         Predicate<Acceptor> mayHaveIt = one -> !hasVoted(one) || promiseOf(one).contains(change);
         return Quorum.majority(previous.acceptors(), mayHaveIt).isReached();
@@ -387,24 +391,24 @@ final class Failover {
         source = from;
         fetch = new LogFetch(
                 epoch, from.node(), lastIndex, from.lastEpoch(), isCommittedPart, replica, links, listener, settings);
-        onFetchProgress(fetch.request());
+        continueFetch(fetch.request());
     }
 
     void onFetched(PeerId from, Message.Fetched entries) {
         if (fetch != null) {
             outcome.onFetchProgress();
-            onFetchProgress(fetch.onFetched(from, entries));
+            continueFetch(fetch.onFetched(from, entries));
         }
     }
 
     void onSnapshotPiece(PeerId from, Message.SnapshotPiece piece) {
         if (fetch != null) {
             outcome.onFetchProgress();
-            onFetchProgress(fetch.onSnapshotPiece(from, piece));
+            continueFetch(fetch.onSnapshotPiece(from, piece));
         }
     }
 
-    private void onFetchProgress(LogFetch.Progress progress) {
+    private void continueFetch(LogFetch.Progress progress) {
         switch (progress) {
             case MORE -> {}
             case LOST -> onSourceLost("it arrived incomplete");

@@ -121,7 +121,7 @@ final class GroupPeers {
         }
         if (links.drop(outsider) || wasLearner) {
             replicas.nodes()
-                    .filter(node -> node.uid().equals(outsider.uid()) && !replicas.isLearner(node.peer()))
+                    .filter(node -> node.uid().equals(outsider.uid()))
                     .findFirst()
                     .ifPresent(this::resend);
         }
@@ -137,7 +137,7 @@ final class GroupPeers {
     void onUndelivered(NodeRef node) {
         if (resendsDue.add(node.peer())) {
             host.schedule(RESEND_PAUSE_MS, () -> {
-                if (resendsDue.remove(node.peer()) && replicas.isUp(node)) {
+                if (resendsDue.remove(node.peer()) && replicas.isUp(node) && roles.role() != GroupStatus.Role.CLOSED) {
                     roles.acceptance().repeatPromise(node.peer());
                     resend(node);
                 }

@@ -168,10 +168,12 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     /** Returns to being a follower without a leader, and tells nobody. */
     private void leaveRole() {
         role = GroupStatus.Role.FOLLOWER;
+        if (leadership != null) {
+            leadership.end();
+        }
         failover = null;
         leadership = null;
         followedLeader = null;
-        replicas.clearProgress();
         intake.close();
         timers.cancelAll();
     }

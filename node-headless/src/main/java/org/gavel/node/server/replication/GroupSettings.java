@@ -7,7 +7,7 @@ import org.gavel.protocol.wire.DatagramCodec;
  *
  * @param takeOverTimeoutMs    a take-over without enough promises by then failed; each fetched piece sets it anew
  * @param commitDelayMs        a commit index that rides on no append goes by itself after this long
- * @param deferMs              while entries follow each other, copies that no commit waits for get them in one piece, this often (less often under heavy load, see AppendBatching); 0: all get each at once
+ * @param deferMs              replicas that no commit waits for get their entries in batches, this often (see AppendBatching); 0 sends each entry to all at once
  * @param stallMs              a follower that is behind and silent this long is probed again
  * @param queueTimeoutMs       longest wait of new commands for a newcomer that is nearly there
  * @param nearlyThereEntries   a learner at most this far behind counts as caught up and may be made an acceptor
@@ -16,9 +16,8 @@ import org.gavel.protocol.wire.DatagramCodec;
  * @param snapshotPieceBytes   of one snapshot piece
  * @param snapshotBytesMax     a larger snapshot is refused by its receiver
  * @param snapshotEveryEntries a snapshot is taken this often; two are kept, so the log keeps up to twice as many committed entries behind one
- * @param learnerLogBytesMax   a newcomer that lacks more bytes of committed entries than this, and than a snapshot of the present state has, is sent that snapshot.
- *                             For the ring 16 KiB, some fourteen appends: less is on its way before the state is encoded, and an image stays in use until so much is
- *                             committed behind it. Never for an auction: whoever leads it later goes on from where a participant was, which only the entries allow
+ * @param learnerLogBytesMax   a learner that lacks more bytes of committed entries than this, and than a snapshot has, gets the snapshot. An auction never
+ *                             does that, because a later auctioneer needs the entries to continue its participants' streams
  * @param uncommittedMax       entries that may wait for their commit; above, new commands are refused as busy
  * @param queuedMax            commands that may wait for a pending configuration
  * @param bodyBytesMax         of a command
@@ -32,7 +31,7 @@ public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long def
     /** More than a log can have: 20,000 entries of an auction are below 80 MiB. */
     private static final int NEVER = Integer.MAX_VALUE;
 
-    /** What no commit waits for gives way to what one does. */
+    /** Returns true if work that no commit waits for is deferred ({@link AppendBatching}). */
     boolean isPaced() {
         return deferMs > 0;
     }

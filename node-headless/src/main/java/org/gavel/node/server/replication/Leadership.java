@@ -24,6 +24,7 @@ final class Leadership {
     private long noOpIndex;
 
     private String pauseReason = "";
+    private boolean hasEnded;
 
     /** This is null unless a roll call is waiting for answers. */
     private RollCall rollCall;
@@ -52,6 +53,12 @@ final class Leadership {
         noOpIndex = appendNoOp();
         sender.updateRecipients();
         updatePause();
+    }
+
+    /** Makes sure that a commit in progress appends nothing more, if the listener ends this epoch. */
+    void end() {
+        hasEnded = true;
+        replicas.clearProgress();
     }
 
     long epoch() {
@@ -108,6 +115,9 @@ final class Leadership {
         }
         replica.commitTo(index);
         listener.onCommitted();
+        if (hasEnded) {
+            return true;
+        }
         if (replica.configurations().committed() != before) {
             reconfiguration.onCommitted(before);
             if (!replica.configurations().isPending()) {

@@ -15,8 +15,8 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * One node's copy of a group: promise, log, state, what is stored and what is known committed. It sends nothing and knows no role.
- * <p>Stored means that the host's store completed; entries of one pass go to it together.
+ * This node's replica: its promise, its log and its state machine. It sends nothing and has no role. An entry counts as stored once the store has
+ * completed its write. All entries of one event-loop iteration are written together.
  */
 final class Replica implements EntrySource {
     static final LazyOutcome EMPTY_OUTCOME = LazyOutcome.of("{\"type\":\"empty\"}".getBytes(java.nio.charset.StandardCharsets.UTF_8));
@@ -42,19 +42,22 @@ final class Replica implements EntrySource {
     private long promisedEpoch;
     private PeerId promisedTo = PeerId.UNKNOWN;
     private long commitIndex;
-    /** As far as the log was known committed when an earlier process of this memory ended. */
+    /** The commit index that an earlier process has stored. */
     private long resumesAt;
     private boolean applying;
     private boolean closed;
-    /** The log begins behind this one; null in a newcomer. */
+    /** The snapshot after which the log begins. It is null in a joining node that has received none. */
     private SnapshotImage snapshot;
     private byte[] snapshotBytes;
-    /** Taken later; takes the other's place when the next is due. */
+    /** A newer snapshot. The log is cut back to it only when the one after it is due, so that lagging followers can still get entries. */
     private SnapshotImage nextSnapshot;
 
     /**
-     * @param onStored  a write completed: {@link #storedIndex} may have grown
-     * @param onApplied after an entry was applied
+     * Creates a replica, which is empty until {@link #start}.
+     *
+     * @param logId the log's ID, or 0 to use the stored one or else a new one
+     * @param onStored runs when a write has completed, so that {@link #storedIndex} may have grown
+     * @param onApplied runs after each applied entry
      */
     Replica(long group, long logId, Host host, StateMachine machine, GroupListener listener, GroupSettings settings, Runnable onStored,
             BiConsumer<LogEntry, LazyOutcome> onApplied) {
@@ -72,7 +75,7 @@ final class Replica implements EntrySource {
 
     // ---------------------------------------------------------------- start
 
-    /** Begins from what the store kept, else from the base configuration (null: knows nothing yet). */
+    /** Loads the stored log if it has the right log ID. Otherwise the log is empty, with the base configuration unless that is null. */
     void start(Configuration base, boolean ownLogIdKnown) {
         Optional<Store.Recovered> recovered = host.store().recover(group);
         if (recovered.isPresent() && recovered.get().snapshot() != null && (!ownLogIdKnown || recovered.get().logId() == logId)) {
@@ -107,7 +110,10 @@ final class Replica implements EntrySource {
         }
     }
 
-    /** The last one may be torn: nothing of its write was acknowledged. If one before others is damaged, what was held is lost: this is another copy now. */
+    /**
+     * A damaged last entry is a torn write, which was never acknowledged. Damage before it loses acknowledged entries, so the rest of the log continues
+     * under a new log ID, which no configuration counts. A real store sets such a file aside before it gets here.
+     */
     private void recoverEntries(List<byte[]> kept) throws MalformedException {
         for (int i = 0; i < kept.size(); i++) {
             LogEntry entry = wholeEntry(kept.get(i));
@@ -123,19 +129,19 @@ final class Replica implements EntrySource {
         }
     }
 
-    /** The next entry of the log if these bytes are that, else null. */
+    /** Returns the entry if it is intact and continues the log, or else null. */
     private LogEntry wholeEntry(byte[] bytes) {
         try {
             LogEntry entry = LogEntry.read(bytes, 0, bytes.length);
             return entry.index() == log.last() + 1 && entry.follows(log.lastChecksum()) ? entry : null;
         } catch (MalformedException e) {
-            return null; // so much as its length is missing: not an entry
+            return null; // Even its length is incomplete.
         }
     }
 
     // ---------------------------------------------------------------- promise
 
-    /** Records a promise; {@code onPromiseStored} runs once it and all of the log before it are stored. */
+    /** Records a promise. The callback runs once the promise and the whole log are stored. */
     void promise(long epoch, PeerId to, Runnable onPromiseStored) {
         promisedEpoch = epoch;
         promisedTo = to;
@@ -153,7 +159,7 @@ final class Replica implements EntrySource {
 
     // ---------------------------------------------------------------- log
 
-    /** Sequences a new entry behind the last. */
+    /** Creates the next entry, on the leader. */
     LogEntry sequence(long epoch, long timeMs, LogEntry.Kind kind, Uid client, long session, long sequence, long lowestUnanswered, byte[] body) {
         LogEntry entry = LogEntry.create(log.lastChecksum(), epoch, log.last() + 1, Math.max(timeMs, log.lastTimeMs()), kind, client, session,
                 sequence, lowestUnanswered, body);
@@ -165,7 +171,7 @@ final class Replica implements EntrySource {
         return entry;
     }
 
-    /** Adds an entry whose checksum was found right; its config, if it is one, decides on all that follow. */
+    /** Adds an entry whose checksum is right. A configuration governs the entries after it, which can commit only once it has. */
     void append(LogEntry entry) throws MalformedException {
         Configuration configuration = entry.kind() == LogEntry.Kind.CONFIG ? Configuration.of(entry) : null;
         log.append(entry);
@@ -175,7 +181,7 @@ final class Replica implements EntrySource {
         }
     }
 
-    /** Takes away the tail from {@code index} on, to be replaced. */
+    /** Removes the uncommitted entries from this index on. */
     void truncateFrom(long index) {
         if (index <= commitIndex) {
             throw new InvariantViolation(InvariantViolation.COMMITTED_AGREE,
@@ -195,7 +201,7 @@ final class Replica implements EntrySource {
         }
     }
 
-    /** Hands what was appended since the last call to the store. */
+    /** Passes the new entries to the store. */
     void flush() {
         if (!closed) {
             stored.flush();
@@ -220,18 +226,21 @@ final class Replica implements EntrySource {
 
     // ---------------------------------------------------------------- commit
 
-    /** Applies what an earlier process of this memory knew committed. Later than the start: whoever is told of it must be ready. */
+    /** Applies the entries that an earlier process knew to be committed. This is separate from {@link #start}, because it calls the listener. */
     void resume() {
         commitTo(resumesAt);
     }
 
-    /** Runs once a later process would resume with all that is applied now: the mark follows its entries, and only a write behind it forces it. */
+    /**
+     * Runs the action once the commit index is on disk. The first write waits for the entries. The commit index is written after them, without an fsync of
+     * its own, so a second write makes it durable.
+     */
     void whenAppliedIsStored(Runnable done) {
         flush();
         storePromise(() -> storePromise(done));
     }
 
-    /** Applies everything up to {@code index}, which this node now knows committed. */
+    /** Applies the entries up to this index, which is committed. */
     void commitTo(long index) {
         long target = Math.min(index, log.last());
         if (applying) {
@@ -285,10 +294,10 @@ final class Replica implements EntrySource {
 
     // ---------------------------------------------------------------- snapshot
 
-    /** Takes one of the present state; the log then begins behind the one taken before. */
+    /** Takes a snapshot, and drops the entries up to the previous one. */
     private void takeSnapshot() {
         if (nextSnapshot != null) {
-            flush(); // one pass may bring more than the log keeps
+            flush(); // Entries that are about to be dropped may not have been written yet.
             keep(nextSnapshot);
             log.compactTo(snapshot.index());
         }
@@ -316,7 +325,7 @@ final class Replica implements EntrySource {
         }
     }
 
-    /** All that the committed entries have come to; nothing else, whatever the log holds behind them. */
+    /** Returns a snapshot of the committed state. */
     SnapshotImage presentImage() {
         return new SnapshotImage(commitIndex, log.epochAt(commitIndex), log.checksumAt(commitIndex), log.timeAt(commitIndex),
                 configurations.committed(), machine.snapshot(), sessions.encode());
@@ -329,10 +338,10 @@ final class Replica implements EntrySource {
     }
 
     /**
-     * Puts a received snapshot in place of the state, unless this node is as far already. A tail behind it that hangs on the very same entry is
-     * kept: it may be held on others' behalf.
+     * Replaces the state with a received snapshot, unless this replica has committed as much. Later entries that continue the snapshot are kept, because
+     * they may have been acknowledged.
      *
-     * @throws MalformedException if it is a snapshot of something else; then nothing has changed
+     * @throws MalformedException if the snapshot cannot be read; nothing has changed then
      */
     void install(SnapshotImage image) throws MalformedException {
         if (knowsConfiguration() && image.index() <= commitIndex) {
@@ -395,7 +404,7 @@ final class Replica implements EntrySource {
         return promisedTo;
     }
 
-    /** Highest index stored without a hole before it. */
+    /** Returns the highest index up to which the whole log is stored. */
     long storedIndex() {
         return stored.lastIndex();
     }
@@ -412,7 +421,7 @@ final class Replica implements EntrySource {
         return sessions;
     }
 
-    /** The snapshot that the log begins behind. */
+    /** Returns the snapshot after which the log begins. */
     SnapshotImage snapshot() {
         return snapshot;
     }
@@ -431,7 +440,7 @@ final class Replica implements EntrySource {
         return commitIndex;
     }
 
-    /** Highest index held, committed or not. */
+    /** Returns the index of the last entry, committed or not. */
     long lastIndex() {
         return log.last();
     }

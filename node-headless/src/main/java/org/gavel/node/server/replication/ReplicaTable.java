@@ -38,7 +38,7 @@ public final class ReplicaTable {
     /**
      * One replica, as watchers see it.
      *
-     * @param logId 0 for a learner that has not acknowledged anything yet
+     * @param logId 0 for a member that has not acknowledged anything yet
      * @param isAcceptor whether any configuration in the log counts it
      * @param isForgotten whether an operator has allowed the group to continue without it
      * @param matchIndex the highest index that it has stored, or -1 if this node does not know
@@ -138,7 +138,10 @@ public final class ReplicaTable {
         };
     }
 
-    /** Returns the trust with which a replica has last promised. */
+    /**
+     * Returns the trust with which a replica has last promised. That of a lost one does not matter, because it is
+     * absent.
+     */
     Trust trust(Acceptor replica) {
         return switch (state(replica)) {
             case TRUSTED, LOST -> Trust.TRUSTED;

@@ -2,6 +2,7 @@ package org.gavel.node.server.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
@@ -100,5 +101,20 @@ class TakeOverTest extends ScenarioLab {
         n(2).run(() -> n(2).group.onUndelivered(n(1).ref));
         c.run(100);
         assertThat(n(1).group.isServing()).isTrue();
+    }
+
+    @Test
+    void shouldNotRepeatAPromiseAfterLeavingTheGroup() {
+        threeOfFive(45);
+        serve(1, 1);
+        c.run(50);
+        List<Message> promises = new ArrayList<>();
+        c.tap = (node, message) -> promises.add(message);
+        n(2).run(() -> {
+            n(2).group.onUndelivered(n(1).ref);
+            n(2).group.close();
+        });
+        c.run(200);
+        assertThat(promises).noneMatch(Message.Promise.class::isInstance);
     }
 }
