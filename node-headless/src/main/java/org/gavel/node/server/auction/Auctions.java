@@ -30,7 +30,7 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
 /**
- * The auctions that this node serves. It accepts assignments, and leaves a group that no longer needs it. A lab's node serves one auction at a time, and
+ * The auctions that this node serves. It accepts assignments, and leaves a group that no longer needs it. Outside a hosted event, a node serves one auction at a time, and
  * refuses another even if the ring takes it for idle (protocol.md section 8).
  */
 public final class Auctions {
@@ -177,7 +177,7 @@ public final class Auctions {
         long logId = assign.acceptors().stream().filter(a -> context.isSelf(a.node())).map(Acceptor::logId).findFirst().orElseGet(context::randomId);
         Configuration base = assign.acceptors().isEmpty() ? null : new Configuration(0, 0, assign.acceptors(), GroupMembers.payload(assign.ring()));
         if (base == null) {
-            context.doubt().onRefilled(logId); // An earlier process may have used a log ID from the assignment, but not a new one.
+            context.doubt().onRefilled(logId); // A new log ID has promised nothing, so it is never doubtful. One from the assignment may have been used before.
         }
         remembered.enter(foundation, number, logId, assign);
         AuctionGroup group = new AuctionGroup(context, listener, number, terms, assign.ring(), logId, base, assign.acceptors().isEmpty());

@@ -167,15 +167,18 @@ final class FollowerReplacement implements Staffing {
         reconfigureIfNeeded();
     }
 
-    /** Proposes a new configuration if three acceptors are available and they, or the members, have changed. */
+    /**
+     * Proposes a new configuration if three acceptors are available and they, or the members, have changed, unless
+     * {@link #concentratesWithoutConsent} objects.
+     */
     @Override
     public void reconfigureIfNeeded() {
         Configuration committed = log.committedConfiguration();
         if (committed == null || log.latestConfiguration().index() != committed.index()) {
             return;
         }
-        // This cannot wait for the next heartbeat. The log forgets a learner that has become an acceptor, so one that
-        // is evicted again right away has to be added again.
+        // The log drops a learner that has become an acceptor. If this list kept it until the next heartbeat, an offer
+        // of that node in the meantime would be taken for a repeat, and it would get no log.
         learners.values().removeIf(this::isAcceptor);
         caughtUp.retainAll(learners.keySet());
         List<Acceptor> wanted = wantedAcceptors(committed);
@@ -191,9 +194,9 @@ final class FollowerReplacement implements Staffing {
     }
 
     /**
-     * Returns true if the change would move the quorum onto one machine, or another one, although the ring has not yet
-     * given away the place of an acceptor that is presumed dead. That machine may be the faulty one: if it is deaf, all
-     * others look dead to it, and they could never elect a successor afterwards.
+     * Returns true if the change would give one machine a majority that it does not have yet, although the ring has not
+     * yet given away the place of an acceptor that is presumed dead. That machine may be the faulty one: if it is deaf,
+     * all others look dead to it, and they could never elect a successor afterwards.
      */
     private boolean concentratesWithoutConsent(List<Acceptor> current, List<Acceptor> wanted) {
         return placement.movesMajority(
@@ -215,7 +218,7 @@ final class FollowerReplacement implements Staffing {
 
     /**
      * Chooses the acceptors from the living followers that have the log, preferring current acceptors. The auctioneer
-     * adds itself if fewer than three are left and no other node is coming.
+     * adds itself if fewer than three are left, provided that it is an acceptor already or no node is idle.
      *
      * <p>Nodes that the ring has assigned come first, because all nodes go by the ring's assignments. An acceptor that
      * returns after the ring has given its place away therefore stays only until its replacement has caught up.

@@ -39,7 +39,7 @@ public final class PersistentState {
 
     /**
      * Returns the node's incarnation (protocol.md section 1). A process that finds stored state continues the same
-     * incarnation. A process that finds none starts a new incarnation of the same node ID.
+     * incarnation. A process that finds none starts a new incarnation, even if its node ID is still known.
      *
      * @param start the number of this process, higher than that of every earlier one
      */

@@ -234,8 +234,10 @@ final class Acceptance {
         long previous = append.prevIndex();
         boolean differs =
                 previous >= log.base() && previous <= log.last() && log.checksumAt(previous) != append.prevChecksum();
-        // An entry inside the snapshot cannot be compared. The leader of a new generation sends one only if it lacks
-        // what is committed here.
+        // The checksums before the snapshot are gone, so they cannot be compared. A new generation's leader begins at
+        // the
+        // end of its own log, so an append from before the snapshot shows that it lacks entries that are committed
+        // here.
         boolean contradicts = differs && previous <= replica.committedIndex() && replica.knowsConfiguration()
                 || previous < log.base() && isOfNewGeneration(append.epoch());
         if (contradicts && append.epoch() >= replica.promisedEpoch()) {

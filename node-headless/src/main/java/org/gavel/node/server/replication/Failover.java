@@ -228,7 +228,10 @@ final class Failover {
         }
     }
 
-    /** A refusal may name a newer configuration. Its acceptors are asked too, because their promises prove it. */
+    /**
+     * A refusal may name a newer configuration. Its acceptors are asked too, but it is used only once a promise reports
+     * it as committed.
+     */
     void onRefused(PeerId from, Message.PromiseRefused refusal) {
         NodeRef node = asked.get(from.uid());
         if (refusal.epoch() != epoch || node == null) {
@@ -249,7 +252,7 @@ final class Failover {
         proceedOrFail(this::describeMissing);
     }
 
-    /** Takes steps 3 to 5 as far as the answers allow. It fails if all have answered, and that is not enough. */
+    /** Takes steps 3 to 5 as far as the answers allow. It fails at once if all have answered, and some have refused. */
     private void proceedOrFail(Supplier<String> reason) {
         if (isAwaitingAnswers()) {
             learnCommittedConfiguration();
@@ -302,7 +305,9 @@ final class Failover {
 
     /**
      * The old acceptors commit a configuration entry, so a new acceptor may lack it, and may have a deposed leader's
-     * entries of a higher epoch instead. Such a log must not win (decision 0002).
+     * entries of a higher epoch instead. Such a log must not win (decision 0002). Comparing with this node's own commit
+     * index suffices, because step 5 first raises that to the highest one of any promise, and notices a log that
+     * diverges below it.
      */
     private boolean mayContainCommittedEntries(PromisedLog log) {
         long commitIndex = replica.committedIndex();
@@ -335,9 +340,9 @@ final class Failover {
     }
 
     /**
-     * An acceptor that has promised without the entry will never acknowledge it. Any other may have done so, also a
-     * dead one. If half a configuration has committed the entry, the dead half is counted here too, which makes a
-     * majority.
+     * An acceptor that has promised without the entry will never acknowledge it. Any other may have done so. A plain
+     * majority is the right test even for an epoch whose quorum was a half, because the dead half has not promised, and
+     * so adds to the count.
      */
     private boolean mayBeCommitted(Configuration change, Configuration previous) {
         Predicate<Acceptor> mayHaveIt = one -> !hasVoted(one) || promiseOf(one).contains(change);
@@ -348,7 +353,10 @@ final class Failover {
         return hasPromised(acceptor) && (promiseOf(acceptor).trust() == Trust.TRUSTED || countsDoubtful());
     }
 
-    /** A node whose disk was wiped has a new log ID, so its promise is not that of the acceptor. */
+    /**
+     * A node whose disk was wiped has a new log ID, so its promise is not that of the acceptor. It cannot take its old
+     * ID from an assignment either, because it is a new incarnation, which no assignment names.
+     */
     private boolean hasPromised(Acceptor acceptor) {
         PromisedLog log = promiseOf(acceptor);
         return log != null && log.logId() == acceptor.logId();

@@ -15,8 +15,8 @@ import org.gavel.protocol.wire.LogEntry;
  *   <li>{@link #appendIfReady} appends the configuration entry once they have the whole log.
  *   <li>The old acceptors commit that entry. Commands then continue, and the new acceptors count
  *       ({@link #onCommitted}).
- *   <li>{@link #releaseRemovedAcceptors} tells the removed ones of the commit, and {@link #isDoneWithout} allows the
- *       caller to let them discard their logs.
+ *   <li>{@link #releaseRemovedAcceptors} ends the time in which the commit is withheld from the removed ones, and
+ *       {@link #isDoneWithout} allows the caller to let them discard their logs.
  * </ol>
  */
 final class Reconfiguration {
