@@ -2,7 +2,6 @@ package org.gavel.node.verification.linearizability;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
@@ -16,18 +15,26 @@ record LotOrders(List<Order> orders, boolean known) {
     static final LotOrders NONE = new LotOrders(List.of(), true);
     static final LotOrders UNKNOWN = new LotOrders(List.of(), false);
 
-    /** What one command has bought. */
+    /** What one command, or several in a row, have bought. */
     record Order(Uid buyer, long count) {}
 
     long sold() {
         return orders.stream().mapToLong(Order::count).sum();
     }
 
-    LotOrders with(Uid buyer, long count) {
-        return new LotOrders(
-                Stream.concat(orders.stream(), Stream.of(new Order(buyer, count)))
-                        .toList(),
-                true);
+    /**
+     * Adds a purchase. Only an undo reads the orders, and it names no buyer but one in the room. Where it takes back
+     * single items, adjacent orders of all others are therefore merged, which makes many orders of operations reach the
+     * same state.
+     */
+    LotOrders with(Uid buyer, long count, RuleSet rules) {
+        Uid named = SaleObjects.isInTheRoom(buyer) ? buyer : Uid.NOBODY;
+        List<Order> all = new ArrayList<>(orders);
+        boolean merges = rules.includes(RuleSet.FORMAT_11)
+                && !all.isEmpty()
+                && all.get(all.size() - 1).buyer().equals(named);
+        all.add(new Order(named, merges ? all.remove(all.size() - 1).count() + count : count));
+        return new LotOrders(List.copyOf(all), true);
     }
 
     /**

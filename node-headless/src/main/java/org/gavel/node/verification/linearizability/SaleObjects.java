@@ -163,4 +163,8 @@ final class SaleObjects {
     static Uid inTheRoom(int paddle) {
         return new Uid(ROOM_BIDDER_PREFIX | paddle);
     }
+
+    static boolean isInTheRoom(Uid bidder) {
+        return (bidder.value() & ~0xffffL) == ROOM_BIDDER_PREFIX;
+    }
 }

@@ -122,7 +122,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     }
 
     /** A lot with a fixed price sells all that a command asks for or nothing, and never more than its quantity. */
-    private static LotPosition purchase(LotPosition at, Operation bid) {
+    private LotPosition purchase(LotPosition at, Operation bid) {
         long count = count(bid);
         boolean possible = at.is(Phase.OPEN)
                 && !at.paused()
@@ -138,7 +138,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         if (answer != null && (answer.accepted() != accepted || !answer.fits(at.now()))) {
             return null;
         }
-        return accepted ? at.withOrders(at.orders().with(bid.client(), count)) : at;
+        return accepted ? at.withOrders(at.orders().with(bid.client(), count, sale.rules())) : at;
     }
 
     /** A change of a maximum that places no bid can be undone only if a clerk has entered it. */
