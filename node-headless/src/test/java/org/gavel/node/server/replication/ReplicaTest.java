@@ -201,7 +201,7 @@ class ReplicaTest {
     @Test
     void shouldSetItsOwnSnapshotAsideBeforeAnotherReplacesIt() throws MalformedException {
         GroupListener ofEvent = proxy(GroupListener.class,
-                (self, method, arguments) -> method.getName().equals("keepsReplacedCommands") ? Boolean.TRUE : method.invoke(node, arguments));
+                (self, method, arguments) -> method.getName().equals("expectsRollbacks") ? Boolean.TRUE : method.invoke(node, arguments));
         Replica replica = new Replica(23, 5, node.host, node, ofEvent, GroupSettings.defaults(), () -> { }, (entry, outcome) -> { });
         replica.start(cluster.base, true);
         sequence(replica, 10);

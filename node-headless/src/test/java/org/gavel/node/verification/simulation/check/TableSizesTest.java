@@ -44,13 +44,13 @@ class TableSizesTest {
         assertThat(invariants.electionsMeasured()).as("as usual so far").isNotNegative();
         SimulatedNode node = world.nodes().get(0);
         @SuppressWarnings("unchecked")
-        Map<Uid, Message.JoinRequest> claims = (Map<Uid, Message.JoinRequest>) field(field(field(field(field(node.inside(), "node"), "participant"), "session"), "manager"), "claims");
+        Map<Uid, Message.JoinRequest> claims = (Map<Uid, Message.JoinRequest>) field(field(field(field(field(node.inside(), "node"), "participant"), "session"), "manager"), "contested");
         for (int i = 0; i < 1_100; i++) {
             claims.put(new Uid(0xB000L + i), new Message.JoinRequest(node.self(), i));
         }
 
         assertThatThrownBy(() -> world.run(60_000)).isInstanceOfSatisfying(Violation.class, v -> assertThat(v.invariant()).isEqualTo(InvariantNames.LIMITS))
-            .hasMessageContaining("ManagerRole.claims of " + node.self());
+            .hasMessageContaining("ManagerRole.contested of " + node.self());
     }
 
     private static Object field(Object owner, String name) throws ReflectiveOperationException {
