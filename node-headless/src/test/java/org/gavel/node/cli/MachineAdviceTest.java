@@ -13,6 +13,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,7 +107,14 @@ class MachineAdviceTest {
         durable.traces(accounts::add);
         durable.startNodes(4).run(10_000);
         List<SimulatedNode> crashed = List.of(durable.manager(), durable.nodes().get(0));
-        crashed.forEach(SimulatedNode::kill);
+        // The second node dies after the pre-vote, so that an election begins.
+        durable.network()
+                .onTrace(
+                        event -> event.type() == TraceKind.CANDIDATE
+                                && crashed.get(1).isAlive()
+                                && !crashed.get(0).isAlive(),
+                        event -> crashed.get(1).kill());
+        crashed.get(0).kill();
         durable.run(25_000);
         crashed.forEach(node -> durable.restart(node, true, true));
         durable.run(20_000);
