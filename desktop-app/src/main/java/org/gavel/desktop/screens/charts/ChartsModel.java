@@ -45,7 +45,7 @@ final class ChartsModel {
     private final Map<String, Counter> resentBefore = new HashMap<>();
     private final List<Marker> outages = new ArrayList<>();
     private Map<String, RoundTrip> roundTrips = Map.of();
-    private Map<Election, Failover> elections = Map.of();
+    private Map<Election, ChartedFailover> elections = Map.of();
     private long firstMs = Long.MIN_VALUE;
     private long atMs = Long.MIN_VALUE;
     private boolean silent;
@@ -79,10 +79,10 @@ final class ChartsModel {
 
     /** Describes each election once, while the names of its nodes are still known. */
     private void describeElections(ClusterView view) {
-        Map<Election, Failover> described = new IdentityHashMap<>();
+        Map<Election, ChartedFailover> described = new IdentityHashMap<>();
         for (Election election : view.elections().all()) {
-            Failover known = elections.get(election);
-            described.put(election, known == null ? Failover.of(election, view) : known);
+            ChartedFailover known = elections.get(election);
+            described.put(election, known == null ? ChartedFailover.of(election, view) : known);
         }
         elections = described;
     }
@@ -196,16 +196,16 @@ final class ChartsModel {
     }
 
     /** Returns the elections that replaced or confirmed a leader, newest first. */
-    List<Failover> failovers() {
+    List<ChartedFailover> failovers() {
         return elections.values().stream()
-                .filter(Failover::hadLeader)
+                .filter(ChartedFailover::hadLeader)
                 .sorted((a, b) -> Long.compare(b.marker().toMs(), a.marker().toMs()))
                 .toList();
     }
 
     /** Returns the elections and outages that reach into the time since {@code fromMs}, oldest first. */
     List<Marker> markers(long fromMs) {
-        return Stream.concat(outages.stream(), elections.values().stream().map(Failover::marker))
+        return Stream.concat(outages.stream(), elections.values().stream().map(ChartedFailover::marker))
                 .filter(marker -> marker.toMs() >= fromMs && marker.fromMs() <= atMs)
                 .sorted((a, b) -> Long.compare(a.fromMs(), b.fromMs()))
                 .toList();

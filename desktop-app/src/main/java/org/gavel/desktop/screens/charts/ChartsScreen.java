@@ -45,7 +45,7 @@ public final class ChartsScreen implements Screen {
     private Region side;
 
     @FXML
-    private ListView<Failover> failovers;
+    private ListView<ChartedFailover> failovers;
 
     @FXML
     private ToggleButton minute;
@@ -76,7 +76,7 @@ public final class ChartsScreen implements Screen {
         side.prefWidthProperty().bind(picture.widthProperty().multiply(SIDE_SHARE));
         failovers.setCellFactory(list -> new FailoverCell(this::replay));
         failovers.setOnKeyPressed(event -> {
-            Failover selected = failovers.getFocusModel().getFocusedItem();
+            ChartedFailover selected = failovers.getFocusModel().getFocusedItem();
             if (event.getCode() == KeyCode.ENTER && selected != null) {
                 replay(selected.election());
             }
@@ -156,7 +156,7 @@ public final class ChartsScreen implements Screen {
         List<Marker> markers = model.markers(fromMs);
         cards.forEach(card -> card.show(markers, fromMs, toMs));
         cards.get(0).showTicks(bidTimes.between(fromMs, toMs));
-        List<Failover> latest = model.failovers();
+        List<ChartedFailover> latest = model.failovers();
         if (!latest.equals(failovers.getItems())) {
             failovers.getItems().setAll(latest);
             failovers.refresh(); // The longest failover sets the scale of every bar.

@@ -17,7 +17,7 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 
 /** One failover in the list, with a bar that compares its duration with the longest. */
-final class FailoverCell extends ListCell<Failover> {
+final class FailoverCell extends ListCell<ChartedFailover> {
     private static final DateTimeFormatter TIME_OF_DAY =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
 
@@ -46,7 +46,7 @@ final class FailoverCell extends ListCell<Failover> {
     }
 
     @Override
-    protected void updateItem(Failover failover, boolean empty) {
+    protected void updateItem(ChartedFailover failover, boolean empty) {
         super.updateItem(failover, empty);
         if (empty || failover == null) {
             setGraphic(null);
@@ -54,7 +54,7 @@ final class FailoverCell extends ListCell<Failover> {
             return;
         }
         long longestMs = getListView().getItems().stream()
-                .mapToLong(Failover::durationMs)
+                .mapToLong(ChartedFailover::durationMs)
                 .max()
                 .orElse(0);
         change.setText(ReadingOrder.leftToRight(failover.change()));

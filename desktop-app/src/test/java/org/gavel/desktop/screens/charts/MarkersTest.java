@@ -25,7 +25,7 @@ class MarkersTest {
     private final ClusterView view =
             new ClusterModel().absorb(FakeFeed.ringOf(3).take());
 
-    private Failover failover(Cause cause, long sinceMs, long atMs) {
+    private ChartedFailover failover(Cause cause, long sinceMs, long atMs) {
         ElectionAccount account = new ElectionAccount(
                 Links.RING_GROUP,
                 1,
@@ -47,7 +47,7 @@ class MarkersTest {
                 null,
                 null,
                 HigherIds.NONE);
-        return Failover.of(new Election(account, "summary", List.of()), view);
+        return ChartedFailover.of(new Election(account, "summary", List.of()), view);
     }
 
     private static TraceEvent committed(long atMs, Entry.Bid bid) {
@@ -57,7 +57,7 @@ class MarkersTest {
 
     @Test
     void shouldTimeAFailoverFromTheFirstSuspicionAndOnlyIfThatIsKnown() {
-        Failover timed = failover(Cause.ENDED, 1_000, 1_940);
+        ChartedFailover timed = failover(Cause.ENDED, 1_000, 1_940);
         assertThat(List.of(timed.change(), timed.duration(), timed.marker().name()))
                 .containsExactly("birch → cedar", "0.9 s", "cedar took over");
         assertThat(failover(Cause.UNKNOWN, 1_000, 1_940).duration()).isEqualTo("not timed");

@@ -190,7 +190,7 @@ class FaultSequenceTest {
 
     @Test
     void shouldSayWhyTheHighestTokenIsDiscarded() {
-        shouldShowOnlyWhatWasTrue(109);
+        shouldShowOnlyWhatWasTrue(110);
 
         assertThat(statements.hasExplainedTheHighestToken())
                 .as("this seed discards the highest token")

@@ -14,11 +14,11 @@ import org.gavel.protocol.text.PlainText;
  * @param role what the winner became
  * @param marker its mark on the charts
  */
-record Failover(Election election, String change, String role, Marker marker) {
+record ChartedFailover(Election election, String change, String role, Marker marker) {
     /** A shorter time is given in milliseconds, as in the election's own summary. */
     private static final long TENTHS_FROM_MS = 500;
 
-    static Failover of(Election election, ClusterView view) {
+    static ChartedFailover of(Election election, ClusterView view) {
         ElectionAccount account = election.account();
         String leader = view.nameOf(account.leader());
         boolean replaced = !account.former().isNobody() && !account.former().equals(account.leader());
@@ -27,7 +27,7 @@ record Failover(Election election, String change, String role, Marker marker) {
         String role = account.cause() == Cause.YIELDED ? office + " · handover, no failure" : office;
         String name = leader + (replaced ? " took over" : " elected");
         long fromMs = isTimed(account) ? account.sinceMs() : account.atMs();
-        return new Failover(election, change, role, new Marker(fromMs, account.atMs(), name, election));
+        return new ChartedFailover(election, change, role, new Marker(fromMs, account.atMs(), name, election));
     }
 
     private static String auction(long group, ClusterView view) {
