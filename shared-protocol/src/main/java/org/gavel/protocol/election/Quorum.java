@@ -22,8 +22,8 @@ import org.gavel.protocol.wire.Trust;
  *
  * <p>Safety needs any two quorums to share an acceptor. A majority shares one with every other majority and with every
  * half. Two halves without a common member cannot both be quorums, because each would have had to answer after its own
- * death. That argument fails if a leader stops counting acceptors that die during its epoch, so it needs a new epoch for
- * that.
+ * death. That argument fails if a leader stops counting acceptors that die during its epoch, so it needs a new epoch
+ * for that.
  */
 public final class Quorum {
     /**
