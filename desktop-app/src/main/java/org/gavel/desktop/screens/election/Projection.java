@@ -228,8 +228,11 @@ final class Projection {
         return script.isOfRing() ? Role.INM : Role.ACTIVE;
     }
 
-    private static Role roleBefore(NodeView leader) {
-        return leader.auctionId().isEmpty() ? Role.IDLE : Role.FOLLOWER;
+    /** A node that has just restarted has no duty yet, even if it still has the log of an auction. */
+    private Role roleBefore(NodeView leader) {
+        boolean restarted =
+                origin.node(leader.uid()).filter(was -> !was.health().isLiving()).isPresent();
+        return restarted || leader.auctionId().isEmpty() ? Role.IDLE : Role.FOLLOWER;
     }
 
     /** Returns whether the node has joined the auction since the election, in place of the previous auctioneer. */
