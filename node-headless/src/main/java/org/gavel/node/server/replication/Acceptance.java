@@ -90,7 +90,7 @@ final class Acceptance {
             refuse(candidate, epoch);
             return;
         }
-        refill.onAsked(epoch);
+        refill.onAsked(epoch, candidate);
         if (epoch > replica.promisedEpoch()) {
             roles.stepDown(epoch);
             storePromise(epoch, candidate, () -> {
@@ -271,7 +271,8 @@ final class Acceptance {
             reply(leader, new Message.Fenced(epoch, replica.promisedEpoch()));
             return false;
         }
-        if (!refill.mayFollow(epoch)) {
+        if (!refill.mayFollow(epoch, leader)) {
+            refill.onTold(leader);
             reply(leader, new Message.Doubtful(epoch, replica.logId()));
             return false;
         }

@@ -204,7 +204,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         Failover attempt = new Failover(
                 epoch, self, replica, replicas, links, reachability.quorumWithout(excluded), listener, settings, this);
         failover = attempt;
-        refill.onAsked(epoch);
+        refill.onNewEpoch(epoch, self.peer());
         trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, null);
         startFailoverTimer();
         replica.promise(epoch, self.peer(), () -> {

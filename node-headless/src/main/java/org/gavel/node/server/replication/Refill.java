@@ -1,5 +1,8 @@
 package org.gavel.node.server.replication;
 
+import java.util.HashSet;
+import java.util.Set;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Trust;
 
 /** Decides whom a doubtful replica follows, and when it is trusted again (protocol.md section 7, doubtful data). */
@@ -7,8 +10,13 @@ final class Refill {
     private final Replica replica;
     private final GroupListener listener;
 
-    /** The last epoch for which this process was asked, or has asked itself. It is 0 before the first. */
+    /** The leaders that this process has told of its doubt. */
+    private final Set<PeerId> told = new HashSet<>();
+
+    /** The last epoch that is known to have begun after this process did, or 0, and the node that asked for it. */
     private long askedEpoch;
+
+    private PeerId askedBy = PeerId.UNKNOWN;
 
     private boolean completing;
 
@@ -17,13 +25,28 @@ final class Refill {
         this.listener = listener;
     }
 
-    void onAsked(long epoch) {
-        askedEpoch = Math.max(askedEpoch, epoch);
+    void onTold(PeerId leader) {
+        told.add(leader);
     }
 
-    /** A doubtful replica may have forgotten a promise, so it follows only a leader that has asked this process. */
-    boolean mayFollow(long epoch) {
-        return epoch == askedEpoch || listener.trust() == Trust.TRUSTED;
+    /** Any other candidate may have collected its promises before this replica made the one that it has forgotten. */
+    void onAsked(long epoch, PeerId candidate) {
+        if (told.contains(candidate)) {
+            onNewEpoch(epoch, candidate);
+        }
+    }
+
+    /** Notes an epoch that has begun after this process did, such as one for which this node is the candidate. */
+    void onNewEpoch(long epoch, PeerId candidate) {
+        if (epoch >= askedEpoch) {
+            askedEpoch = epoch;
+            askedBy = candidate;
+        }
+    }
+
+    /** A doubtful replica may have forgotten a promise, so it follows only an epoch that began after it had started. */
+    boolean mayFollow(long epoch, PeerId leader) {
+        return epoch == askedEpoch && leader.equals(askedBy) || listener.trust() == Trust.TRUSTED;
     }
 
     /** An epoch's first entry follows all that was committed before it, so it completes the refill. */

@@ -51,6 +51,15 @@ class GroupWorldTest {
         assertHolds(loss.open());
     }
 
+    /** A doubtful replica must not follow the deposed leader. Such a fault shows after about 300,000 states. */
+    @Test
+    void shouldHoldInTheFirstStatesOfTwoFailoversWithADoubtfulLog() {
+        Search.Limits limits = new Search.Limits(400_000, 10_000, Double.POSITIVE_INFINITY);
+        Search.Outcome outcome = Search.run(Loss.DOUBTFUL_LOG_TWO_FAILOVERS.open(), limits, line -> { });
+        assertThat(outcome.broken()).as(outcome::story).isNull();
+        assertThat(outcome.bound()).isEqualTo("400,000 states");
+    }
+
     private static void assertHolds(World world) {
         Search.Outcome outcome = Search.run(world, WHOLE, line -> { });
         assertThat(outcome.broken()).as(outcome::story).isNull();

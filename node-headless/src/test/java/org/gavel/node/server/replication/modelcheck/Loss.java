@@ -13,7 +13,7 @@ enum Loss {
      * Any one of three nodes forgets all its promises and entries. It keeps its log ID, and knows that it is doubtful.
      */
     DOUBTFUL_LOG(3),
-    /** The same with two failovers, which is too large for the build. */
+    /** The same with two failovers, of which the build explores only the first states. */
     DOUBTFUL_LOG_TWO_FAILOVERS(3),
     /** The last node is told to forget the leader, which is alive. The third acceptor makes that needless. */
     FORGOTTEN_MINORITY(3),
