@@ -230,8 +230,9 @@ final class Projection {
 
     /** A node that has just restarted has no duty yet, even if it still has the log of an auction. */
     private Role roleBefore(NodeView leader) {
-        boolean restarted =
-                origin.node(leader.uid()).filter(was -> !was.health().isLiving()).isPresent();
+        boolean restarted = origin.node(leader.uid())
+                .filter(was -> !was.health().isLiving())
+                .isPresent();
         return restarted || leader.auctionId().isEmpty() ? Role.IDLE : Role.FOLLOWER;
     }
 
