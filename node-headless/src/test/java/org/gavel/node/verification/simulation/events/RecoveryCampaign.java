@@ -1,6 +1,9 @@
 package org.gavel.node.verification.simulation.events;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.replication.InvariantViolation;
@@ -119,6 +122,10 @@ public final class RecoveryCampaign {
     private void runOtherVersion() {
         desks.get(2).cutPower();
         desks.get(2).runOtherVersion();
+        // The other version limits its refusals, so only a client that asks at once is sure to get one.
+        CompletableFuture<?> request = desks.get(0).open("").eventSnapshot();
+        evening.await(request::isDone);
+        assertThat(request).isCompleted();
         evening.world.run(10_000);
         evening.assertWorks(desks.get(0), RESUME_MS);
     }
