@@ -51,7 +51,7 @@ class LiveClusterTest {
             live.restart(manager);
             live.see("all alive again", live::isOneRing);
 
-            pauseOneAndIsolateAnother(live);
+            pauseAndIsolateTheIdleNode(live);
             loseEverybody(live);
         }
     }
@@ -60,14 +60,13 @@ class LiveClusterTest {
         return view.nodes().stream().filter(node -> node.role() == Role.IDLE && node.auctionId().isEmpty()).toList();
     }
 
-    /** Who came back with its disk may serve its auction for a moment longer. */
-    private static void pauseOneAndIsolateAnother(LiveWindow live) {
-        List<NodeView> idle = idle(live.see("two idle nodes", view -> idle(view).size() >= 2));
-        NodeView paused = idle.get(0);
+    /** Of six nodes, one manages and four serve the auction, so one stays idle. */
+    private static void pauseAndIsolateTheIdleNode(LiveWindow live) {
+        NodeView paused = idle(live.see("one idle node", view -> idle(view).size() == 1)).get(0);
         live.feed().nodes().inject(Map.of(paused.uid(), InjectedFault.of(InjectedFault.Kind.PAUSE, FAULT_MS))).join();
         live.see("the paused one drawn as suspected", v -> v.node(paused.uid()).map(node -> RoleMark.Kind.of(node, v)).orElse(null) == RoleMark.Kind.SUSPECTED);
         live.see("and cleared", v -> health(v, paused) == NodeHealth.ALIVE);
-        NodeView isolated = idle.get(1);
+        NodeView isolated = idle(live.see("the whole ring", view -> live.isOneRing(view) && idle(view).size() == 1)).get(0);
         live.feed().nodes().inject(Map.of(isolated.uid(), InjectedFault.of(InjectedFault.Kind.ISOLATE, FAULT_MS))).join();
         live.see("the isolated one suspected or late", v -> health(v, isolated) != NodeHealth.ALIVE);
         live.see("and cleared", v -> health(v, isolated) == NodeHealth.ALIVE);
