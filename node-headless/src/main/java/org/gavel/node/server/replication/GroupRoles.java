@@ -2,6 +2,7 @@ package org.gavel.node.server.replication;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -216,21 +217,27 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     }
 
     /**
-     * A doubtful acceptor follows only a new epoch. A learner is in no quorum yet, so it may promise the present one.
+     * A doubtful replica follows only a new epoch. That includes a learner, because this leader may have been deposed by
+     * one that made the learner an acceptor. A failover asks only acceptors, so the learners are asked here.
      */
     void onDoubtful(NodeRef node, Message.Doubtful answer) {
         if (leadership == null || answer.epoch() != leadership.epoch()) {
             return;
         }
-        if (replica.configurations().all().stream().anyMatch(one -> one.contains(node.uid(), answer.logId()))) {
-            takeOver(highestEpoch + 1);
-        } else {
-            links.send(
-                    node,
-                    new Message.Prepare(
-                            answer.epoch(),
-                            replica.logId(),
-                            replica.configurations().committed().index()));
+        boolean isAcceptor =
+                replica.configurations().all().stream().anyMatch(one -> one.contains(node.uid(), answer.logId()));
+        // All learners are asked, or two doubtful ones could take turns in ending each other's epoch.
+        List<NodeRef> learners = replicas.rows().stream()
+                .filter(row -> !row.isAcceptor())
+                .map(ReplicaTable.Row::node)
+                .toList();
+        takeOver(highestEpoch + 1);
+        if (!isAcceptor) {
+            Message.Prepare prepare = new Message.Prepare(
+                    epoch(),
+                    replica.logId(),
+                    replica.configurations().committed().index());
+            Stream.concat(Stream.of(node), learners.stream()).distinct().forEach(one -> links.send(one, prepare));
         }
     }
 

@@ -23,6 +23,7 @@ import org.gavel.protocol.wire.Checksum64;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /** One start of one node with one group, and a state machine that shows every difference. */
 final class TestNode implements StateMachine, GroupListener, PeerHealth {
@@ -34,6 +35,7 @@ final class TestNode implements StateMachine, GroupListener, PeerHealth {
     final List<NodeRef> caughtUp = new ArrayList<>();
     final List<String> corruption = new ArrayList<>();
     String paused = "";
+    Trust trust = Trust.TRUSTED;
     long servedEpoch;
     /** How late it is, as it was told. */
     long timeMs;
@@ -127,6 +129,16 @@ final class TestNode implements StateMachine, GroupListener, PeerHealth {
         servedEpoch = epoch;
         events.add("serving " + epoch);
         cluster.serves(this, epoch);
+    }
+
+    @Override
+    public Trust trust() {
+        return trust;
+    }
+
+    @Override
+    public void onRefilled() {
+        trust = Trust.TRUSTED;
     }
 
     @Override
