@@ -140,7 +140,7 @@ final class ReplacementDesk {
         context.links().send(node, auction.assignment().group(), auction.toAssign(ring.view().id(), ring.group().epoch(), auction.group().members(), List.of()));
     }
 
-    /** Handles an invited node's answer. If it accepts, the auctioneer is told its log ID. */
+    /** Handles an invited node's answer. If it accepts, the auctioneer receives its log ID. */
     void onAssignReply(NodeRef from, DirectoryEntry auction, Message.AssignReply reply, RingStaffing staffing) {
         Message.ActiveReport report = reports.apply(auction.auctionId());
         if (report == null) {

@@ -265,7 +265,7 @@ final class Acceptance {
         scheduleAck(from, append.epoch());
     }
 
-    /** Returns true if this node follows that leader. Otherwise the leader is told why not. */
+    /** Returns true if this node follows that leader. Otherwise it replies with the reason. */
     private boolean acceptLeader(PeerId leader, long epoch) {
         if (epoch < replica.promisedEpoch()) {
             reply(leader, new Message.Fenced(epoch, replica.promisedEpoch()));

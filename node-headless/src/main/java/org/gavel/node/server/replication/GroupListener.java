@@ -56,7 +56,7 @@ public interface GroupListener {
     /** This node has won a failover, and should continue the group's clock from that time. */
     default void onGroupTime(long epoch, long timeMs) {}
 
-    /** Returns the group's clock, as far as this node knows. An auction's clock stands still while it has no leader. */
+    /** Returns the group's clock, as far as this node knows. An auction's clock is paused while it has no leader. */
     default long groupTimeMs() {
         return 0;
     }

@@ -15,9 +15,9 @@ enum Loss {
     DOUBTFUL_LOG(3),
     /** The same with two failovers, of which the build explores only the first states. */
     DOUBTFUL_LOG_TWO_FAILOVERS(3),
-    /** The last node is told to forget the leader, which is alive. The third acceptor makes that needless. */
+    /** An operator makes the last node forget the leader, which is alive. The third acceptor makes that needless. */
     FORGOTTEN_MINORITY(3),
-    /** The last node is told to forget both others, which are alive, and may hear from them again later. */
+    /** An operator makes the last node forget both others, which are alive, and may hear from them again later. */
     FORGOTTEN_MAJORITY(3);
 
     final int nodes;

@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.Trust;
 final class LossSubject implements Subject {
     static final String LOSE = "loses the data of node";
     static final String HEAR_OF_LOSS = "hears of the loss at node";
-    static final String FORGET = "is told to forget nodes, in all";
+    static final String FORGET = "forgets nodes, in all";
     static final String HEAR_AGAIN = "hears again from node";
 
     private static final long NEW_LOG_ID = 200;
