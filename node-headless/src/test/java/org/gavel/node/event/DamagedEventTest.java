@@ -246,6 +246,9 @@ class DamagedEventTest {
                 .as("the manager parses request IDs")
                 .allMatch(entry -> entry.assignment().requestId().matches("[0-9a-f]{1,16}"));
         assertThat(ring.paddles().of(guest)).hasValue(510);
+        assertThat(new String(ring.snapshot(), StandardCharsets.UTF_8))
+                .as("the unknown numbers below it are skipped, and do not become paddles of the room")
+                .doesNotContain("reservedPaddles");
     }
 
     @Test

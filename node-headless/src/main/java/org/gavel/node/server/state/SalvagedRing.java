@@ -46,19 +46,20 @@ public final class SalvagedRing {
                 .auctionNumber();
     }
 
-    /** No new guest may get a paddle that has bid. Paddles are allotted in order, so the gaps are reserved. */
+    /** No new guest may get a paddle that has bid. Paddles are allotted in order, so unknown ones are skipped. */
     private static void keepPaddles(EventPaddles paddles, List<AuctionState> auctions) {
         NavigableMap<Integer, Uid> holders = new TreeMap<>();
         auctions.stream()
                 .flatMap(auction -> auction.participants().stream())
                 .filter(bidder -> bidder.paddle() <= EventPaddles.LAST)
                 .forEach(bidder -> holders.put(bidder.paddle(), bidder.uid()));
-        for (int paddle = paddles.lastUsed() + 1; holders.ceilingKey(paddle) != null; paddle++) {
+        for (int paddle : holders.tailMap(paddles.lastUsed(), false).keySet()) {
             Uid inTheRoom = Bidder.inTheRoom("", paddle, "").id();
-            Uid holder = holders.getOrDefault(paddle, inTheRoom);
+            Uid holder = holders.get(paddle);
             if (holder.equals(inTheRoom) || paddles.of(holder).isPresent()) {
                 paddles.reserve(List.of(inTheRoom));
             } else if (paddles.holder(paddle).isEmpty()) {
+                paddles.skipTo(paddle - 1);
                 paddles.allot(holder);
             }
         }
