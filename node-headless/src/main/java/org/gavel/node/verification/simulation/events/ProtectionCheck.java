@@ -104,8 +104,11 @@ final class ProtectionCheck {
      * end blocks that, so it starts where no firewall is in the way, or else beside the event's nodes.
      */
     private SimulatedComputer bidder(Report report) {
-        List<SimulatedComputer> connected =
-                venue.computers(one -> one.canTalk() && !one.isRemoved() && report.showsConnected(one));
+        List<SimulatedComputer> shown = venue.computers(one -> one.canTalk() && report.showsConnected(one));
+        List<SimulatedComputer> staying =
+                shown.stream().filter(one -> !one.isRemoved()).toList();
+        // Computers that were given up carry the event if that continuation was lost.
+        List<SimulatedComputer> connected = staying.isEmpty() ? shown : staying;
         SimulatedComputer own = report.computer();
         if (!own.canTalk()) {
             return own;
