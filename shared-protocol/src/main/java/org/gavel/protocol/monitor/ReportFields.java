@@ -59,8 +59,14 @@ final class ReportFields {
                         && log.holders() != null
                         && each(log.holders(), holder -> isId(holder.uid()))
                         && (log.replicas() == null
-                                || log.replicas().rows() != null
-                                        && each(log.replicas().rows(), row -> isId(row.uid()) && row.state() != null));
+                                || areValid(log.replicas()));
+    }
+
+    private static boolean areValid(Replicas table) {
+        return table.rows() != null
+                && each(table.rows(), row -> isId(row.uid()) && row.state() != null)
+                && !table.voters().isEmpty()
+                && each(table.voters(), voters -> each(voters, ReportFields::isId));
     }
 
     private static boolean areValid(ElectionReport election) {

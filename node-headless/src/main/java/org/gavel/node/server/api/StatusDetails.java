@@ -5,8 +5,10 @@ import java.util.List;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.GroupStatus;
+import org.gavel.node.server.replication.ReplicaTable;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionStatus;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
@@ -68,8 +70,10 @@ final class StatusDetails {
 
     private static Replicas replicas(ReplicatedGroup group) {
         List<Replicas.Row> rows = group.replicas().rows().stream().map(row -> new Replicas.Row(row.node().uid().toString(), Long.toHexString(row.logId()),
-            row.isAcceptor(), row.state().word(), row.isForgotten(), !row.health().isDead(), row.matchIndex())).toList();
-        return group.tally().map(tally -> new Replicas(tally.needed(), tally.present().size(), tally.margin(), rows)).orElse(null);
+            row.isAcceptor(), (row.health() == Health.CONFIRMED_DEAD ? ReplicaTable.State.LOST : row.state()).word(), row.isForgotten(), !row.health().isDead(), row.matchIndex())).toList();
+        List<List<String>> configurations = group.configurations().size() < 2 ? null
+            : group.configurations().stream().map(one -> one.acceptors().stream().map(acceptor -> acceptor.node().uid().toString()).toList()).toList();
+        return group.tally().map(tally -> new Replicas(tally.needed(), tally.present().size(), tally.margin(), rows, configurations)).orElse(null);
     }
 
     private static String orEmpty(Uid uid) {
