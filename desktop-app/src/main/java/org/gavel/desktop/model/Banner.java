@@ -14,8 +14,10 @@ public record Banner(Kind kind, String sentence, String details) {
         NOTICE,
         /** Something does not work as it should. */
         WARNING,
-        /** The nodes that the app can reach are too few for a quorum. */
+        /** The nodes that the app can reach are too few for a quorum of the ring. */
         NO_QUORUM,
+        /** The same holds for an auction. */
+        NO_AUCTION_QUORUM,
         /** The nodes that the app hears are on several sides of a partition. */
         SPLIT,
         /** The user cut the power, and can restore it. */
@@ -24,5 +26,9 @@ public record Banner(Kind kind, String sentence, String details) {
 
     Banner(Kind kind, String sentence) {
         this(kind, sentence, "");
+    }
+
+    public boolean isAboutQuorum() {
+        return kind == Kind.NO_QUORUM || kind == Kind.NO_AUCTION_QUORUM;
     }
 }

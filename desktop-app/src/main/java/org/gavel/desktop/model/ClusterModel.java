@@ -50,6 +50,7 @@ public final class ClusterModel {
     private final ElectionSource elections;
     private long heardMs = -1;
     private TraceEvent lastEvent;
+    private Accounts accounts = ClusterView.EMPTY.accounts();
     private Predicate<Uid> restartable = uid -> false;
 
     public ClusterModel() {
@@ -79,7 +80,7 @@ public final class ClusterModel {
         }
         long now = frame.nowMs();
         Map<String, NodeReport> reports = new TreeMap<>();
-        AbsentMachines.addTo(frame).stream().filter(report -> !isGhost(report, frame) || restartable.test(Uid.parseHex(report.status().uid())))
+        AbsentMachines.addTo(frame).stream().filter(report -> !isGhost(report, frame) || hasVote(report) || restartable.test(Uid.parseHex(report.status().uid())))
             .forEach(report -> reports.put(report.status().uid(), report));
         frame.nodes().forEach(report -> heardMs = Math.max(heardMs, report.heardMs()));
         rate.add(now, frame.events().size());
@@ -115,11 +116,12 @@ public final class ClusterModel {
         List<NodeView> living = nodes.stream().filter(node -> node.health().isLiving()).toList();
         List<GroupView> groups = groups(nodes, frame);
         PowerView power = PowerView.from(reports.values());
-        List<Banner> banners = sides.banners(nodes, groups, names, power, frame);
+        accounts = Accounts.of(nodes, power, frame.market());
+        List<Banner> banners = sides.banners(nodes, accounts, names, power, frame);
         ElectionsView known = new ElectionsView(elections.until(now), tracker.update(Offices.of(nodes), now, nodeNames), ElectionScene.NONE);
         ClusterView view = new ClusterView(now, connection(nodes), nodes, groups, LeaderView.of(living, names), newest.id(), alive,
             sides.lasting(), banners, List.of(), known, lastEvent, Sentences.of(lastEvent, names),
-            heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power);
+            heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power, accounts);
         return InjectedFaults.of(view).partition().fromEachSide(view);
     }
 
@@ -128,6 +130,12 @@ public final class ClusterModel {
         boolean anyHeard = frame.nodes().stream().anyMatch(other -> !other.isLost());
         return report.isLost() && report.power() == NodePower.ON && anyHeard && frame.nowMs() - report.lostMs() > GHOST_MS && (frame.market().status() == null
             || frame.market().status().nodes().stream().noneMatch(node -> node.uid().equals(report.status().uid())));
+    }
+
+    /** An auction may wait for a node long after the ring has evicted it. */
+    private boolean hasVote(NodeReport report) {
+        Uid uid = Uid.parseHex(report.status().uid());
+        return accounts.auctions().stream().anyMatch(auction -> auction.isCounted() && auction.member(uid).isPresent());
     }
 
     private void clear() {

@@ -27,10 +27,11 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param eventsDropped  since the feed was opened
  * @param market         items and auctions as the INM tells them
  * @param power          which nodes are switched off or starting
+ * @param accounts       the leader, the voters and the state of each group
  */
 public record ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, LeaderView leaders, String viewId,
                           int alive, List<List<Uid>> sides, List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs,
-                          double eventsPerS, long eventsDropped, Market market, PowerView power) {
+                          double eventsPerS, long eventsDropped, Market market, PowerView power, Accounts accounts) {
     /** What is heard. */
     public enum Connection {
         /** Nothing yet: perhaps there is no cluster. */
@@ -52,10 +53,18 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
         tokens = List.copyOf(tokens);
     }
 
+    /** Creates a view whose accounts are read from these nodes. */
+    public ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, LeaderView leaders, String viewId, int alive, List<List<Uid>> sides,
+        List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs, double eventsPerS, long eventsDropped,
+        Market market, PowerView power) {
+        this(nowMs, connection, nodes, groups, leaders, viewId, alive, sides, banners, tokens, elections, lastEvent, lastSentence, feedAgeMs, eventsPerS, eventsDropped,
+            market, power, Accounts.of(nodes, power, market));
+    }
+
     /** Returns this view with other nodes and elections. */
     public ClusterView with(List<NodeView> newNodes, ElectionsView newElections) {
         return new ClusterView(nowMs, connection, newNodes, groups, leaders, viewId, alive, sides, banners, tokens, newElections, lastEvent, lastSentence, feedAgeMs,
-            eventsPerS, eventsDropped, market, power);
+            eventsPerS, eventsDropped, market, power, accounts);
     }
 
     public Optional<NodeView> node(Uid uid) {
@@ -71,12 +80,13 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
         return groups.stream().filter(group -> group.auctionId().equals(auctionId)).findFirst();
     }
 
-    /** Returns how many nodes the ring draws as responding. A node that others suspect counts while its heartbeats arrive. */
+    /** Returns whether every screen shows the node as responding. One that others suspect does while its heartbeats arrive. */
+    public boolean responds(NodeView node) {
+        return Presence.of(node, power) == Presence.RESPONDING && !node.uid().equals(elections.scene().suspect());
+    }
+
     public int responding() {
-        return (int) nodes.stream()
-            .filter(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED && node.beat() > 0)
-            .filter(node -> !node.uid().equals(elections.scene().suspect()))
-            .count();
+        return (int) nodes.stream().filter(this::responds).count();
     }
 
     /** Returns whether some nodes may be silent only because the app itself is cut off, or was a moment ago. */

@@ -84,4 +84,9 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
     public long silentMs() {
         return nodes.stream().mapToLong(NodeView::seenMsAgo).min().orElse(0);
     }
+
+    /** Counts its nodes that the header does not count as responding. */
+    public long silentNodes(ClusterView view) {
+        return nodes.stream().filter(node -> view.node(node.uid()).filter(view::responds).isEmpty()).count();
+    }
 }

@@ -3,6 +3,7 @@ package org.gavel.desktop.model;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * One node, ready to be drawn.
@@ -53,6 +54,25 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     /** Returns whether it may be silent only because the app itself is cut off. */
     public boolean isOutOfReach() {
         return why.equals(OwnReach.WHY);
+    }
+
+    /** Returns whether its reports arrive. A node that the others have declared dead still counts if it has reported since. */
+    public boolean isHeard() {
+        return !ClusterModel.isLate(status, seenMsAgo) && (health.isLiving() || seenMsAgo < downMs);
+    }
+
+    /** Returns whether its last report has an injected fault of this kind that has not expired. */
+    boolean has(InjectedFault.Kind kind) {
+        return status.faultsAfter(seenMsAgo).stream().anyMatch(fault -> fault.kind() == kind);
+    }
+
+    /** Returns whether it enforces an injected partition against that node, in one direction or in both. */
+    boolean blocks(NodeView other) {
+        return isHeard() && status.faultsAfter(seenMsAgo).stream().anyMatch(fault -> fault.kind().separates() && fault.peers().contains(other.uid));
+    }
+
+    boolean isSeparatedFrom(NodeView other) {
+        return blocks(other) || other.blocks(this);
     }
 
     public String shortUid() {

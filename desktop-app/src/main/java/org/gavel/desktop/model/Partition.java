@@ -40,25 +40,7 @@ public interface Partition {
                         ? node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, node.electing())
                         : node)
                 .toList();
-        return new ClusterView(
-                view.nowMs(),
-                view.connection(),
-                nodes,
-                view.groups(),
-                view.leaders(),
-                view.viewId(),
-                view.alive(),
-                view.sides(),
-                view.banners(),
-                view.tokens(),
-                view.elections(),
-                view.lastEvent(),
-                view.lastSentence(),
-                view.feedAgeMs(),
-                view.eventsPerS(),
-                view.eventsDropped(),
-                view.market(),
-                view.power());
+        return view.with(nodes, view.elections());
     }
 
     private boolean isSuspectedOnlyFromAfar(NodeView node, ClusterView view) {

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.FeedFrame;
-import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodePower;
+import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.PlainText;
 
 /** Two sides of a partition, a side without majority, and trouble with the feed: said in a line across the screen. */
 final class Sides {
@@ -24,8 +23,9 @@ final class Sides {
     private long certainAtMs;
     private List<List<Uid>> confirmed = List.of();
     private final MachineRiskBanner machineRisk = new MachineRiskBanner();
+    private final QuorumBanners quorums = new QuorumBanners();
 
-    List<Banner> banners(List<NodeView> all, List<GroupView> groups, Map<Uid, String> names, PowerView power, FeedFrame frame) {
+    List<Banner> banners(List<NodeView> all, Accounts accounts, Map<Uid, String> names, PowerView power, FeedFrame frame) {
         List<NodeView> living = all.stream().filter(node -> node.health().isLiving()).toList();
         long now = frame.nowMs();
         List<Banner> banners = new ArrayList<>();
@@ -60,12 +60,13 @@ final class Sides {
         readOnlySinceMs = !readOnly ? -1 : readOnlySinceMs < 0 ? now : readOnlySinceMs;
         int machines = frame.market().machines(all.size());
         // A new manager is read-only until its promises arrive. With a majority running, only a lasting state is news.
-        boolean stands = 2 * living.size() <= machines ? readOnly || told.startsWith("read-only") : readOnly && now - readOnlySinceMs >= LASTING_MS;
-        if (stands) {
-            boolean unknown = frame.market().list() != null
-                && frame.market().list().auctions().stream().anyMatch(auction -> AuctionReach.isOutOfReach(auction, all, power));
-            banners.add(new Banner(Banner.Kind.NO_QUORUM, standstill(living.size(), machines, groups, unknown) + wayOut(frame.market()), details));
-        } else if (lasting) {
+        GroupAccount ring = accounts.ring();
+        boolean tooFew = !ring.isCounted() && !Quorum.isMajority(living.size(), machines);
+        boolean leaderless = tooFew ? readOnly || told.startsWith("read-only") : readOnly && now - readOnlySinceMs >= LASTING_MS && ring.state() == GroupAccount.State.ELECTING;
+        banners.addAll(quorums.update(accounts, now, details));
+        if (leaderless) {
+            banners.add(new Banner(Banner.Kind.NO_QUORUM, withoutManager(living.size(), machines, tooFew), details));
+        } else if (lasting && !ring.lacksQuorum()) {
             banners.add(new Banner(Banner.Kind.SPLIT, "The network is split. An auction takes bids only on the side that has a majority of its replicas.", details));
         } else if (!told.isEmpty() && !told.startsWith("read-only") && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
@@ -80,22 +81,9 @@ final class Sides {
         return living == 0 ? "The power is off." : "The power is off on " + power.count(NodePower.OFF) + " of " + all + " nodes.";
     }
 
-    /** Too few are left to manage the ring. An auction of which enough machines are left goes on nevertheless. */
-    private static String standstill(int living, int all, List<GroupView> groups, boolean unknown) {
-        String answer = living + " of " + all + (living == 1 ? " nodes is" : " nodes are") + " responding" + (2 * living > all ? ", but they have no manager" : "");
-        if (unknown) {
-            return answer + ". Bidding is paused, or continues without this computer.";
-        }
-        long still = groups.stream().filter(group -> group.electing() || !group.notice().isEmpty()).count();
-        if (still == 0) {
-            return answer + ". No auction can be started until " + (2 * living > all ? "they elect one." : "more are back.") + (groups.isEmpty() ? "" : " Running auctions continue.");
-        }
-        return (still == 1 ? "The auction is paused: " : still + " auctions are paused: ") + answer + ". Your bid is safe.";
-    }
-
-    private static String wayOut(Market market) {
-        boolean known = market.list() != null && market.list().switchOn() != null && market.trouble().isEmpty();
-        return known ? " Switch on " + PlainText.line(market.list().switchOn()) + "." : "";
+    private static String withoutManager(int living, int all, boolean tooFew) {
+        return living + " of " + all + (living == 1 ? " nodes is" : " nodes are") + " responding"
+            + (tooFew ? ". No auction can be started until more are back." : ", but they have no manager. No auction can be started until they elect one.");
     }
 
     /** The sides as of the last banners; empty unless they have lasted. */
@@ -105,7 +93,7 @@ final class Sides {
 
     /** A node may name the other side's manager for a while, so the sides are read from whom the nodes hear. */
     private void observeContacts(List<NodeView> living, long now) {
-        List<NodeView> heard = living.stream().filter(node -> AuctionReach.isHeard(node) && "member".equals(node.status().phase())).toList();
+        List<NodeView> heard = living.stream().filter(node -> node.isHeard() && "member".equals(node.status().phase())).toList();
         Contacts contacts = new Contacts(sides.size() < 2 ? List.of() : heard.stream().map(NodeView::status).toList(), ClusterModel.GRACE_MS);
         Stream<List<NodeView>> groups = !contacts.areKnown() ? sides.values().stream()
             : contacts.sides().stream().map(side -> heard.stream().filter(node -> side.contains(node.status().uid())).toList());
@@ -144,6 +132,7 @@ final class Sides {
 
     void clear() {
         machineRisk.clear();
+        quorums.clear();
         disagreeSinceMs = -1;
         readOnlySinceMs = -1;
         sides = Map.of();

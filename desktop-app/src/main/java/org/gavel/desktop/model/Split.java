@@ -5,11 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.NodeStatus;
 
 /**
  * The sides of a partition, and what each can do by its own nodes' reports.
@@ -25,7 +21,29 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
      *
      * @param nodes its nodes in ring order, including dead ones
      */
-    public record Side(List<Uid> nodes, String title, String ability, boolean majority) {}
+    public record Side(List<Uid> nodes, String title, String ability, boolean majority) {
+        /** Returns whether enough of the group's voters respond on this side. */
+        public boolean hasQuorum(GroupAccount group) {
+            return group.votesAmong(nodes) >= group.needed();
+        }
+
+        /** Says how many of the group's votes this side has, and what follows from that. */
+        public String ability(GroupAccount group) {
+            String votes = group.votesAmong(nodes) + " of the " + (group.isOfRing() ? "ring's " : "auction's ")
+                    + group.voters().size() + " votes: ";
+            String what;
+            if (group.servesAmong(nodes)) {
+                what = group.isOfRing() ? "starts auctions" : "takes bids";
+            } else if (group.state() == GroupAccount.State.UNKNOWN) {
+                what = "state unknown";
+            } else if (hasQuorum(group)) {
+                what = group.isOfRing() ? "needs a manager" : "needs an auctioneer";
+            } else {
+                what = group.isOfRing() ? "starts no auctions" : "takes no bids";
+            }
+            return (group.isCounted() ? votes : "This side: ") + what;
+        }
+    }
 
     /** Returns the partition that a lesson or a user has made, or else one that the nodes' reports show. */
     public static Optional<Split> of(ClusterView view, Partition ofLesson) {
@@ -89,67 +107,23 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
     private static Side side(List<NodeView> group, ClusterView view) {
         List<String> machines = machines(group, view);
         String count = group.size() + " of " + view.nodes().size() + " nodes";
-        boolean manages = group.stream().anyMatch(node -> manages(node, view));
-        // The ring may have evicted nodes that the app still shows, so a working manager proves a majority too.
-        long heard = group.stream().filter(AuctionReach::isHeard).count();
-        boolean majority = 2 * heard > view.nodes().size() || manages && 2 * heard > view.alive();
-        List<String> abilities = new ArrayList<>();
-        if (served(group, view) > 0) {
-            abilities.add("takes bids");
-        }
-        if (majority) {
-            abilities.add(manages ? "starts auctions" : "needs a manager");
-        }
-        String ability = (majority ? "A majority: " : "No majority: ")
-                + (abilities.isEmpty() ? "read-only" : String.join(" and ", abilities));
+        GroupAccount ring = view.accounts().ring();
         return new Side(
-                group.stream().map(NodeView::uid).toList(),
+                uids(group),
                 machines.isEmpty() ? count : join(machines) + ": " + count,
-                heard == 0 ? "Not responding" : ability,
-                majority);
+                "",
+                ring.votesAmong(uids(group)) >= ring.needed());
     }
 
-    private static boolean manages(NodeView node, ClusterView view) {
-        return node.role() == Role.INM
-                && AuctionReach.isHeard(node)
-                && !node.readOnly()
-                && view.nodes().stream()
-                        .noneMatch(other -> other.role() == Role.INM
-                                && other.status().epoch() > node.status().epoch());
+    private static List<Uid> uids(List<NodeView> group) {
+        return group.stream().map(NodeView::uid).toList();
     }
 
-    /** Counts the auctions that have their auctioneer and most of its acceptors among these nodes. */
+    /** Counts the auctions that take bids among these nodes. */
     private static long served(List<NodeView> group, ClusterView view) {
-        List<String> here = group.stream()
-                .filter(AuctionReach::isHeard)
-                .map(node -> node.status().uid())
-                .toList();
-        return NodeView.perAuction(group).stream()
-                .filter(node -> AuctionReach.takesBids(node)
-                        && !hasEnded(node.auctionId(), view)
-                        && hasQuorumAmong(node.status(), here))
+        return view.accounts().auctions().stream()
+                .filter(auction -> auction.servesAmong(uids(group)))
                 .count();
-    }
-
-    /** An auctioneer that gets no bids takes three heartbeats to notice that it has lost its quorum. */
-    private static boolean hasQuorumAmong(NodeStatus auctioneer, List<String> here) {
-        NodeStatus.LogReport log =
-                auctioneer.details() == null ? null : auctioneer.details().auctionLog();
-        return log == null
-                || log.holders().stream()
-                                .filter(holder -> holder.acceptor() && !here.contains(holder.uid()))
-                                .count()
-                        < AuctionReach.QUORUM;
-    }
-
-    private static Stream<AuctionInfo> listed(ClusterView view) {
-        return Stream.ofNullable(view.market().status()).flatMap(status -> status.auctions().stream());
-    }
-
-    private static boolean hasEnded(String auctionId, ClusterView view) {
-        return listed(view)
-                .anyMatch(info -> info.auctionId().equals(auctionId)
-                        && (info.status().isOver() || info.status() == AuctionStatus.CLOSED));
     }
 
     private static String fault(List<NodeView> subject, List<NodeView> others, boolean oneWay, ClusterView view) {
@@ -162,11 +136,10 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
     }
 
     private static String auctions(List<List<NodeView>> groups, ClusterView view) {
-        long all = view.groups().stream()
-                .filter(group -> !hasEnded(group.auctionId(), view))
-                .count();
+        List<GroupAccount> auctions = view.accounts().auctions();
+        long all = auctions.size();
         long running = groups.stream().mapToLong(group -> served(group, view)).sum();
-        if (all == 0 || view.isCutOff() || listed(view).anyMatch(info -> AuctionReach.isOutOfReach(info, view))) {
+        if (all == 0 || view.isCutOff() || auctions.stream().anyMatch(one -> one.state() == GroupAccount.State.UNKNOWN)) {
             return "";
         } else if (running == 0) {
             return "No auction is taking bids.";

@@ -13,6 +13,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.UserFaults;
 import org.gavel.desktop.shell.bars.Bars;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
@@ -25,6 +26,7 @@ import org.gavel.protocol.identity.Uid;
 /** Holds a set of screens, one of which is in front, and their shared state: the cluster view and the selection. */
 abstract class ScreenHost implements Desk {
     private final ReadOnlyObjectWrapper<ClusterView> view = new ReadOnlyObjectWrapper<>(ClusterView.EMPTY);
+    private final UserFaults userFaults = new UserFaults();
     private final ObjectProperty<Uid> selectedNode = new SimpleObjectProperty<>(Uid.NOBODY);
     private final ObjectProperty<List<BoardLine>> board = new SimpleObjectProperty<>(List.of());
     private final ObjectProperty<String> selectedAuction = new SimpleObjectProperty<>("");
@@ -65,6 +67,9 @@ abstract class ScreenHost implements Desk {
     }
 
     final void dispatch(Tick tick) {
+        if (tick.reset()) {
+            userFaults.clear();
+        }
         screens.values().forEach(screen -> screen.onTick(tick));
         updateBars();
         if (preloader.isReady()) {
@@ -125,6 +130,11 @@ abstract class ScreenHost implements Desk {
     @Override
     public final ReadOnlyObjectProperty<ClusterView> view() {
         return view.getReadOnlyProperty();
+    }
+
+    @Override
+    public final UserFaults userFaults() {
+        return userFaults;
     }
 
     @Override

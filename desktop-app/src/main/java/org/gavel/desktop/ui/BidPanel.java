@@ -5,6 +5,9 @@ import javafx.scene.Node;
 
 /** The compact card for bidding beside the ring. It shows the selected auction and keeps itself up to date. */
 public interface BidPanel {
+    /** {@link #bids} returns at most this many, because it is called for every frame. */
+    int BIDS_MAX = 50;
+
     /**
      * What the user has done since the app connected to this cluster.
      *

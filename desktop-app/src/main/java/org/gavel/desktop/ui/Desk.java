@@ -16,6 +16,7 @@ import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.UserFaults;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
@@ -104,6 +105,15 @@ public interface Desk {
     void export(NotesPart part);
 
     Rewind past();
+
+    UserFaults userFaults();
+
+    /** Notes a fault under the present time once its command has succeeded, and returns the command. */
+    default <T> CompletableFuture<T> noteFault(String text, CompletableFuture<T> command) {
+        long atMs = view().get().nowMs();
+        command.thenRunAsync(() -> userFaults().add(atMs, text), ui());
+        return command;
+    }
 
     void notify(Notice notice);
 

@@ -350,10 +350,10 @@ class ClusterModelTest {
         }
         feed.say(Statuses.with(Statuses.of(4, RING, "follower", "lamp-3", null), "follower", "", List.of(), true));
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), false));
-        assertThat(view().banners()).extracting(Banner::sentence).containsExactly("The auction is paused: 2 of 6 nodes are responding. Your bid is safe.");
+        assertThat(view().banners()).extracting(Banner::sentence).containsExactly("2 of 6 nodes are responding. No auction can be started until more are back.");
         feed.market(new Market(new AuctionList(List.of(), List.of(), "read-only: 2 of 6 members here; switch on 2 of amber, birch and cedar", "2 of amber, birch and cedar"), null, feed.nowMs(), ""));
         assertThat(view().banners()).extracting(Banner::sentence)
-            .containsExactly("The auction is paused: 2 of 6 nodes are responding. Your bid is safe. Switch on 2 of amber, birch and cedar.");
+            .as("without tables of replicas, nothing is known about the auction's voters").containsExactly("2 of 6 nodes are responding. No auction can be started until more are back.");
     }
 
     @Test

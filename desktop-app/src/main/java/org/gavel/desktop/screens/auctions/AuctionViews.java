@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
+import org.gavel.desktop.model.AccountWords;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -195,6 +197,13 @@ final class AuctionViews {
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     static String delayMessage(BoardEntry entry, ClusterView view) {
         AuctionRow.State state = entry.row().state();
+        Optional<GroupAccount> account = view.accounts().auction(entry.info()).filter(GroupAccount::isCounted);
+        if (state == AuctionRow.State.NO_QUORUM && account.isPresent()) {
+            // An event's banner names the computers, and its users do not know the names of nodes.
+            return entry.row().sale()
+                    ? "The sale is paused because too few of its computers are responding."
+                    : "Bidding is paused. " + AccountWords.advice(account.get());
+        }
         if (entry.row().outOfReach()) {
             AuctionInfo.Copies copies = entry.info().copies();
             return copies == null || copies.missing().isEmpty()
@@ -215,7 +224,7 @@ final class AuctionViews {
             return "The auction is about to start.";
         }
         return state == AuctionRow.State.PAUSED
-                        || view.alive() * 2 <= view.nodes().size()
+                        || account.isEmpty() && view.alive() * 2 <= view.nodes().size()
                 ? "The auction is paused because too few of its computers are responding."
                 : "Another computer is taking over the auction.";
     }

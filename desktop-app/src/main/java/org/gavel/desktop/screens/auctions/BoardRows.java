@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
+import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
@@ -66,6 +68,15 @@ final class BoardRows {
     private static State state(AuctionInfo info, boolean over, ClusterView view) {
         if (!over && info.status() != AuctionStatus.CLOSED && Countdown.isRunning(info, view)) {
             return State.RUNNING;
+        }
+        Optional<GroupAccount> account = view.accounts().auction(info).filter(GroupAccount::isCounted);
+        if (!over && account.isPresent() && info.status() != AuctionStatus.PENDING) {
+            return switch (account.get().state()) {
+                case SERVING -> State.RUNNING;
+                case ELECTING -> State.ELECTING;
+                case PAUSED -> State.NO_QUORUM;
+                case UNKNOWN -> State.UNKNOWN;
+            };
         }
         if (over || info.standsStill()) {
             return over ? State.FINISHED : State.NO_QUORUM;

@@ -126,6 +126,8 @@ final class ActivityCard {
             case AUCTIONEER -> new RoleMark(RoleMark.Kind.AUCTIONEER);
             case DOWN -> new RoleMark(RoleMark.Kind.CRASHED);
             case UP -> new FontIcon(Feather.PLUS);
+            case FAULT -> new FontIcon(Feather.ZAP);
+            case PAUSED -> new FontIcon(Feather.PAUSE);
             case STARTED -> new FontIcon(Feather.PLAY);
             case ENDED -> new FontIcon(Feather.CHECK);
         };

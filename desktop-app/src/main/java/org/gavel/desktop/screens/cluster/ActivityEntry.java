@@ -21,6 +21,8 @@ record ActivityEntry(
         AUCTIONEER,
         DOWN,
         UP,
+        FAULT,
+        PAUSED,
         STARTED,
         ENDED
     }

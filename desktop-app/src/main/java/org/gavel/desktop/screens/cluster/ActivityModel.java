@@ -7,10 +7,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.UserFaults;
 import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
@@ -25,10 +27,10 @@ import org.gavel.protocol.monitor.TraceKind;
 final class ActivityModel {
     /** The Timeline has the full history, so the list holds only about three screens. */
     static final int ENTRIES_MAX = 20;
-    /** Bids come faster than anything else, and more of them would push elections and crashes off the list. */
-    static final int BIDS_MAX = 5;
+    
 
     private final NodeChanges nodes = new NodeChanges();
+    private final AuctionPauses pauses = new AuctionPauses();
     private final Map<Long, Long> startedMs = new LinkedHashMap<>();
     private final Map<Long, Long> endedMs = new LinkedHashMap<>();
     private final Set<Long> running = new HashSet<>();
@@ -41,6 +43,7 @@ final class ActivityModel {
             running.clear();
         }
         nodes.absorb(tick);
+        pauses.absorb(tick);
         for (TraceEvent event : tick.events()) {
             if (event.protocol().equals("auction") && event.is(TraceKind.ASSIGNED)) {
                 noteAssignment(event, tick.view());
@@ -86,7 +89,7 @@ final class ActivityModel {
      * @param view the cluster as the ring presents it, so that no leader is named before the ring shows it
      * @param bids the accepted bids of the auction beside the ring, newest first
      */
-    List<ActivityEntry> entries(ClusterView view, List<BoardLine> board, List<BidPanel.Bid> bids) {
+    List<ActivityEntry> entries(ClusterView view, List<BoardLine> board, List<BidPanel.Bid> bids, List<UserFaults.Fault> faults) {
         List<ActivityEntry> entries = new ArrayList<>();
         Map<Long, String> titles = new HashMap<>();
         for (AuctionInfo auction : auctions(view)) {
@@ -96,7 +99,7 @@ final class ActivityModel {
                 entries.add(ended(auction, title, board));
             }
         }
-        bids.stream().limit(BIDS_MAX).map(ActivityModel::bid).forEach(entries::add);
+        entries.addAll(pauses.entries());
         List<Election> elections = view.elections().all();
         for (int i = elections.size() - 1; i >= Math.max(0, elections.size() - ENTRIES_MAX); i--) {
             entries.add(leader(elections.get(i), view, titles));
@@ -104,10 +107,35 @@ final class ActivityModel {
         entries.addAll(nodes.entries(board));
         startedMs.forEach((group, atMs) -> entries.add(new ActivityEntry(
                 atMs, Kind.STARTED, "Auction started", "", "", titles.getOrDefault(group, ""), null)));
-        return entries.stream()
-                .sorted(Comparator.comparingLong(ActivityEntry::atMs).reversed())
-                .limit(ENTRIES_MAX)
-                .toList();
+        faults.forEach(fault -> entries.add(new ActivityEntry(fault.atMs(), Kind.FAULT, fault.text(), "", "", "", null)));
+        entries.sort(Comparator.comparingLong(ActivityEntry::atMs).reversed());
+        return withBids(entries, bids).stream().limit(ENTRIES_MAX).toList();
+    }
+
+    /** Bids in a row share a line, because they would otherwise push elections and crashes off the list. */
+    private static List<ActivityEntry> withBids(List<ActivityEntry> others, List<BidPanel.Bid> bids) {
+        List<ActivityEntry> entries = new ArrayList<>();
+        int next = 0;
+        for (ActivityEntry other : others) {
+            int first = next;
+            while (next < bids.size() && bids.get(next).atMs() >= other.atMs()) {
+                next++;
+            }
+            bidsInARow(bids, first, next).ifPresent(entries::add);
+            entries.add(other);
+        }
+        bidsInARow(bids, next, bids.size()).ifPresent(entries::add);
+        return entries;
+    }
+
+    private static Optional<ActivityEntry> bidsInARow(List<BidPanel.Bid> bids, int from, int to) {
+        if (to - from < 2) {
+            return bids.subList(from, to).stream().map(ActivityModel::bid).findFirst();
+        }
+        BidPanel.Bid last = bids.get(from);
+        String count = (to == BidPanel.BIDS_MAX ? "At least " : "") + (to - from) + " bids, up to ";
+        String detail = last.own() ? "The last one is yours" : "The last one is from " + last.bidder();
+        return Optional.of(new ActivityEntry(last.atMs(), Kind.BID, count, last.amount(), "", detail, null));
     }
 
     private static ActivityEntry bid(BidPanel.Bid bid) {

@@ -2,10 +2,12 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.GroupAccount;
+import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
-import org.gavel.protocol.monitor.NodeStatus;
 
 /**
  * Says what the cluster will do once a node is killed. The rules for candidates are those of section 6 of
@@ -55,9 +57,10 @@ final class KillForecast {
     }
 
     private String manager() {
-        if (survivors.size() * 2 <= view.nodes().size()) {
-            return "A new manager needs promises from a majority, and only " + survivors.size() + " of "
-                    + view.nodes().size() + " nodes will be running. If they are too few, no auction can start until"
+        GroupAccount ring = view.accounts().ring();
+        if (ring.votesWithout(victim.uid()) < ring.needed()) {
+            return "A new manager needs promises from a majority, and only " + ring.votesWithout(victim.uid()) + " of "
+                    + ring.voters().size() + " nodes will be running. If they are too few, no auction can start until"
                     + " more nodes return.";
         }
         String election;
@@ -76,14 +79,14 @@ final class KillForecast {
     }
 
     private String auctioneer() {
-        List<String> learners = holders(false);
+        
         List<NodeView> candidates = group.stream()
-                .filter(node -> !learners.contains(node.uid().toString()))
+                .filter(node -> account().map(one -> one.member(node.uid()).filter(GroupMember::counts).isPresent()).orElse(true))
                 .toList();
         if (candidates.isEmpty()) {
             return "No follower can take over, so the auction stops until this node returns with its data.";
         }
-        if (candidates.size() < 2 || candidates.size() * 2 <= holders(true).size()) {
+        if (candidates.size() < 2 || losesQuorum()) {
             return "Only " + ClusterPhrases.names(candidates)
                     + " can take over, and a new auctioneer needs promises from a"
                     + " majority of the replicas. The auction may stay paused until a stopped node returns.";
@@ -93,22 +96,16 @@ final class KillForecast {
                 + " not candidates. The auction's clock stops until the winner takes over, and accepted bids are kept.";
     }
 
-    /** Returns the IDs of the auction's acceptors or learners, as the auctioneer reports them. */
-    private List<String> holders(boolean acceptors) {
-        NodeStatus.Details details = victim.status().details();
-        if (details == null
-                || details.auctionLog() == null
-                || details.auctionLog().holders() == null) {
-            return List.of();
-        }
-        return details.auctionLog().holders().stream()
-                .filter(holder -> holder.acceptor() == acceptors)
-                .map(NodeStatus.Holder::uid)
-                .toList();
+    private Optional<GroupAccount> account() {
+        return view.accounts().auction(victim.auctionId()).filter(GroupAccount::isCounted);
+    }
+
+    private boolean losesQuorum() {
+        return account().filter(one -> one.votesWithout(victim.uid()) < one.needed()).isPresent();
     }
 
     private String follower() {
-        if (group.size() < 2) {
+        if (group.size() < 2 || losesQuorum()) {
             return "The auction is left with " + ClusterPhrases.count(group.size(), "node")
                     + ". Bids need a majority of its"
                     + " replicas, so it may stay paused until a stopped node returns.";

@@ -13,7 +13,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Split;
 import org.gavel.desktop.screens.ring.Focus;
@@ -67,7 +66,7 @@ final class MachinesCard extends VBox {
                 .map(machine -> row(
                         machine,
                         focus,
-                        state(machine, cutOff, split.map(MachinesCard::plight).orElse(""))))
+                        state(machine, presented, cutOff, split.map(MachinesCard::plight).orElse(""))))
                 .toList();
 
         rows.getChildren().remove(Math.min(now.size(), shown.size()), shown.size());
@@ -101,8 +100,9 @@ final class MachinesCard extends VBox {
                 .orElse("Cut off");
     }
 
-    private static String state(MachineView machine, List<Uid> cutOff, String plight) {
-        if (!machine.isResponding()) {
+    private static String state(MachineView machine, ClusterView view, List<Uid> cutOff, String plight) {
+        long silent = machine.silentNodes(view);
+        if (silent == machine.nodes().size()) {
             return "Not responding";
         }
         long apart = machine.nodes().stream()
@@ -111,9 +111,7 @@ final class MachinesCard extends VBox {
         if (apart > 0) {
             return apart == machine.nodes().size() ? plight : plight + ": " + apart;
         }
-        long silent = machine.nodes().stream()
-                .filter(node -> node.health() != NodeHealth.ALIVE)
-                .count();
+        
         return silent == 0 ? RESPONDING : silent + " silent";
     }
 

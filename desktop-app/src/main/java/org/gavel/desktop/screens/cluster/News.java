@@ -2,12 +2,14 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.AccountWords;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Split;
 import org.gavel.node.text.Durations;
@@ -40,8 +42,12 @@ record News(Urgency urgency, List<String> lines) {
     static News of(ClusterView view, List<Banner> banners, String result) {
         InjectedFaults injected = InjectedFaults.of(view);
         List<String> lines = new ArrayList<>();
-        Split.of(view, injected.partition()).ifPresent(split -> lines.add(split.headline()));
-        boolean split = !lines.isEmpty();
+        List<GroupAccount> troubled = withoutQuorum(view);
+        troubled.stream().filter(group -> !group.isOfRing()).forEach(auction -> explain(auction, lines));
+        Optional<Split> sides = Split.of(view, injected.partition());
+        sides.map(Split::headline).ifPresent(lines::add);
+        boolean split = sides.isPresent();
+        troubled.stream().filter(GroupAccount::isOfRing).forEach(ring -> explain(ring, lines));
         lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
         injected.lines().forEach(fault -> lines.add(sentence(fault, split)));
         if (!split && !view.power().isCut() && !view.isStale() && !view.isCutOff()) {
@@ -53,11 +59,11 @@ record News(Urgency urgency, List<String> lines) {
         }
         if (!split) {
             lines.addAll(sentences(banners, Banner.Kind.SPLIT));
-            lines.addAll(sentences(banners, Banner.Kind.NO_QUORUM));
+            lines.addAll(troubled.isEmpty() ? sentences(banners, Banner.Kind.NO_QUORUM) : List.of());
         }
         List<String> warnings = sentences(banners, Banner.Kind.WARNING);
         boolean fault = !lines.isEmpty() || view.isStale() || view.isCutOff();
-        if (!lines.isEmpty() && !result.isEmpty()) {
+        if (!lines.isEmpty() && !result.isEmpty() && troubled.isEmpty()) {
             lines.add(result);
         }
         lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
@@ -68,6 +74,17 @@ record News(Urgency urgency, List<String> lines) {
         }
 
         return new News(urgency, lines);
+    }
+
+    /** Returns the groups whose lack of a quorum is news, the auctions first. */
+    static List<GroupAccount> withoutQuorum(ClusterView view) {
+        return view.banners().stream().anyMatch(Banner::isAboutQuorum)
+                ? view.accounts().all().filter(group -> group.isCounted() && group.lacksQuorum()).toList()
+                : List.of();
+    }
+
+    private static void explain(GroupAccount group, List<String> lines) {
+        Stream.of(AccountWords.trouble(group), AccountWords.advice(group)).filter(line -> !line.isEmpty()).forEach(lines::add);
     }
 
     private static String sentence(InjectedFaults.Line fault, boolean split) {
@@ -90,7 +107,7 @@ record News(Urgency urgency, List<String> lines) {
             return "Most nodes are out of this computer's reach.";
         }
         List<NodeView> absent = view.nodes().stream()
-                .filter(node -> !node.health().isLiving() || node.health() != NodeHealth.ALIVE && node.beat() <= 0)
+                .filter(node -> !view.responds(node))
                 .toList();
         return switch (absent.size()) {
             case 0 -> "Every node is responding.";

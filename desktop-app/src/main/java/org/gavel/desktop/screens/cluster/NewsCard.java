@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
@@ -13,7 +14,9 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.InjectedFaults;
+import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
@@ -25,6 +28,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** Shows faults and warnings in the slot above the ring, or else that all is well. */
 final class NewsCard extends HBox {
     private static final PseudoClass CALM = PseudoClass.getPseudoClass("calm");
+    private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
     private static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
     /** A longer headline is set in a smaller font. */
     private static final int HEADLINE_CHARS = 80;
@@ -39,6 +43,7 @@ final class NewsCard extends HBox {
     private final Button more;
     private final Button replay;
     private final Button guide;
+    private final Button restart;
     private final Button heal;
     private final Button close;
     /** The banners that the user has closed. One is shown again if it goes away and comes back. */
@@ -61,6 +66,8 @@ final class NewsCard extends HBox {
         replay = addButton("replay-last-election", "Replay last", this::replayLast);
         replay.setAccessibleText("Replay the last election");
         guide = addButton(ClusterIds.SHOW_GUIDE, "Show guide", showGuide);
+        restart = addButton("restart-voter", "", () -> restartable().ifPresent(node -> actions.perform(NodeAction.RESTART, node.uid())), "accent");
+        restart.setMnemonicParsing(false);
         heal = addButton(ClusterIds.HEAL_ALL, "Heal all", actions::healAll, "accent");
         close = addButton(
                 "close-news",
@@ -101,6 +108,10 @@ final class NewsCard extends HBox {
                 : "An election starts when the manager or an auctioneer fails.";
         lines = calm && banners.isEmpty() ? List.of(news.lines().get(0), hint) : news.lines();
         pseudoClassStateChanged(CALM, calm);
+        pseudoClassStateChanged(PAUSED, News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupAccount.State.PAUSED));
+        Optional<NodeView> voter = restartable();
+        voter.ifPresent(node -> restart.setText("Restart " + node.name()));
+        offer(voter.isPresent(), restart);
         offer(!write() || banners.stream().anyMatch(banner -> !banner.details().isEmpty()), more);
         offer(news.urgency() != News.Urgency.FAULT && !view.elections().all().isEmpty(), replay);
         offer(news.urgency() != News.Urgency.FAULT && canKill, guide);
@@ -109,6 +120,16 @@ final class NewsCard extends HBox {
                 heal);
         offer(news.urgency() != News.Urgency.FAULT && !banners.isEmpty(), close);
         return news.urgency();
+    }
+
+    /** Returns the first node that the advice names, and that this app can restart. */
+    private Optional<NodeView> restartable() {
+        ClusterView view = desk.view().get();
+        return News.withoutQuorum(view).stream()
+                .flatMap(group -> group.remedy().candidates().stream())
+                .flatMap(voter -> view.node(voter.uid()).stream())
+                .filter(node -> actions.whyNot(NodeAction.RESTART, node).isEmpty())
+                .findFirst();
     }
 
     /** Writes as many whole lines as there is room for, and returns whether those are all. */

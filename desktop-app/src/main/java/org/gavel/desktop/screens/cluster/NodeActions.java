@@ -65,9 +65,9 @@ final class NodeActions {
         switch (action) {
             case KILL -> questions.confirmKill(node, downMs -> kill(node, downMs, commands));
             case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
-            case PAUSE -> questions.seconds(action, node, s -> report(action, node, inject(uid, Kind.PAUSE, s * 1_000L)));
-            case ISOLATE -> questions.seconds(action, node, s -> report(action, node, inject(uid, Kind.ISOLATE, s * 1_000L)));
-            case RESTART -> report(action, node, commands.restart(uid));
+            case PAUSE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You paused " + node.name(), inject(uid, Kind.PAUSE, s * 1_000L))));
+            case ISOLATE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You isolated " + node.name(), inject(uid, Kind.ISOLATE, s * 1_000L))));
+            case RESTART -> report(action, node, desk.noteFault("You restarted " + node.name(), commands.restart(uid)));
             case DISMISS -> desk.feed().dismiss(uid.toString());
         }
     }
@@ -81,7 +81,7 @@ final class NodeActions {
     }
 
     void healAll() {
-        desk.notifyFailure(desk.feed().nodes().healAll(), "Not every fault has ended");
+        desk.notifyFailure(desk.noteFault("You healed all faults", desk.feed().nodes().healAll()), "Not every fault has ended");
     }
 
     private CompletableFuture<Void> inject(Uid node, Kind kind, long forMs) {
@@ -124,7 +124,7 @@ final class NodeActions {
             }
         }, desk.ui());
         killed.thenRun(() -> onKilled.accept(node.uid()));
-        report(NodeAction.KILL, node, killed);
+        report(NodeAction.KILL, node, desk.noteFault("You killed " + node.name(), killed));
     }
 
     /** The same as keys and buttons; what is not possible is grey and says why. */

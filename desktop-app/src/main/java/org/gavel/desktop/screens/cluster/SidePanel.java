@@ -79,7 +79,7 @@ final class SidePanel extends VBox {
             inspector().show(selected, presented);
             lower.show(inspector.node(), home);
         } else {
-            activity.show(activityModel.entries(presented, desk.board().get(), bids.bids(bids.auctionId())));
+            activity.show(activityModel.entries(presented, desk.board().get(), bids.bids(bids.auctionId()), desk.userFaults().all()));
             machines.show(presented, auctionInFocus);
             lower.show(overview, home);
         }

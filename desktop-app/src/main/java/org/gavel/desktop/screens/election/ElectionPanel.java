@@ -63,7 +63,7 @@ public final class ElectionPanel {
         player.keepUp(!inLesson && recording.isEmpty());
         player.focusOn(recording.flatMap(ReplayControls::wanted).orElse(null));
         player.reduceMotion(desk.preferences().get().reducedMotion());
-        ClusterView presented = player.present(view);
+        ClusterView presented = inLesson || recording.isPresent() ? player.present(view) : player.presentLive(view);
         recording.ifPresent(controls -> hold.update(controls, player));
         if (wantsSlot()) {
             draw(view);
@@ -209,12 +209,7 @@ public final class ElectionPanel {
 
     /** Closes a result that has been on show for this long, unless it reports a loss. */
     public void dismissResultAfter(long shownMs) {
-        boolean loss = player.outcome()
-                .flatMap(outcome -> player.latest().elections().of(outcome.script()))
-                .filter(election ->
-                        election.account().lost() > 0 || election.account().forgotten())
-                .isPresent();
-        if (!loss && player.outcomeAgeMs() > shownMs) {
+        if (!player.reportsLoss() && player.outcomeAgeMs() > shownMs) {
             dismissResult();
         }
     }

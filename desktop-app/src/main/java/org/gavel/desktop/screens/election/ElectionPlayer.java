@@ -116,6 +116,32 @@ final class ElectionPlayer {
         return presented();
     }
 
+    /** Presents a live view, and ends the steps and the result that it has {@link Overtaken}. */
+    ClusterView presentLive(ClusterView view) {
+        ClusterView shown = present(view);
+        while (current != null && repeated == null && isOvertaken(current)) {
+            skip();
+            shown = presented();
+        }
+        if (outcome != null && new Overtaken(outcome.script(), view).byAnotherLeader(successor()) && !reportsLoss()) {
+            dismissOutcome();
+        }
+        return shown;
+    }
+
+    private boolean isOvertaken(Playback playback) {
+        Overtaken overtaken = new Overtaken(playback.script(), latest);
+        return overtaken.byLaterFault(instants.atEnd(playback.script()).orElse(latest)) || overtaken.byLostQuorum(playback.isStalled());
+    }
+
+    /** Returns whether the result says that entries were lost, or may have been. */
+    boolean reportsLoss() {
+        return outcome()
+                .flatMap(shown -> latest.elections().of(shown.script()))
+                .filter(election -> election.account().lost() > 0 || election.account().forgotten())
+                .isPresent();
+    }
+
     /** Takes in a view without playing, so that an election that happens out of sight can be played afterwards. */
     void observe(ClusterView view) {
         instants.observe(view);

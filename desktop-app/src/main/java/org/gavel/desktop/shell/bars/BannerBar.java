@@ -101,11 +101,11 @@ final class BannerBar extends VBox {
 
         void show(Banner banner) {
             getStyleClass()
-                    .setAll("banner", banner.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+                    .setAll("banner", (banner.isAboutQuorum() ? Banner.Kind.NO_QUORUM : banner.kind()).name().toLowerCase(Locale.ROOT).replace('_', '-'));
             icon.setIconCode(
                     switch (banner.kind()) {
                         case NOTICE -> Feather.INFO;
-                        case WARNING, NO_QUORUM, SPLIT -> Feather.ALERT_TRIANGLE;
+                        case WARNING, NO_QUORUM, NO_AUCTION_QUORUM, SPLIT -> Feather.ALERT_TRIANGLE;
                         case POWER_OFF -> Feather.POWER;
                     });
             boolean restorable = banner.kind() == Banner.Kind.POWER_OFF && power.isAvailable();

@@ -8,8 +8,8 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.LeaderView;
-import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
@@ -34,6 +34,7 @@ public record Header(
         REPLAY,
         PAUSED,
         NO_QUORUM,
+        OUT_OF_REACH,
         POWER_OFF,
         STARTING,
         SEARCHING,
@@ -129,13 +130,21 @@ public record Header(
             case LIVE ->
                 switch (view.connection()) {
                     case SEARCHING -> State.SEARCHING;
-                    case HEARD ->
-                        view.banners().stream().anyMatch(banner -> banner.kind() == Banner.Kind.NO_QUORUM)
-                                ? State.NO_QUORUM
-                                : State.LIVE;
+                    case HEARD -> quorumState(view);
                     case LOST -> State.LOST;
                 };
         };
+    }
+
+    /** Returns the state of a live cluster of which some nodes respond. */
+    public static State quorumState(ClusterView view) {
+        if (view.banners().stream().noneMatch(Banner::isAboutQuorum)) {
+            return State.LIVE;
+        }
+        List<GroupAccount.State> states = view.accounts().all().map(GroupAccount::state).toList();
+        return states.contains(GroupAccount.State.UNKNOWN) && !states.contains(GroupAccount.State.PAUSED)
+                ? State.OUT_OF_REACH
+                : State.NO_QUORUM;
     }
 
     private static String status(State state, ClusterView view) {
@@ -145,6 +154,7 @@ public record Header(
             case REPLAY -> "Replay";
             case PAUSED -> "Paused at " + TimeOfDay.of(view.nowMs());
             case NO_QUORUM -> "No quorum";
+            case OUT_OF_REACH -> "Out of reach";
             case POWER_OFF -> "Power off";
             case STARTING -> "Starting";
             case SEARCHING -> "Searching";
@@ -156,20 +166,25 @@ public record Header(
     public static Manager manager(ClusterView view) {
         List<LeaderView.Claim> claims = view.leaders().claims();
         if (claims.stream().allMatch(claim -> claim.inm().isNobody())) {
-            return view.isCutOff()
-                    ? new Manager(Agreement.STALE, "Manager unknown", "")
+            return view.isCutOff() || view.accounts().ring().state() == GroupAccount.State.UNKNOWN ? new Manager(Agreement.STALE, "Manager unknown", "")
                     : new Manager(Agreement.NONE, "No manager", "");
         }
         List<LeaderView.Claim> named =
                 claims.stream().filter(claim -> !claim.inm().isNobody()).toList();
-        LeaderView.Claim first = named.get(0);
+        GroupAccount ring = view.accounts().ring();
+        LeaderView.Claim first = named.stream()
+                .filter(claim -> ring.isCounted() && claim.inm().equals(ring.leader()))
+                .findFirst()
+                .orElse(named.get(0));
         String text = "Manager: " + first.name();
         if (view.isStale() || view.isCutOff()) {
             return new Manager(Agreement.STALE, text, "(last known)");
         } else if (view.node(first.inm())
-                .filter(node -> !node.health().isLiving() || node.health() == NodeHealth.LATE)
+                .filter(node -> !node.health().isLiving() || !view.responds(node))
                 .isPresent()) {
             return new Manager(Agreement.STALE, text, "(not responding)");
+        } else if (ring.isCounted() && ring.state() == GroupAccount.State.PAUSED) {
+            return new Manager(Agreement.STALE, text, "(no quorum)");
         }
         int all = claims.stream().mapToInt(LeaderView.Claim::by).sum();
         return view.leaders().agreed()

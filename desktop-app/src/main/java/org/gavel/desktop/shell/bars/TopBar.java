@@ -187,7 +187,7 @@ public final class TopBar {
             case SIMULATION -> styleStatus("follow", new FontIcon(Feather.CPU));
             case REPLAY -> styleStatus("elect", new FontIcon(Feather.ROTATE_CCW));
             case PAUSED -> styleStatus("warning", new FontIcon(Feather.PAUSE));
-            case NO_QUORUM -> styleStatus("warning", new FontIcon(Feather.ALERT_TRIANGLE));
+            case NO_QUORUM, OUT_OF_REACH -> styleStatus("warning", new FontIcon(Feather.ALERT_TRIANGLE));
             case POWER_OFF -> styleStatus("warning", new FontIcon(Feather.POWER));
             case STARTING -> styleStatus("follow", new FontIcon(Feather.LOADER));
             case SEARCHING -> styleStatus("stale", new FontIcon(Feather.SEARCH));

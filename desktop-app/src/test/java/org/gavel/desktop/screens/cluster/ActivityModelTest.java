@@ -11,6 +11,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.UserFaults;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
@@ -32,13 +33,14 @@ class ActivityModelTest {
     private final FakeFeed feed = FakeFeed.ringOf(RING);
     private final ClusterModel cluster = new ClusterModel();
     private final ActivityModel activity = new ActivityModel();
+    private final UserFaults faults = new UserFaults();
     private List<BidPanel.Bid> bids = List.of();
 
     private List<String> lines() {
         FeedFrame frame = feed.take();
         ClusterView view = cluster.absorb(frame);
         activity.absorb(new Tick(view, frame.events(), List.of(), frame.reset()));
-        return activity.entries(view, List.of(), bids).stream()
+        return activity.entries(view, List.of(), bids, faults.all()).stream()
                 .map(entry -> entry.headline() + " / " + entry.detail())
                 .toList();
     }
@@ -70,11 +72,14 @@ class ActivityModelTest {
                 .limit(100)
                 .mapToObj(seq -> new BidPanel.Bid(seq, feed.nowMs() + seq, "tove", seq == 100, "€" + seq))
                 .toList();
-        List<String> lines = lines();
-        assertThat(lines).hasSize(ActivityModel.BIDS_MAX + 2);
-        assertThat(lines.get(0)).startsWith("You bid €100");
-        assertThat(lines.get(1)).startsWith("tove bid €99");
-        assertThat(lines.get(ActivityModel.BIDS_MAX)).startsWith("cedar became manager");
+        faults.add(feed.nowMs() + 100, "You paused amber");
+        assertThat(lines())
+                .containsExactly(
+                        "You bid €100 / Accepted and stored by a majority",
+                        "You paused amber / ",
+                        "99 bids, up to €99 / The last one is from tove",
+                        "cedar became manager / Highest ID of 5 candidates",
+                        "birch crashed / It was the manager");
     }
 
     @Test

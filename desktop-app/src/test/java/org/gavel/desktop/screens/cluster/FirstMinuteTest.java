@@ -245,12 +245,12 @@ class FirstMinuteTest {
                 .lookup((Node node) ->
                         node instanceof Button button && button.getText().startsWith("Bid "))
                 .queryButton();
-        String amount = TestWindow.call(bid::getText).substring("Bid ".length());
+        
         robot.clickOn(bid);
 
-        awaitActivity("You bid " + amount);
         awaitStep(ClusterIds.GUIDE_BID, "done");
-        awaitActivity("Robin (automatic) bid ");
+        awaitActivity("2 bids, up to ");
+        awaitActivity("The last one is from Robin (automatic)");
         TestWindow.await("the cluster has both bids", () -> auction().bids() == 2);
         TestWindow.await("the card says so", () -> robot.from(side)
                 .lookup((Node node) ->

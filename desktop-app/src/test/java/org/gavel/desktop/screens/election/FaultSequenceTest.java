@@ -184,8 +184,9 @@ class FaultSequenceTest {
                 .contains(oneWay ? " cannot send to " : " is cut off from ")
                 .endsWith("The auction continues on the larger side.");
         assertThat(split().sides())
-                .extracting(Split.Side::ability)
-                .containsExactly("A majority: takes bids and starts auctions", "No majority: read-only");
+                .extracting(side -> side.ability(watched.view().accounts().ring()))
+                .containsExactly(
+                        "8 of the ring's 8 votes: starts auctions", "0 of the ring's 8 votes: starts no auctions");
     }
 
     @Test

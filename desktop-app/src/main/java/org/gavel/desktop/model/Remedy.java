@@ -1,0 +1,37 @@
+package org.gavel.desktop.model;
+
+import java.util.List;
+
+/**
+ * What gives a group its quorum back. All parts are needed together.
+ *
+ * @param heal whether a fault of the network must end
+ * @param waitFor the nodes that return by themselves
+ * @param count how many of the candidates must be brought back; any choice will do
+ * @param candidates the voters that are down or silent
+ * @param giveUp whether too many logs are lost, so that only an operator's command can help
+ */
+public record Remedy(
+        boolean heal, List<GroupMember> waitFor, int count, List<GroupMember> candidates, boolean giveUp) {
+    static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false);
+
+    /** Returns the remedy that makes this many of these voters available. */
+    static Remedy of(List<GroupMember> voters, int needed, boolean heal) {
+        List<GroupMember> candidates = with(voters, Presence.DOWN, Presence.SILENT);
+        int count = Math.max(0, needed - (voters.size() - candidates.size()));
+        return count > candidates.size()
+                ? new Remedy(false, List.of(), 0, List.of(), true)
+                : new Remedy(
+                        heal || !with(voters, Presence.CUT_OFF, Presence.ISOLATED).isEmpty(),
+                        with(voters, Presence.FROZEN, Presence.STARTING),
+                        count,
+                        count == 0 ? List.of() : candidates,
+                        false);
+    }
+
+    private static List<GroupMember> with(List<GroupMember> voters, Presence one, Presence other) {
+        return voters.stream()
+                .filter(voter -> voter.presence() == one || voter.presence() == other)
+                .toList();
+    }
+}
