@@ -113,4 +113,22 @@ class PausedAuctionCommandsTest {
                         "lamp-1  Banker's lamp  mika                  125.00  3",
                         "vase-1  Blue vase      not sold: nobody bid");
     }
+
+    @Test
+    void shouldAdviseReconnectingAnAuctionThatMayBeTakingBids() {
+        AuctionInfo.Copies copies = new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), true);
+        program.house.auctions = List.of(new AuctionInfo(
+                "lamp-3", 4, "lamp", "Lamp", "paused", null, List.of(), 12_500, "mika", 3, 42_000, "out of reach", copies));
+
+        assertThat(program.run("status")).isZero();
+
+        assertThat(program.out)
+                .anyMatch(line -> line.startsWith("lamp-3   lamp  unknown"))
+                .contains("Reconnect their machines, or switch them on.")
+                .noneMatch(line -> line.contains("paused") || line.contains("no quorum"))
+                .filteredOn(line -> line.contains("recover"))
+                .singleElement()
+                .asString()
+                .startsWith("If you have made sure that they are off for good, ");
+    }
 }

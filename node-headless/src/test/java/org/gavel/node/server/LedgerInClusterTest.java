@@ -229,7 +229,7 @@ class LedgerInClusterTest {
         cluster.run(30_000);
 
         assertThat(await(dora.client.status()).auctions()).singleElement().satisfies(sale -> assertThat(sale.notice())
-                .startsWith("evening-1 is paused: "));
+                .startsWith("evening-1 is out of reach and may be taking bids: "));
         CompletableFuture<Ledger> read = dora.client.ledger();
         cluster.await("the ledger, without the timeout for a sale", read::isDone, 1_000);
         assertThat(read.join().gaps()).singleElement().asString().startsWith("evening-1 cannot be reached");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionInfo;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what users see while an auction or a ring waits for machines that are switched off. */
 class PausedAuctionTest {
     private static final String LAMP = "lamp-1";
+
+    /** A machine without power is as silent as one beyond a partition. */
+    private static final String OUT_OF_REACH = "lamp-1 is out of reach and may be taking bids: ";
 
     private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
     private final Bidder mika = cluster.bidder("mika");
@@ -58,7 +62,7 @@ class PausedAuctionTest {
         assertThat(status().notice()).isNull();
         assertThat(lamp.state()).isEqualTo("paused");
         assertThat(lamp.notice())
-                .startsWith("lamp-1 is paused: 1 of 3 replicas reachable; ")
+                .startsWith(OUT_OF_REACH + "1 of 3 replicas reachable; ")
                 .contains(namesOf(off))
                 .endsWith(" are missing");
         assertThat(lamp.copies().missing()).containsExactlyInAnyOrderElementsOf(namesOf(off));
@@ -67,7 +71,7 @@ class PausedAuctionTest {
                 .as("its clock is stopped")
                 .isEqualTo(before.endsInMs())
                 .isPositive();
-        assertThat(mika.notices).last().asString().startsWith("paused: lamp-1 is paused: 1 of 3 replicas reachable; ");
+        assertThat(mika.notices).last().asString().startsWith("paused: " + OUT_OF_REACH + "1 of 3 replicas reachable; ");
     }
 
     @Test
@@ -81,12 +85,12 @@ class PausedAuctionTest {
 
         assertThat(status().notice()).startsWith("read-only: 1 of 6 members reachable; switch on 3 of ");
         assertThat(lamp().notice())
-                .startsWith("lamp-1 is paused: 1 of 3 replicas reachable; ")
+                .startsWith(OUT_OF_REACH + "1 of 3 replicas reachable; ")
                 .contains(namesOf(copies.subList(1, 3)));
         assertThat(lamp().leader()).isEqualTo("mika");
         assertThat(lamp().priceCents()).isEqualTo(50_000);
         assertThat(lamp().endsInMs()).isBetween(1L, 600_000L);
-        assertThat(mika.notices).last().asString().startsWith("waiting: lamp-1 is paused: 1 of 3 replicas reachable; ");
+        assertThat(mika.notices).last().asString().startsWith("waiting: " + OUT_OF_REACH + "1 of 3 replicas reachable; ");
     }
 
     @Test
@@ -99,7 +103,7 @@ class PausedAuctionTest {
         cluster.run(12_000);
 
         assertThat(lamp().notice())
-                .startsWith("lamp-1 is paused: none of 3 replicas reachable; ")
+                .startsWith(OUT_OF_REACH + "none of 3 replicas reachable; ")
                 .endsWith(" are missing");
         assertThat(lamp().state()).isEqualTo("electing");
         assertThat(lamp().isReported()).as("no reachable node knows its price").isFalse();
@@ -210,5 +214,35 @@ class PausedAuctionTest {
                 20_000);
         assertThat(lamp().state()).isEqualTo("running");
         assertThat(lamp().standsStill()).isFalse();
+    }
+
+    @Test
+    void shouldNotCallAnAuctionPausedThatTakesBidsBeyondAPartition() {
+        begin(12);
+        List<Running> far = List.of(
+                cluster.active(LAMP), cluster.copies(LAMP).get(0), cluster.copies(LAMP).get(1));
+        cluster.net.partition(
+                Stream.concat(far.stream().map(n -> n.host), Stream.of(mika.host)).toList(),
+                Stream.concat(cluster.nodes.stream().filter(n -> !far.contains(n)).map(n -> n.host), Stream.of(clerk.host))
+                        .toList());
+        cluster.run(30_000);
+
+        assertThat(cluster.bid(mika, LAMP, 60_000).accepted()).isTrue();
+        assertThat(lamp().notice()).startsWith(OUT_OF_REACH + "1 of 3 replicas reachable; ");
+        assertThat(lamp().mayRunElsewhere()).isTrue();
+    }
+
+    @ParameterizedTest(name = "{0} of the two missing replicas crashed")
+    @ValueSource(ints = {1, 2})
+    void shouldCallAnAuctionPausedIfItsSilentReplicasAreNoQuorum(int crashed) {
+        begin(8);
+        List<Running> copies = cluster.copies(LAMP);
+        copies.subList(0, crashed).forEach(n -> n.host.crash());
+        copies.subList(crashed, 2).forEach(n -> n.host.powerOff());
+        cluster.run(30_000);
+
+        assertThat(lamp().notice()).startsWith("lamp-1 is paused: 1 of 3 replicas reachable; ");
+        assertThat(lamp().mayRunElsewhere()).isFalse();
+        assertThat(mika.notices).last().asString().startsWith("paused: lamp-1 is paused: ");
     }
 }

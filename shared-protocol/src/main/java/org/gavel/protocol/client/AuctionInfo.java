@@ -25,13 +25,19 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
                           String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents,
                           String leaderId) {
     /**
-     * Which copies of an auction are in reach. Until most of them are, nobody can bid, and its clock stands.
+     * Which copies of an auction are in reach. Until a majority is, nobody can bid on this side of the network.
      *
      * @param here    how many are; price, leader and bids are theirs, and a missing one may hold later bids
      * @param total   how many count; with most of them here it goes on
      * @param missing names of the nodes that are out of reach
+     * @param mayRunElsewhere whether enough of those nodes may still be running to take bids beyond a network partition
      */
-    public record Copies(int here, int total, List<String> missing) { }
+    public record Copies(int here, int total, List<String> missing, boolean mayRunElsewhere) {
+        /** Creates the replicas of an auction that is known to be paused. */
+        public Copies(int here, int total, List<String> missing) {
+            this(here, total, missing, false);
+        }
+    }
 
     /** Creates an auction without the ID of its high bidder. */
     public AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
@@ -88,7 +94,12 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
         return way != null;
     }
 
-    /** It waits for machines. */
+    /** Returns true if the auction is out of the answering node's reach, and may be taking bids. */
+    public boolean mayRunElsewhere() {
+        return copies != null && copies.mayRunElsewhere();
+    }
+
+    /** Returns true if no quorum of its replicas is reachable. The auction is then paused, unless it {@link #mayRunElsewhere}. */
     public boolean standsStill() {
         return copies != null;
     }

@@ -109,7 +109,7 @@ public final class Tables {
         rows.add(List.of("AUCTION", "ITEM", "STATE", "ACTIVE", "FOLLOWERS", "PRICE", "LEADER", "BIDS", "ENDS IN", "BUY NOW", "YOUR MAX"));
         for (AuctionInfo auction : auctions) {
             String followers = auction.followersOrNone().stream().map(uid -> name(names, uid)).collect(Collectors.joining(" "));
-            rows.add(List.of(auction.auctionId(), auction.itemId(), auction.standsStill() ? "no quorum" : auction.state(), name(names, orNone(auction.active())), followers,
+            rows.add(List.of(auction.auctionId(), auction.itemId(), state(auction), name(names, orNone(auction.active())), followers,
                     auction.isReported() ? Money.format(auction.priceCents()) : UNHEARD, orNone(auction.leader()),
                     auction.isReported() ? String.valueOf(auction.bids()) : UNHEARD, auction.isSale() ? "" : auction.isReported() ? Durations.clock(auction.endsInMs()) : UNHEARD, // each lot has its own end
                     TerminalColumns.amount(auction.buyNowCents()), TerminalColumns.amount(maxima.get(auction.auctionId()))));
@@ -119,6 +119,10 @@ public final class Tables {
         return lines;
     }
 
+    private static String state(AuctionInfo auction) {
+        return auction.mayRunElsewhere() ? "unknown" : auction.standsStill() ? "no quorum" : auction.state();
+    }
+
     private static String remedy(AuctionInfo auction) {
         String release = "'release " + plain(auction.itemId()) + "' abandons ";
         return auction.copies().here() == 0 && !auction.isReported() ? release + "the auction. It shows what may be lost and asks first."
@@ -126,6 +130,10 @@ public final class Tables {
     }
 
     private static List<String> noticed(AuctionInfo auction) {
+        if (auction.mayRunElsewhere()) {
+            return List.of(plain(auction.notice()), "Reconnect their machines, or switch them on.",
+                    "If you have made sure that they are off for good, " + remedy(auction));
+        }
         return auction.standsStill()
                 ? List.of(plain(auction.notice()), "If they never come back, " + remedy(auction))
                 : List.of(plain(auction.auctionId() + ": " + auction.notice()));

@@ -323,7 +323,8 @@ final class ClusterReporter {
     private AuctionInfo pausedInfo(
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, Message.CopyReport report) {
         AuctionInfo.Copies copies = new AuctionInfo.Copies(
-                Math.max(0, report.copies() - report.missing().size()), report.copies(), names(report.missing()));
+                Math.max(0, report.copies() - report.missing().size()), report.copies(), names(report.missing()),
+                ReachableReplicas.mayRunElsewhere(report, context));
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),
@@ -336,7 +337,7 @@ final class ClusterReporter {
                 report.leaderName().isEmpty() ? null : report.leaderName(),
                 report.bids(),
                 report.leftMs(),
-                ReachableReplicas.describe(report, current.ring().state()),
+                ReachableReplicas.describe(report, current.ring().state(), context),
                 copies);
     }
 

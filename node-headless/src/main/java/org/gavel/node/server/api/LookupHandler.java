@@ -125,7 +125,7 @@ public final class LookupHandler {
                     State.STANDSTILL,
                     group,
                     null,
-                    ReachableReplicas.describe(paused, current.ring().state()));
+                    ReachableReplicas.describe(paused, current.ring().state(), context));
         }
         return new Location(over ? State.FINISHED : State.ELECTING, group, null, null);
     }

@@ -475,7 +475,7 @@ public final class Auctioneer {
                 "paused",
                 reachable
                         .pauseReport(member -> true)
-                        .map(report -> ReachableReplicas.describe(report, node.lastKnownRingState()))
+                        .map(report -> ReachableReplicas.describe(report, node.lastKnownRingState(), context))
                         .orElseGet(replica::pauseReason));
     }
 

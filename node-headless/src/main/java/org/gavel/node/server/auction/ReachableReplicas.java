@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
@@ -101,10 +102,23 @@ public final class ReachableReplicas {
                 replica.isOver() ? SaleRecord.without(state.resultJson()) : "");
     }
 
-    /** Describes a pause report for people. */
-    public static String describe(Message.CopyReport report, RingState ring) {
+    /**
+     * Returns true if the missing replicas may be a quorum beyond a network partition. Silence does not show whether a
+     * node is running, so only the nodes that are known to have stopped are ruled out.
+     */
+    public static boolean mayRunElsewhere(Message.CopyReport report, NodeContext context) {
+        PeerTable health = context.health();
+        long silent = report.missing().stream()
+                .filter(node -> !context.isSelf(node) && !health.hasCrashed(node) && !health.of(node.peer()).isGone())
+                .count();
+        return Quorum.isMajority((int) silent, report.copies());
+    }
+
+    /** Describes a pause report for people, as far as this node can know. */
+    public static String describe(Message.CopyReport report, RingState ring, NodeContext context) {
         int reachable = Math.max(0, report.copies() - report.missing().size());
-        return report.auctionId() + " is paused: " + (reachable == 0 ? "none" : reachable) + " of " + report.copies()
+        String state = mayRunElsewhere(report, context) ? " is out of reach and may be taking bids: " : " is paused: ";
+        return report.auctionId() + state + (reachable == 0 ? "none" : reachable) + " of " + report.copies()
                 + " replicas reachable; " + MissingNodes.all(report.missing(), ring)
                 + (report.missing().size() == 1 ? " is" : " are") + " missing";
     }
