@@ -86,6 +86,16 @@ public record HigherIds(Map<Uid, Reason> reasons) {
         nodes.forEach(node -> reasons.put(node, reason));
     }
 
+    /** Accounts for dead nodes that the winner's group had already dropped, and that its nomination therefore omits. */
+    public HigherIds withDead(Collection<Uid> dead) {
+        Map<Uid, Reason> known = new TreeMap<>(reasons);
+        for (Uid node : dead) {
+            known.replace(node, Reason.OUTSIDE_AUCTION, Reason.DEAD);
+            known.replace(node, Reason.OUTSIDE_RING, Reason.DEAD);
+        }
+        return new HigherIds(known);
+    }
+
     /** Leaves out the nodes that another sentence accounts for. */
     public HigherIds except(BiPredicate<Uid, Reason> explained) {
         return new HigherIds(reasons.entrySet().stream()

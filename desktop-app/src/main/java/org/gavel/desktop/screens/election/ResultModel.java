@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -50,8 +49,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                     case YIELDED -> former + " stepped down. " + tookOver;
                     case UNKNOWN -> leader + " took over from " + former + ".";
                 };
-        HigherIds higher =
-                script.higherIds(view.nodes().stream().map(NodeView::uid).toList());
+        HigherIds higher = script.higherIds(view);
         // Several reasons need the room of the last line.
         String detail = Stream.of(
                         why(script, leader),

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.RoleMark.Kind;
@@ -44,7 +43,7 @@ class SpareFollowerTest {
         ClusterView after = watched.view();
         List<ElectionScript> scripts = after.elections().scripts();
         HigherIds onTheCard = scripts.get(scripts.size() - 1)
-                .higherIds(after.nodes().stream().map(NodeView::uid).toList());
+                .higherIds(after);
         assertThat(onTheCard.sentence(after::nameOf))
                 .isEqualTo("Of the higher IDs, ember was a spare without a vote; delta was not in this auction.");
         assertThat(after.elections().latest().orElseThrow().sentence())
