@@ -12,6 +12,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
@@ -42,6 +43,9 @@ final class ChartsModel {
     private final RecentRate bidRate = new RecentRate();
     private final RecentRate resendRate = new RecentRate();
     private final Map<String, Long> bidsBefore = new HashMap<>();
+    /** Since when the manager has lacked the current count of each auction. The next rise of the count ends this. */
+    private final Map<String, Long> outdatedSinceMs = new HashMap<>();
+
     private final Map<String, Counter> resentBefore = new HashMap<>();
     private final List<Marker> outages = new ArrayList<>();
     private Map<String, RoundTrip> roundTrips = Map.of();
@@ -106,6 +110,9 @@ final class ChartsModel {
                 && view.market().trouble().isEmpty()
                 && atMs - view.market().atMs() <= MARKET_STALE_MS;
         if (answered) {
+            noteOutdatedCounts(view.market().list().auctions());
+        }
+        if (answered && !areOutOfReach(view.market().list().auctions())) {
             bids.add(atMs, bidRate.with(newBids(view), seconds));
         } else {
             // The bids that are accepted meanwhile must not be drawn at the time of the next answer.
@@ -113,6 +120,23 @@ final class ChartsModel {
             bidRate.clear();
             bids.addGap();
         }
+    }
+
+    private static boolean areOutOfReach(List<AuctionInfo> auctions) {
+        return !auctions.isEmpty() && auctions.stream().allMatch(AuctionInfo::mayRunElsewhere);
+    }
+
+    private void noteOutdatedCounts(List<AuctionInfo> auctions) {
+        outdatedSinceMs.keySet().retainAll(auctions.stream().map(AuctionInfo::auctionId).toList());
+        auctions.stream()
+                .filter(auction -> auction.standsStill() || auction.active() == null)
+                .forEach(auction -> outdatedSinceMs.putIfAbsent(auction.auctionId(), atMs));
+    }
+
+    /** A count that catches up includes the bids of the whole interruption, so only one period's share is new. */
+    private long recentShare(String auctionId, long rise) {
+        Long sinceMs = outdatedSinceMs.remove(auctionId);
+        return sinceMs == null ? rise : Math.max(1, rise * PERIOD_MS / Math.max(PERIOD_MS, atMs - sinceMs));
     }
 
     private long newBids(ClusterView view) {
@@ -124,7 +148,9 @@ final class ChartsModel {
                 continue; // Its nodes are known, but its bids have not been reported yet.
             }
             Long before = bidsBefore.get(group.auctionId());
-            sum += before == null ? 0 : Math.max(0, group.bids() - before);
+            if (before != null && group.bids() > before) {
+                sum += recentShare(group.auctionId(), group.bids() - before);
+            }
             // A new manager lists 0 bids until the auctioneer has reported to it.
             bidsBefore.merge(group.auctionId(), group.bids(), Math::max);
         }
@@ -184,6 +210,7 @@ final class ChartsModel {
         forgetCounters();
         series().forEach(TimeSeries::clear);
         outages.clear();
+        outdatedSinceMs.clear();
         roundTrips = Map.of();
         elections = Map.of();
         firstMs = Long.MIN_VALUE;
