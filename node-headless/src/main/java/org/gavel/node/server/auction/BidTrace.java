@@ -1,6 +1,7 @@
 package org.gavel.node.server.auction;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
@@ -8,6 +9,7 @@ import org.gavel.node.server.replication.Sampling;
 import org.gavel.node.server.replication.SubmitResult;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
@@ -32,13 +34,16 @@ final class BidTrace {
     private static final int DELIVERED = 10;
     private static final int CODE_BITS = 4;
 
+    /** A client, and the name of the person for whom it sent a command. */
+    private record Sender(NodeRef client, String name) {}
+
     private final NodeContext context;
     private final AuctionReplica replica;
     private final ReplicatedGroup log;
     /** Finds an attached client under the name that it gave, or returns null. */
     private final Function<PeerId, NodeRef> attachedClient;
     /** The client of each traced command, by log index. The oldest is dropped when the map is full. */
-    private final Map<Long, NodeRef> inFlight = BoundedCollections.map(IN_FLIGHT_MAX);
+    private final Map<Long, Sender> inFlight = BoundedCollections.map(IN_FLIGHT_MAX);
 
     BidTrace(NodeContext context, AuctionReplica replica, Function<PeerId, NodeRef> attachedClient) {
         this.context = context;
@@ -56,15 +61,16 @@ final class BidTrace {
         // If other commands of the session are in flight, it is unknown what the client had seen when it sent this one.
         // The event then has no matching send at the client.
         boolean alone = submit.lowestUnanswered() == submit.sequence();
+        Sender sender = new Sender(client, guestName(submit.bytes()).orElseGet(() -> name(client)));
         if (alone) {
-            inFlight.put(result.index(), client);
+            inFlight.put(result.index(), sender);
         }
         emit(
                 "replication",
                 TraceKind.SUBMIT_RECEIVED,
-                "appends command " + submit.sequence() + " from " + name(client) + " as entry " + result.index(),
+                "appends command " + submit.sequence() + " from " + sender.name() + " as entry " + result.index(),
                 submit.client(),
-                client,
+                sender,
                 alone ? submit.sequence() << CODE_BITS | SUBMIT : 0,
                 result.index());
     }
@@ -94,14 +100,14 @@ final class BidTrace {
     }
 
     void onDelivered(LogEntry entry) {
-        NodeRef client = inFlight.isEmpty() ? null : inFlight.remove(entry.index());
-        if (client != null && attachedClient.apply(client.peer()) != null) {
+        Sender sender = inFlight.isEmpty() ? null : inFlight.remove(entry.index());
+        if (sender != null && attachedClient.apply(sender.client().peer()) != null) {
             emit(
                     "multicast",
                     TraceKind.DELIVERED_SENT,
-                    "delivers entry " + entry.index() + " to " + name(client),
+                    "delivers entry " + entry.index() + " to " + sender.name(),
                     entry.client(),
-                    client,
+                    sender,
                     entry.index() << CODE_BITS | DELIVERED,
                     entry.index());
         }
@@ -136,13 +142,24 @@ final class BidTrace {
                         log.entry(index).sequence());
     }
 
+    /** Returns the guest's name if a web node has relayed the command from a phone. */
+    private static Optional<String> guestName(byte[] command) {
+        try {
+            return RelayedBid.isRelayed(command, 0)
+                    ? Optional.of(RelayedBid.parse(command).name())
+                    : Optional.empty();
+        } catch (MalformedException e) {
+            return Optional.empty(); // The auction rejects the command.
+        }
+    }
+
     private String name(NodeRef client) {
         NodeRef named = attachedClient.apply(client.peer());
         return named == null || named.name().isBlank() ? client.uid().shortForm() : named.name();
     }
 
     private void emit(
-            String protocol, TraceKind kind, String text, Uid subject, NodeRef client, long messageNumber, long index) {
+            String protocol, TraceKind kind, String text, Uid subject, Sender sender, long messageNumber, long index) {
         context.host()
                 .trace(new TraceEvent(
                                 context.host().wallClockMs(),
@@ -152,9 +169,9 @@ final class BidTrace {
                                 replica.number(),
                                 subject,
                                 text,
-                                client.uid(),
+                                sender.client().uid(),
                                 messageNumber,
-                                name(client))
+                                sender.name())
                         .about(index));
     }
 }

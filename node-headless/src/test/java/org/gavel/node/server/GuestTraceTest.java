@@ -1,0 +1,34 @@
+package org.gavel.node.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.junit.jupiter.api.Test;
+
+class GuestTraceTest {
+    @Test
+    void shouldTraceAPhonesBidUnderItsGuestsName() {
+        SimulatedCluster cluster = new SimulatedCluster(1);
+        cluster.start(5).settle();
+        WebEvening evening = new WebEvening(cluster);
+        evening.beginSale(1);
+        List<TraceEvent> events = new ArrayList<>();
+        cluster.net.traces(events::add);
+        cluster.net.traceMessages();
+        WebModel web = evening.webNode();
+        for (String name : List.of("Ada", "Ben")) {
+            cluster.run(1_000);
+            evening.bid(web, evening.checkIn(web, name), "1", 20_00, name);
+        }
+
+        assertThat(events)
+                .filteredOn(event -> event.is(TraceKind.SUBMIT_RECEIVED) || event.is(TraceKind.DELIVERED_SENT))
+                .extracting(TraceEvent::peerName)
+                .containsExactly("Ada", "Ada", "Ben", "Ben");
+        assertThat(events).extracting(TraceEvent::sentence).noneMatch(sentence -> sentence.contains("web-"));
+    }
+}
