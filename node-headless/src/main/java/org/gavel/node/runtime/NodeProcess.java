@@ -11,6 +11,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
@@ -31,6 +32,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.disk.StoreReplacedException;
+import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
 import org.gavel.protocol.identity.Address;
@@ -131,8 +133,14 @@ public final class NodeProcess {
             return NodeDataDirectory.open(storage.folder(), start);
         }
         NodeFolders folders = own.orAccounts(accounts, NodeFolders.firstName(config.cluster(), config.name()));
+        BindAddress bind = config.network().bind();
+        // A machine that is still waiting for its network has the same address as every other such machine.
+        IntFunction<NodeDataDirectory.Start> numbered = number -> bind.isLoopback()
+                ? start
+                : new NodeDataDirectory.Start(
+                        config.uid(), NodeIdentity.randomUid(bind.ipv4(), number), nowMs, machine, storage.moved());
         try {
-            return folders.open(config.cluster(), config.name(), storage.firstNumber(), start, output::onNotice);
+            return folders.open(config.cluster(), config.name(), storage.firstNumber(), numbered, output::onNotice);
         } catch (NodeDataDirectory.RefusedException e) {
             throw e;
         } catch (DataFolderException e) {

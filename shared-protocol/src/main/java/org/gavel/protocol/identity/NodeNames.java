@@ -22,7 +22,15 @@ public final class NodeNames {
             + "sienna sorrel sparrow spruce starling stork sumac swan swift sycamore tansy teak teal tern thistle thrush thyme topaz toucan tulip tundra "
             + "turtle umber vanilla viola violet walnut willow wren yarrow yew zebra zinnia").split(" ");
 
+    /** The words of one machine's nodes are this far apart, which leaves room for as many machines with four nodes each. */
+    private static final int STRIDE = 53;
+
     private NodeNames() { }
+
+    /** Returns the name for a machine's new node with this number. Machines with nearby addresses get different names without asking each other. */
+    public static String forMachine(int ipv4, int number) {
+        return WORDS[Math.floorMod(Integer.toUnsignedLong(ipv4) + (long) number * STRIDE, WORDS.length)];
+    }
 
     /** True if a person chose it; what was drawn belongs to nobody. */
     public static boolean isChosen(String name, Uid uid) {

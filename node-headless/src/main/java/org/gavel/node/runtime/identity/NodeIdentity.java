@@ -1,6 +1,7 @@
 package org.gavel.node.runtime.identity;
 
 import java.security.SecureRandom;
+import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -15,6 +16,17 @@ public record NodeIdentity(Uid uid, long incarnation, long folderId) {
     /** Returns a random ID. It is never 0, which means "nobody". */
     public static Uid randomUid() {
         return new Uid(new SecureRandom().nextLong() | 1);
+    }
+
+    /** Returns a random ID whose default name is the one for this node of this machine. */
+    public static Uid randomUid(int ipv4, int number) {
+        String name = NodeNames.forMachine(ipv4, number);
+        return new SecureRandom()
+                .longs()
+                .mapToObj(bits -> new Uid(bits | 1))
+                .filter(uid -> NodeNames.of(uid).equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the identity of a node without a data folder. The requested ID may be null. */

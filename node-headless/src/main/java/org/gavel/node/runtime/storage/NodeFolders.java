@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.Names;
@@ -42,11 +43,12 @@ public record NodeFolders(Path folder) {
      *
      * @param name the node's name, or null if none was given
      * @param firstNumber the number of the first folder to try, from 1
+     * @param start describes the start in the folder with a given number
      * @param onNotice receives a message if a skipped folder may hold this node's data
      * @throws NodeDataDirectory.RefusedException if this node's folder is a copy; the next folder is not tried
      */
     public NodeDataDirectory open(
-            String cluster, String name, int firstNumber, NodeDataDirectory.Start start, Consumer<String> onNotice) {
+            String cluster, String name, int firstNumber, IntFunction<NodeDataDirectory.Start> start, Consumer<String> onNotice) {
         if (!folder.isAbsolute()) {
             throw new DataFolderException(
                     "this user has no home folder to store data in; name a folder with --data DIR");
@@ -55,7 +57,7 @@ public record NodeFolders(Path folder) {
         DataFolderException taken = null;
         for (int number = firstNumber; number <= FOLDERS_MAX; number++) {
             try {
-                NodeDataDirectory opened = NodeDataDirectory.open(numbered(first, number), start);
+                NodeDataDirectory opened = NodeDataDirectory.open(numbered(first, number), start.apply(number));
                 if (taken != null) {
                     onNotice.accept(
                             "this node uses " + SystemText.name(opened.path()) + ", because " + taken.getMessage());

@@ -43,7 +43,7 @@ class NodeFoldersTest {
     }
 
     private NodeDataDirectory open(String cluster, String name, NodeDataDirectory.Start start) {
-        return folders.open(cluster, name, 1, start, notices::add);
+        return folders.open(cluster, name, 1, number -> start, notices::add);
     }
 
     /** Copies a folder into new files, as a copying program does. */
@@ -74,7 +74,7 @@ class NodeFoldersTest {
 
     @Test
     void shouldLeaveTheFirstFolderToTheFirstNodeEvenWhileItIsDown() throws IOException {
-        try (NodeDataDirectory second = folders.open("hall", null, 2, start(), notices::add)) {
+        try (NodeDataDirectory second = folders.open("hall", null, 2, number -> start(), notices::add)) {
             assertThat(second.path()).hasFileName("node@hall.2");
             assertThat(notices).isEmpty();
         }
