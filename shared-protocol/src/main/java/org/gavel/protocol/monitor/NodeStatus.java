@@ -41,8 +41,14 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param role   leader, candidate, follower
      * @param tail   its last 8 entries, oldest first: "epoch.index+" if committed, "epoch.index-" if held only
      * @param notice what keeps it from committing, or empty
+     * @param entries what each entry of the tail is, in the same order; null from a node of an earlier version
      */
-    public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice) { }
+    public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries) {
+        /** Describes a log without saying what its entries are. */
+        public LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice) {
+            this(role, epoch, lastIndex, commitIndex, tail, notice, null);
+        }
+    }
 
     /** One monitored peer. */
     public record Heard(String uid, long ageMs) { }

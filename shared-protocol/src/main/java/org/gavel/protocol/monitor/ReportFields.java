@@ -50,7 +50,12 @@ final class ReportFields {
     }
 
     private static boolean areValid(LogStatus log) {
-        return log == null || log.role() != null && log.tail() != null && each(log.tail(), entry -> true);
+        return log == null
+                || log.role() != null
+                        && log.tail() != null
+                        && each(log.tail(), entry -> true)
+                        && (log.entries() == null || log.entries().size() == log.tail().size())
+                        && each(log.entries(), entry -> entry.kind() != null);
     }
 
     private static boolean areValid(LogReport log) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
@@ -14,6 +15,7 @@ import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Duty;
@@ -22,9 +24,6 @@ import org.gavel.protocol.wire.Message;
 
 /** Describes this node's own state, and publishes it to the monitors that have subscribed (protocol.md section 11). */
 public final class StatusPublisher {
-    /** A status shows this many of a log's last entries. */
-    private static final int TAIL_ENTRIES = 8;
-
     private final NodeContext context;
     private final CurrentRing current;
     private final Auctions auctions;
@@ -33,6 +32,7 @@ public final class StatusPublisher {
 
     private final LinkLayer links;
     private final FaultHandler faults;
+    private final EntrySummaries summaries = new EntrySummaries();
     private boolean publishScheduled;
 
     StatusPublisher(
@@ -120,8 +120,8 @@ public final class StatusPublisher {
                 current.ring() == null
                         ? ""
                         : current.ring().election().status().state().name(),
-                current.ring() == null ? null : log(current.ring().group().status()),
-                auction == null ? null : log(auction.group().status()),
+                current.ring() == null ? null : log(current.ring().group().status(), EntrySummaries::ofKind),
+                auction == null ? null : log(auction),
                 heard,
                 links.counters().sent(),
                 links.counters().resent(),
@@ -133,7 +133,7 @@ public final class StatusPublisher {
         return auctions.all().stream()
                 .filter(auction -> auction != first)
                 .map(auction -> StatusDetails.other(
-                        auction, ownRole(auction).word(), log(auction.group().status())))
+                        auction, ownRole(auction).word(), log(auction)))
                 .toList();
     }
 
@@ -177,7 +177,11 @@ public final class StatusPublisher {
         return auction == null ? Duty.IDLE : auction.isAuctioneer() ? Duty.ACTIVE : Duty.FOLLOWER;
     }
 
-    private static NodeStatus.LogStatus log(GroupStatus status) {
+    private NodeStatus.LogStatus log(AuctionGroup auction) {
+        return log(auction.group().status(), entry -> summaries.ofAuction(auction.group(), entry));
+    }
+
+    private static NodeStatus.LogStatus log(GroupStatus status, Function<GroupStatus.Entry, EntrySummary> summary) {
         List<String> tail = new ArrayList<>();
         for (GroupStatus.Entry entry : status.lastEntries()) {
             tail.add(entry.epoch() + "." + entry.index() + (entry.committed() ? "+" : entry.held() ? "-" : "?"));
@@ -187,7 +191,8 @@ public final class StatusPublisher {
                 status.epoch(),
                 status.lastIndex(),
                 status.committedIndex(),
-                tail.subList(Math.max(0, tail.size() - TAIL_ENTRIES), tail.size()),
-                status.paused());
+                tail,
+                status.paused(),
+                status.lastEntries().stream().map(summary).toList());
     }
 }
