@@ -134,7 +134,8 @@ final class Projection {
                 view.eventsPerS(),
                 view.eventsDropped(),
                 view.market(),
-                view.power());
+                view.power(),
+                new StepAccounts(view.with(nodes, elections), script, isDecided()).project(origin.accounts()));
     }
 
     private boolean isDecided() {
