@@ -36,6 +36,7 @@ final class BidLayer extends Group {
     private ClusterView view = ClusterView.EMPTY;
     private List<BoardLine> board = List.of();
     private List<Bounds> taken = List.of();
+    private List<Bounds> names = List.of();
     private Seating seating;
     private boolean still;
 
@@ -43,9 +44,10 @@ final class BidLayer extends Group {
         journeys.absorb(events, clockMs);
     }
 
-    /** Sets the labels and controls that a bidder and its line should not cover. */
-    void avoid(List<Bounds> boxes) {
+    /** Sets the labels and controls that a bidder and its line should not cover, and those that hide a message. */
+    void avoid(List<Bounds> boxes, List<Bounds> labels) {
         taken = boxes;
+        names = labels;
     }
 
     void show(ClusterView newView, List<BoardLine> newBoard, Seating newSeating, boolean calm, Set<Mark> marks) {
@@ -192,7 +194,7 @@ final class BidLayer extends Group {
             addLine(fromBidder);
         }
 
-        /** A message may fly past a label, but nothing rests on one. Labels can change after the bidder was placed. */
+        /** A message is hidden while it passes a name. Labels can change after the bidder was placed. */
         void show(Journey journey, List<Bounds> occupied) {
             bidder.setVisible(occupy(bidder, occupied));
             if (journey.cents() != cents) {
@@ -206,7 +208,12 @@ final class BidLayer extends Group {
                 }
             }
             pills.values()
-                    .forEach(pill -> pill.setVisible(moving.contains(pill) && (!still || occupy(pill, occupied))));
+                    .forEach(pill -> pill.setVisible(moving.contains(pill) && (still ? occupy(pill, occupied) : isClear(pill))));
+        }
+
+        private boolean isClear(Pill pill) {
+            Bounds box = pill.getBoundsInParent();
+            return !box.intersects(place) && names.stream().noneMatch(box::intersects);
         }
 
         private Pill place(Hop hop, boolean accepted) {

@@ -39,7 +39,7 @@ final class Callout extends Group {
         return other.intersects(box.getLayoutX(), box.getLayoutY(), box.getWidth(), box.getHeight());
     }
 
-    void pointAt(Bounds token, RingLayout layout, Bounds centre) {
+    void pointAt(Bounds token, RingLayout layout, Bounds centre, List<Bounds> names) {
         applyCss();
         box.autosize();
         double width = box.getWidth();
@@ -54,7 +54,7 @@ final class Callout extends Group {
             sides.add(new BoundingBox(token.getMaxX() + GAP, y - height * shift, width, height));
         }
         Bounds best = sides.stream()
-                .min(Comparator.comparingDouble(side -> cost(side, layout, centre)))
+                .min(Comparator.comparingDouble(side -> cost(side, layout, centre, names)))
                 .orElseThrow();
         box.relocate(Math.rint(best.getMinX()), Math.rint(best.getMinY()));
         double baseX = Math.max(best.getMinX(), Math.min(best.getMaxX(), x));
@@ -72,9 +72,10 @@ final class Callout extends Group {
         getChildren().add(pointer);
     }
 
-    /** Returns the weighted area that a box would cover. Nodes matter most, then the labels outside the ring. */
-    private static double cost(Bounds box, RingLayout layout, Bounds centre) {
-        double cost = overlap(box, centre);
+    /** Returns the weighted area that a box would cover. Names matter most, and then nodes. */
+    private static double cost(Bounds box, RingLayout layout, Bounds centre, List<Bounds> names) {
+        double cost = overlap(box, centre)
+                + 20 * names.stream().mapToDouble(name -> overlap(box, name)).sum();
         double radius = layout.nodeRadius();
         for (int seat = 0; seat < layout.count(); seat++) {
             Bounds node =

@@ -21,6 +21,7 @@ public final class NodeFigure extends Group {
     private static final PseudoClass BYSTANDER = PseudoClass.getPseudoClass("bystander");
     private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
     private static final PseudoClass DETECTED = PseudoClass.getPseudoClass("detected");
+    private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
     private static final PseudoClass ELSEWHERE = PseudoClass.getPseudoClass("elsewhere");
     /** A larger ring has room only for IDs. */
     private static final int NAMED_MAX = 48;
@@ -97,6 +98,11 @@ public final class NodeFigure extends Group {
             setTranslateX(0);
             setTranslateY(0);
         }
+    }
+
+    /** Greys out a crashed node whose return would add no vote. */
+    void setFaded(boolean faded) {
+        pseudoClassStateChanged(FADED, faded);
     }
 
     void setHeart(boolean alive, boolean beating) {

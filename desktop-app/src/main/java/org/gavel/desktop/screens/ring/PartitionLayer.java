@@ -7,19 +7,28 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
+import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.Split;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Labels;
 
 /** Draws the area of each side of a partition, with what that side can do, and the dividers between the areas. */
 final class PartitionLayer extends Group {
+    private record Heading(String title, String ability, String style) {
+        static Heading of(Split.Side side, GroupAccount group) {
+            String otherwise = group.state() == GroupAccount.State.UNKNOWN ? "unknown" : "minority";
+            return new Heading(side.title(), side.ability(group), side.hasQuorum(group) ? "majority" : otherwise);
+        }
+    }
+
     private Seating seating;
-    private List<Split.Side> sides = List.of();
+    private List<Heading> sides = List.of();
     private int unheard;
 
-    void show(Optional<Split> split, Seating newSeating) {
-        List<Split.Side> now = split.map(Split::sides).orElse(List.of());
-        int nowUnheard = split.flatMap(Split::unheard).map(now::indexOf).orElse(-1);
+    void show(Optional<Split> split, GroupAccount inFocus, Seating newSeating) {
+        List<Split.Side> all = split.map(Split::sides).orElse(List.of());
+        List<Heading> now = all.stream().map(side -> Heading.of(side, inFocus)).toList();
+        int nowUnheard = split.flatMap(Split::unheard).map(all::indexOf).orElse(-1);
         if (newSeating == seating && now.equals(sides) && nowUnheard == unheard) {
             return;
         }
@@ -36,10 +45,10 @@ final class PartitionLayer extends Group {
         }
     }
 
-    private void drawArea(Split.Side side, Bounds frame) {
+    private void drawArea(Heading side, Bounds frame) {
         VBox area =
                 new VBox(Labels.wrapping(side.title(), "side-title"), Labels.wrapping(side.ability(), "side-ability"));
-        area.getStyleClass().addAll("side-area", side.majority() ? "majority" : "minority");
+        area.getStyleClass().addAll("side-area", side.style());
         area.setManaged(false);
         getChildren().add(area);
         area.resizeRelocate(frame.getMinX(), frame.getMinY(), frame.getWidth(), frame.getHeight());

@@ -22,7 +22,10 @@ import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import javafx.scene.layout.Pane;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.Failure;
+import org.gavel.desktop.model.GroupAccount;
+import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeHealth;
@@ -48,6 +51,12 @@ public final class RingPane extends Pane {
     private static final int TITLE_MAX = 18;
 
     private static final PseudoClass CROWDED = PseudoClass.getPseudoClass("crowded");
+    /** A ring needs this width in font sizes, and more for each node and for each further side of a partition. */
+    private static final double READABLE_EM = 31;
+
+    private static final double READABLE_PER_NODE_EM = 0.5;
+    private static final double READABLE_PER_SIDE_EM = 9;
+    private static final double REPLAY_MARGIN = 10;
     private static final long NS_PER_MS = 1_000_000;
 
     /** The kinds of node and the other marks that are in the picture. */
@@ -71,6 +80,7 @@ public final class RingPane extends Pane {
 
     private final BidLayer bids = new BidLayer();
     private final TokenLayer tokens = new TokenLayer();
+    private final Pill replay = new Pill();
     private final Map<Uid, NodeFigure> figures = new HashMap<>();
 
     private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
@@ -110,9 +120,10 @@ public final class RingPane extends Pane {
         middle.getStyleClass().add("ring-middle");
         setMinSize(0, 0);
         setPrefSize(0, 0);
-        getChildren().addAll(backdrop, pulses, probes, middle, bids, tokens);
+        getChildren().addAll(backdrop, pulses, probes, middle, bids, tokens, replay);
+        replay.setVisible(false);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of(pulses.lines(), links, cuts, pulses, probes, bids, tokens)
+        List.of(pulses.lines(), links, cuts, pulses, probes, bids, tokens, replay)
                 .forEach(layer -> layer.setMouseTransparent(true));
     }
 
@@ -218,6 +229,12 @@ public final class RingPane extends Pane {
         return figures.get(uid);
     }
 
+    /** Returns the width, in font sizes, below which the nodes' names no longer fit. */
+    public double readableWidthEm() {
+        int sides = room == null ? 1 : room.sides().size();
+        return READABLE_EM + READABLE_PER_NODE_EM * figures.size() + READABLE_PER_SIDE_EM * (sides - 1);
+    }
+
     ReadOnlyObjectProperty<OnShow> onShow() {
         return onShow;
     }
@@ -240,15 +257,30 @@ public final class RingPane extends Pane {
             figureLayer.applyCss();
             List<Bounds> taken = new ArrayList<>(cuts.taken());
             taken.add(centreBounds());
+            if (replay.isVisible()) {
+                taken.add(placeReplay());
+            }
             for (Seating.Circle circle : seating.circles()) {
                 List<NodeLabel> labels = circle.nodes().stream()
                         .map(uid -> figures.get(uid).label())
                         .toList();
                 taken = new LabelPlacer(circle.layout(), labels, taken).place();
             }
-            bids.avoid(taken);
+            List<Bounds> names = new ArrayList<>(taken);
+            names.remove(centreBounds());
+            bids.avoid(taken, names);
             probes.avoid(taken);
+            tokens.avoid(names);
         }
+    }
+
+    /** The label takes the top left corner, unless the heading of a partition's side is there. */
+    private Bounds placeReplay() {
+        replay.dress("Slow-motion replay", "replay-label");
+        replay.autosize();
+        double y = REPLAY_MARGIN + replay.getHeight() / 2;
+        replay.centreAt(REPLAY_MARGIN + replay.getWidth() / 2, seating.circles().size() > 1 ? getHeight() - y : y);
+        return replay.getBoundsInParent();
     }
 
     private Bounds centreBounds() {
@@ -287,7 +319,9 @@ public final class RingPane extends Pane {
         // The areas already explain why the sides of a partition miss each other.
         detected.values().removeIf(detection -> split.isPresent() && !detection.silent());
         pulses.show(focus, partition, seating, still, clockMs(), marks);
-        drawNodes(focus, detected, marks);
+        ElectionScene scene = view.elections().scene();
+        GroupAccount account = view.accounts().inFocus(scene.isShown() ? scene.auctionId() : chosen);
+        drawNodes(focus, account, detected, marks);
         figures.values().forEach(figure -> kinds.add(figure.kind()));
         if (seating.has(view.elections().scene().suspect())) {
             kinds.add(Kind.SUSPECTED);
@@ -296,8 +330,10 @@ public final class RingPane extends Pane {
         centreStale |= newText;
         placeCentre();
         centre.setVisible(split.isEmpty());
+        labelsStale |= replay.isVisible() != scene.past();
+        replay.setVisible(scene.past());
         links.show(focus.view(), seating, marks);
-        cuts.show(split, seating);
+        cuts.show(split, account, seating);
         probes.show(detected, focus, seating, marks);
         tokens.show(view, seating, centreBounds(), still, marks);
         bids.show(view, board, seating, still, marks);
@@ -331,7 +367,7 @@ public final class RingPane extends Pane {
         return sides;
     }
 
-    private void drawNodes(Focus focus, Map<Uid, Detection> detected, Set<Mark> marks) {
+    private void drawNodes(Focus focus, GroupAccount account, Map<Uid, Detection> detected, Set<Mark> marks) {
         Map<Uid, String> tags = new HashMap<>();
         if (machines) {
             MachineView.several(view)
@@ -349,10 +385,18 @@ public final class RingPane extends Pane {
                 // The heading of the node's side names the machines and says what they can do.
                 note = new NodeNote(note.state(), "");
             }
+            boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
+                    && account.isCounted()
+                    && !view.elections().scene().isShown();
+            boolean votes = account.member(node.uid()).filter(GroupMember::isVoter).isPresent();
+            if (isDown && votes) {
+                note = new NodeNote(note.state(), "has a vote");
+            }
             boolean offered = kind == Kind.CRASHED && restartable.test(node.uid());
             NodeFigure figure = figures.get(node.uid());
             labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
-            figure.setHeart(node.health().isLiving() && !Detections.isSilent(node), pulses.isBeating(node.uid()));
+            figure.setFaded(isDown && !votes && !wouldHelp(node.uid()));
+            figure.setHeart(view.node(node.uid()).filter(view::responds).isPresent(), pulses.isBeating(node.uid()));
             if (elsewhere) {
                 marks.add(Mark.ELSEWHERE);
             }
@@ -360,6 +404,14 @@ public final class RingPane extends Pane {
                 marks.add(Mark.MISSED);
             }
         }
+    }
+
+    /** Returns whether any group that lacks a quorum waits for this node. */
+    private boolean wouldHelp(Uid node) {
+        return view.accounts()
+                .all()
+                .flatMap(account -> account.remedy().candidates().stream())
+                .anyMatch(member -> member.uid().equals(node));
     }
 
     /** Returns the title of a node's auction, if there are several auctions to tell apart. */

@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.List;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import javafx.scene.Group;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.TokenView;
@@ -16,6 +18,8 @@ final class TokenFigure {
     private static final long FRAME_MAX_MS = 25;
 
     private static final double PILL_REACH_EM = 1.7;
+    /** A pill that would cover a name tries this many places on the way to the middle of the ring. */
+    private static final int DETOUR_STEPS = 40;
 
     private final Pill pill = new Pill();
     private final Polyline trail = new Polyline();
@@ -25,6 +29,7 @@ final class TokenFigure {
     private final RingLayout layout;
     private final Route way;
     private final Route route;
+    private List<Bounds> names = List.of();
     private Callout callout;
     private double target;
     private double shown;
@@ -108,12 +113,7 @@ final class TokenFigure {
         if (callout == null && centre != null) {
             callout = new Callout(verdict, token.comparison());
             callouts.getChildren().add(callout);
-            double width = pill.getWidth();
-            double height = pill.getHeight();
-            callout.pointAt(
-                    new BoundingBox(route.x(target) - width / 2, route.y(target) - height / 2, width, height),
-                    layout,
-                    centre);
+            callout.pointAt(boxAt(target), layout, centre, names);
         }
     }
 
@@ -130,8 +130,33 @@ final class TokenFigure {
         return shown != target;
     }
 
+    void avoid(List<Bounds> labels) {
+        names = labels;
+        place();
+    }
+
     private void place() {
-        pill.centreAt(route.x(shown), route.y(shown));
+        Bounds box = boxAt(shown);
+        pill.centreAt(box.getCenterX(), box.getCenterY());
+    }
+
+    /** Returns the pill's place at a share of its route, moved inwards until it covers no name. */
+    private Bounds boxAt(double share) {
+        Point2D onRoute = new Point2D(route.x(share), route.y(share));
+        Point2D middle = new Point2D(layout.centreX(), layout.centreY());
+        for (int step = 0; step < DETOUR_STEPS; step++) {
+            Bounds box = boxAround(onRoute.interpolate(middle, step / (double) DETOUR_STEPS));
+            if (names.stream().noneMatch(box::intersects)) {
+                return box;
+            }
+        }
+        return boxAround(onRoute);
+    }
+
+    private Bounds boxAround(Point2D point) {
+        double width = pill.getWidth();
+        double height = pill.getHeight();
+        return new BoundingBox(point.getX() - width / 2, point.getY() - height / 2, width, height);
     }
 
     void remove() {

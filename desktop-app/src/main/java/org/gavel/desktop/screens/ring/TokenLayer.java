@@ -22,6 +22,7 @@ final class TokenLayer extends Group {
     private final Group pills = new Group();
     private final Group callouts = new Group();
     private final Map<Long, TokenFigure> figures = new HashMap<>();
+    private List<Bounds> names = List.of();
     private Seating seating;
     private long movedMs;
 
@@ -59,11 +60,19 @@ final class TokenLayer extends Group {
         });
     }
 
+    /** Sets the labels that no message may cover. */
+    void avoid(List<Bounds> labels) {
+        names = labels;
+        figures.values().forEach(figure -> figure.avoid(labels));
+    }
+
     private TokenFigure figure(TokenView token, ClusterView view) {
         String successor = view.node(token.from()).orElseThrow().status().successor();
         boolean toSuccessor =
                 !token.from().equals(token.to()) && token.to().toString().equals(successor);
-        return new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
+        TokenFigure figure = new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
+        figure.avoid(names);
+        return figure;
     }
 
     /** Moves the messages towards their places, and returns whether any has not reached its place. */
