@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 import org.gavel.protocol.monitor.RecordingLines;
 
 /** The copies of one log, side by side: the same columns for every member, so that a hole or a lag is seen. */
-final class LogCells {
+public final class LogCells {
     static final int COLUMNS = 8;
 
     private final long first;
@@ -18,7 +19,7 @@ final class LogCells {
      * @param logs every member's copy; columns are the last 8 up to the highest index that any has who leads or follows in the newest epoch: what a former
      *             active wrote behind that never counted
      */
-    LogCells(List<LogStatus> logs) {
+    public LogCells(List<LogStatus> logs) {
         List<LogStatus> settled = logs.stream().filter(log -> !"candidate".equals(log.role())).toList();
         List<LogStatus> counted = settled.isEmpty() ? logs : settled;
         long epoch = counted.stream().mapToLong(LogStatus::epoch).max().orElse(0);
@@ -27,10 +28,10 @@ final class LogCells {
     }
 
     /** @param old this copy's last word is older than those of others: what it does not name, it may hold by now */
-    List<LogCell> of(LogStatus log, boolean old) {
+    public List<LogCell> of(LogStatus log, boolean old) {
         Map<Long, LogCell> held = new HashMap<>();
-        for (String entry : log.tail() == null ? List.<String>of() : log.tail()) {
-            parse(entry, log.commitIndex(), held);
+        for (int i = 0; log.tail() != null && i < log.tail().size(); i++) {
+            parse(log.tail().get(i), log.entries() == null ? null : log.entries().get(i), log.commitIndex(), held);
         }
         List<LogCell> cells = new ArrayList<>();
         for (long index = first; index <= last; index++) {
@@ -43,7 +44,7 @@ final class LogCells {
     }
 
     /** An entry reads 'epoch.index+' (committed), '-' (held only), '?' (on its way to the store), '!' (a bid that is lost, in recordings of a broken rule). */
-    private static void parse(String entry, long commitIndex, Map<Long, LogCell> into) {
+    private static void parse(String entry, EntrySummary summary, long commitIndex, Map<Long, LogCell> into) {
         int dot = entry.indexOf('.');
         if (dot < 1 || entry.length() < dot + 3) {
             return;
@@ -57,7 +58,7 @@ final class LogCells {
         boolean committed = entry.endsWith("+") || index <= commitIndex;
         if (!entry.endsWith("?")) {
             boolean lost = entry.charAt(entry.length() - 1) == RecordingLines.LOST_MARK;
-            into.put(index, new LogCell(index, label, lost ? LogCell.State.LOST : committed ? LogCell.State.COMMITTED : LogCell.State.HELD));
+            into.put(index, new LogCell(index, label, lost ? LogCell.State.LOST : committed ? LogCell.State.COMMITTED : LogCell.State.HELD, summary));
         }
     }
 }

@@ -9,7 +9,10 @@ import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import org.gavel.desktop.feed.NodeCommands;
+import org.gavel.desktop.model.GroupAccount;
+import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -29,6 +32,8 @@ final class LabTour {
     enum Fault {
         KILL,
         KILL_MANAGER,
+        /** Kills the auctioneer together with all voters but one, which pauses the auction. */
+        KILL_VOTERS,
         PAUSE,
         ISOLATE,
         UNPLUG,
@@ -64,6 +69,7 @@ final class LabTour {
                     world -> studio.bidder(world, sample.name("Ada")).bid(id, sample.cents(95), null))));
         }
         studio.pass(3_000);
+        studio.awaitText("#" + ClusterIds.VOTES, "takes bids");
         take("healthy");
         for (Fault fault : faults) {
             String name = fault.name().toLowerCase(Locale.ROOT);
@@ -71,6 +77,9 @@ final class LabTour {
             studio.pass(3_000);
             take(name + "-begun");
             settle();
+            if (fault == Fault.KILL_VOTERS) {
+                studio.awaitText("#" + ClusterIds.VOTES, "bidding is paused");
+            }
             take(name);
             studio.app().feed().nodes().healAll().join();
             settle();
@@ -105,6 +114,7 @@ final class LabTour {
             case KILL_MANAGER ->
                 commands.kill(
                         uids(node -> Role.of(node.status().role()) == Role.INM).get(0));
+            case KILL_VOTERS -> killVoters();
             case PAUSE -> commands.inject(Map.of(auctioneer, InjectedFault.of(InjectedFault.Kind.PAUSE, PAUSE_MS)));
             case ISOLATE -> commands.inject(Map.of(auctioneer, InjectedFault.of(InjectedFault.Kind.ISOLATE, FAULT_MS)));
             case UNPLUG -> silence(local);
@@ -114,6 +124,18 @@ final class LabTour {
             case LOSS -> commands.inject(FaultPlans.loss(side, 30, FAULT_MS));
             case DELAY -> commands.inject(FaultPlans.delay(side, 100, 400, FAULT_MS));
         };
+    }
+
+    private CompletableFuture<Void> killVoters() {
+        GroupAccount account =
+                studio.view().accounts().inFocus(studio.view().groups().get(0).auctionId());
+        TestWindow.run(() -> studio.app().selectedAuction().set(account.auctionId()));
+        Uid survivor = account.voters().get(account.voters().size() - 1).uid();
+        return CompletableFuture.allOf(account.members().stream()
+                .map(GroupMember::uid)
+                .filter(uid -> !uid.equals(survivor))
+                .map(studio.app().feed().nodes()::kill)
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     private CompletableFuture<Void> silence(Predicate<SimulatedNode> wanted) {

@@ -34,8 +34,8 @@ class ManualPictures {
     /** Transitions that a change of screen or theme starts are over after this time. */
     private static final long SETTLE_MS = 400;
 
-    private static final int ANIMATION_WIDTH = 1_200;
-    private static final int ANIMATION_HEIGHT = 740;
+    static final int ANIMATION_WIDTH = 1_200;
+    static final int ANIMATION_HEIGHT = 740;
     private static final long ANIMATION_BYTES_MAX = 1_500_000;
     /** The frame rate is limited, so that a fast machine does not write a larger file. */
     private static final long FRAME_MS = 90;

@@ -11,6 +11,9 @@ public final class ClusterIds {
     public static final String SHOW_GUIDE = "show-guide";
     public static final String SIDE = "cluster-side";
     public static final String FOCUS = "focus-tabs";
+    public static final String VOTES = "votes";
+    public static final String FOLD_VOTES = "fold-votes";
+    public static final String UNFOLD_VOTES = "unfold-votes";
     public static final String WHY_NO_START = "why-no-start";
     public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";

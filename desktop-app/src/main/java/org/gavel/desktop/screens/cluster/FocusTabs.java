@@ -1,14 +1,19 @@
 package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 
 /** Chooses the group in focus: an auction, or the manager's. Auctions that have no room for a tab are in a menu. */
@@ -19,6 +24,7 @@ final class FocusTabs extends HBox {
     private record Choice(String auctionId, String title) {}
 
     private final Consumer<String> choose;
+    private final Map<Choice, Label> counts = new HashMap<>();
     private List<Choice> choices = List.of();
 
     /** @param choose receives the ID of the chosen auction, or an empty string for the manager's group */
@@ -29,7 +35,7 @@ final class FocusTabs extends HBox {
     }
 
     /** Lists the running auctions, and the one beside the ring even if it has ended. */
-    void show(List<BoardLine> board, String besideRing, String inFocus) {
+    void show(List<BoardLine> board, String besideRing, String inFocus, Accounts accounts) {
         List<Choice> wanted = new ArrayList<>();
         for (BoardLine line : board) {
             Choice choice = new Choice(line.auctionId(), line.title());
@@ -47,13 +53,28 @@ final class FocusTabs extends HBox {
             choices = wanted;
             rebuild();
         }
+        counts.forEach((choice, label) -> showCount(
+                label,
+                choice.equals(MANAGER)
+                        ? VoteCount.of(accounts.ring())
+                        : accounts.auction(choice.auctionId()).map(VoteCount::of).orElse(VoteCount.NONE)));
         for (int i = 0; i <= choices.indexOf(MANAGER); i++) {
             ((ToggleButton) getChildren().get(i))
                     .setSelected(choices.get(i).auctionId().equals(inFocus));
         }
     }
 
+    private static void showCount(Label label, VoteCount count) {
+        label.setText(count.brief());
+        label.setAccessibleText(count.headline());
+        if (!label.getStyleClass().contains(count.tone().styleClass())) {
+            label.getStyleClass().setAll("label", "tab-count", count.tone().styleClass());
+        }
+    }
+
     private void rebuild() {
+        counts.clear();
+        choices.forEach(choice -> counts.put(choice, Labels.untruncated("")));
         int tabs = choices.indexOf(MANAGER) + 1;
         getChildren().setAll(choices.stream().limit(tabs).map(this::tab).toList());
         if (choices.size() > tabs) {
@@ -61,7 +82,7 @@ final class FocusTabs extends HBox {
             more.getStyleClass().add("flat");
             more.setMinWidth(USE_PREF_SIZE);
             for (Choice choice : choices.subList(tabs, choices.size())) {
-                MenuItem item = new MenuItem(choice.title() + " (" + choice.auctionId() + ")");
+                MenuItem item = new MenuItem(choice.title() + " (" + choice.auctionId() + ")", counts.get(choice));
                 item.setMnemonicParsing(false);
                 item.setOnAction(event -> choose.accept(choice.auctionId()));
                 more.getItems().add(item);
@@ -71,7 +92,7 @@ final class FocusTabs extends HBox {
     }
 
     private ToggleButton tab(Choice choice) {
-        ToggleButton tab = new ToggleButton(choice.title());
+        ToggleButton tab = new ToggleButton(choice.title(), counts.get(choice));
         tab.setMnemonicParsing(false);
         tab.setMinWidth(choice.equals(MANAGER) ? USE_PREF_SIZE : 0);
         tab.setTooltip(new Tooltip(choice.title()));

@@ -17,10 +17,12 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.InjectedFaults;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.power.PowerPanel;
 import org.gavel.desktop.screens.ring.RingLegend;
 import org.gavel.desktop.screens.ring.RingPane;
+import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.NotesMenu;
@@ -28,7 +30,7 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
-/** The card around the ring, with its buttons, its context menu and the legend. */
+/** The card around the ring, with its buttons, its context menu, the votes and the legend. */
 final class RingCard {
     /** The buttons lose their words step by step, to leave room for the tabs. */
     private static final PseudoClass FULL = PseudoClass.getPseudoClass("full");
@@ -53,6 +55,7 @@ final class RingCard {
     private final Tooltip addTip = new Tooltip();
     private final FaultMenu faultMenu;
     private final FocusTabs tabs = new FocusTabs(this::choose);
+    private final VotesPanel votes = new VotesPanel();
     private ContextMenu menu;
     private boolean managerChosen;
     private String besideRing = "";
@@ -90,9 +93,13 @@ final class RingCard {
         right.getChildren().add(0, faultMenu);
         tools.getChildren().add(0, tabs);
         ring.showMachines();
-        VBox.setVgrow(ring, Priority.ALWAYS);
+        HBox body = new HBox(ring, votes);
+        body.setMinSize(0, 0);
+        body.setPrefSize(0, 0);
+        HBox.setHgrow(ring, Priority.ALWAYS);
+        VBox.setVgrow(body, Priority.ALWAYS);
         legend = new RingLegend(ring);
-        root.getChildren().addAll(ring, legend);
+        root.getChildren().addAll(body, legend);
 
         root.heightProperty().addListener(change -> fitLegend());
         root.widthProperty().addListener(change -> fitTools());
@@ -153,8 +160,18 @@ final class RingCard {
         ring.showPartition(InjectedFaults.of(presented).partition());
         ring.show(presented, chosen(), desk.board().get());
         ElectionScene scene = presented.elections().scene();
-        tabs.show(desk.board().get(), auctionId, scene.isShown() ? scene.auctionId() : chosen());
+        String inFocus = scene.isShown() ? scene.auctionId() : chosen();
+        tabs.show(desk.board().get(), auctionId, inFocus, presented.accounts());
+        votes.show(VotesModel.of(presented, inFocus, money(presented, inFocus)));
         fitTools();
+    }
+
+    private MoneyFormat money(ClusterView view, String auctionId) {
+        return desk.board().get().stream()
+                .filter(line -> line.auctionId().equals(auctionId))
+                .map(BoardLine::money)
+                .findFirst()
+                .orElseGet(() -> MoneyFormat.of(view, auctionId));
     }
 
     private void fitTools() {
@@ -163,6 +180,7 @@ final class RingCard {
         root.pseudoClassStateChanged(FULL, power.offersRestart() && widthEm < RESTART_FITS_FROM_EM);
         root.pseudoClassStateChanged(TIGHT, known && widthEm < TIGHT_BELOW_EM);
         root.pseudoClassStateChanged(TINY, known && widthEm < TINY_BELOW_EM);
+        votes.fit(!known || widthEm - VotesPanel.WIDTH_EM >= ring.readableWidthEm());
     }
 
     private boolean canRestart(Uid uid) {

@@ -1,0 +1,66 @@
+package org.gavel.desktop.screens.cluster;
+
+import java.util.Locale;
+import org.gavel.desktop.model.AccountWords;
+import org.gavel.desktop.model.GroupAccount;
+import org.gavel.desktop.model.GroupMember;
+import org.gavel.protocol.election.Quorum;
+
+/**
+ * Puts a group's tally into words, for its tab and for the head of the panel.
+ *
+ * @param brief such as "2/3"; empty if the group's voters are not known
+ */
+record VoteCount(String brief, String headline, String detail, Tone tone) {
+    static final VoteCount NONE = new VoteCount("", "", "", Tone.UNKNOWN);
+
+    /** How close a group is to losing its quorum. */
+    enum Tone {
+        SAFE,
+        AT_RISK,
+        PAUSED,
+        UNKNOWN;
+
+        String styleClass() {
+            return "votes-" + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    static VoteCount of(GroupAccount account) {
+        if (!account.isCounted()) {
+            return NONE;
+        }
+        Quorum.Tally<GroupMember> tally = account.tally();
+        int present = tally.present().size();
+        int voters = account.voters().size();
+        String brief = present + "/" + voters;
+        String share = present + " of " + ClusterPhrases.count(voters, "voter");
+        String headline = share + (present == 1 ? " responds" : " respond");
+        String needed = tally.needed() + (tally.needed() == 1 ? " is needed" : " are needed");
+        String margin = needed + ", so " + (tally.margin() == 0 ? "no other" : tally.margin() + " more") + " may fail.";
+        String work = account.isOfRing() ? "starts auctions" : "takes bids";
+        Tone tone = tally.margin() == 0 ? Tone.AT_RISK : Tone.SAFE;
+        return switch (account.state()) {
+            case SERVING -> new VoteCount(brief, headline, margin + "\nThe group " + work + ".", tone);
+            case ELECTING ->
+                new VoteCount(
+                        brief,
+                        headline,
+                        margin + (account.isOfRing() ? "\nThere is no manager yet." : "\nBids wait for an auctioneer."),
+                        tone);
+            case PAUSED ->
+                new VoteCount(
+                        brief,
+                        headline,
+                        needed + (account.isOfRing() ? ", so no auction can start.\n" : ", so bidding is paused.\n")
+                                + AccountWords.advice(account),
+                        Tone.PAUSED);
+            case UNKNOWN ->
+                new VoteCount(
+                        "?/" + voters,
+                        share + (present == 1 ? " is in sight" : " are in sight"),
+                        needed + ". The app cannot see whether the group " + work + ".",
+                        Tone.UNKNOWN);
+        };
+    }
+}
