@@ -64,7 +64,8 @@ final class LabelPlacer {
         if (form == Form.NAME) {
             places.addAll(places(seat, layout.angle(seat) + Math.PI));
         }
-        for (Bounds box : places) {
+        // Two lines beside the node are clearer than one line that seems to belong to its neighbour.
+        for (Bounds box : form == Form.WIDE ? places.subList(0, 1) : places) {
             if (fits(seat, box)) {
                 double x = Math.rint(layout.seatX(seat));
                 boxes.set(seat, box);

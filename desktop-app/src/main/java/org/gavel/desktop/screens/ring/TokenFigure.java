@@ -156,7 +156,8 @@ final class TokenFigure {
     private Bounds boxAround(Point2D point) {
         double width = pill.getWidth();
         double height = pill.getHeight();
-        return new BoundingBox(point.getX() - width / 2, point.getY() - height / 2, width, height);
+        return new BoundingBox(
+                Math.rint(point.getX() - width / 2), Math.rint(point.getY() - height / 2), width, height);
     }
 
     void remove() {

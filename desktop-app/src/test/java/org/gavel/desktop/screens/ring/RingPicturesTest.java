@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -106,6 +107,29 @@ class RingPicturesTest {
             double awayX = Math.max(0, Math.abs(pill.getCenterX() - passed.getCenterX()) - pill.getWidth() / 2);
             double awayY = Math.max(0, Math.abs(pill.getCenterY() - passed.getCenterY()) - pill.getHeight() / 2);
             assertThat(Math.hypot(awayX, awayY)).isGreaterThan(passed.getWidth() / 2 - pill.getHeight() / 5);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"14, 575, 375", "30, 575, 375", "30, 620, 490"})
+    void shouldCoverNoNameWithAToken(int nodes, int width, int height) {
+        List<TokenView> tokens = IntStream.range(0, nodes / 2)
+                .mapToObj(i -> new TokenView(
+                        i,
+                        Flight.Kind.ANNOUNCEMENT,
+                        Statuses.uid(1),
+                        Statuses.uid(2 * i),
+                        Statuses.uid(2 * i + 1),
+                        0.5,
+                        Flight.Fate.PASSED,
+                        ""))
+                .toList();
+        draw(crisis(nodes, tokens), 14, width, height, ring -> {
+            for (Node name : ring.lookupAll(".name")) {
+                assertThat(ring.lookupAll(".announcement"))
+                        .hasSameSizeAs(tokens)
+                        .noneMatch(pill -> bounds(pill).intersects(bounds(name)));
+            }
         });
     }
 
