@@ -42,7 +42,10 @@ class ManualPictures {
 
     private static final long BEFORE_MS = 2_000;
     private static final long ELECTION_MS_MAX = 60_000;
-    private static final long RESULT_MS = 4_000;
+    /** Every replica has reported the last bid after this time. */
+    private static final long AFTER_MS = 3_000;
+
+    private static final long RESULT_MS = 3_000;
 
     /** Writes each picture that a page refers to as {@code pictures/STATE-THEME.png}. */
     @Test
@@ -63,7 +66,7 @@ class ManualPictures {
         tour(width, height, name -> folder.resolve(name + "-" + width + "x" + height + ".png"));
     }
 
-    /** Records a kill and its election at the pace at which the app plays them. */
+    /** Records a kill, its election and the next bid at the pace at which the app plays them. */
     @Test
     @DisabledIfSystemProperty(named = REVIEW, matches = ".+")
     void animation() throws IOException {
@@ -81,7 +84,11 @@ class ManualPictures {
                 assertThat(nowMs() - beginMs).as("time until the result").isLessThan(ELECTION_MS_MAX);
                 addFrame(studio, gif);
             }
-            addFrame(studio, gif);
+            tour.bidAgain();
+            long endMs = nowMs() + AFTER_MS;
+            while (nowMs() < endMs) {
+                addFrame(studio, gif);
+            }
         }
         Path file = PICTURES.resolve("election.gif");
         gif.write(file, nowMs() + RESULT_MS);

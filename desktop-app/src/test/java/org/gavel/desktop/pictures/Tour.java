@@ -85,6 +85,12 @@ final class Tour {
         studio.realTime(true);
     }
 
+    /** Bids under the new auctioneer, without waiting for the answer. */
+    void bidAgain() {
+        String auctionId = group().auctionId();
+        studio.inWorld(world -> studio.bidder(world, sample.name("Ada")).bid(auctionId, sample.cents(70), null));
+    }
+
     private GroupView group() {
         return studio.view().groups().get(0);
     }

@@ -23,7 +23,8 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
 
     private record Words(String brief, String full) {}
 
-    static EntryCell of(LogCell cell, boolean isHeard, MoneyFormat money) {
+    /** @param beginsEpoch whether the entry is known to be the first of its epoch */
+    static EntryCell of(LogCell cell, boolean beginsEpoch, boolean isHeard, MoneyFormat money) {
         Look look =
                 switch (cell.state()) {
                     case COMMITTED -> EntrySummary.REJECTED.equals(cell.summary()) ? Look.REJECTED : Look.COMMITTED;
@@ -35,14 +36,14 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
         if (look == Look.ABSENT || cell.label().isEmpty()) {
             return new EntryCell(cell.index(), "", Look.ABSENT, false, "");
         }
-        Words words = words(cell.summary(), money);
+        Words words = words(cell.summary(), beginsEpoch, money);
         String state = look == Look.STORED ? "Stored, not committed" : look == Look.LOST ? "Lost" : "Committed";
         String tooltip = "Entry " + cell.index() + ", epoch " + cell.epoch() + ": " + words.full() + ". " + state
                 + (isHeard ? "." : ", as last seen.");
         return new EntryCell(cell.index(), words.brief(), look, !isHeard, tooltip);
     }
 
-    private static Words words(EntrySummary summary, MoneyFormat money) {
+    private static Words words(EntrySummary summary, boolean beginsEpoch, MoneyFormat money) {
         if (summary == null) {
             return new Words("entry", "its content was not reported");
         } else if (summary.equals(EntrySummary.REJECTED)) {
@@ -58,7 +59,8 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
             case LEAVE -> new Words("leave", "a bidder leaves");
             case CLOSE, CLOSED -> new Words("close", "bidding closes");
             case CONFIG -> new Words("group", "the group's members or voters change");
-            case EMPTY -> new Words("epoch", "a new leader's no-op entry");
+            case EMPTY -> 
+                beginsEpoch ? new Words("epoch", "the no-op entry that begins the epoch") : new Words("no-op", "a no-op entry");
             default -> new Words("entry", "a command");
         };
     }

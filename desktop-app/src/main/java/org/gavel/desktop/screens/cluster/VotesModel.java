@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +13,13 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.GroupMember;
+import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.LogCells;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Presence;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.desktop.model.Presence;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 
 /**
@@ -121,10 +123,14 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     }
 
     private static List<EntryCell> cells(GroupMember member, LogCells columns, MoneyFormat money) {
-        return member.log().stream()
-                .flatMap(log -> columns.of(log, false).stream())
-                .map(cell -> EntryCell.of(cell, member.presence().isHeard(), money))
-                .toList();
+        List<EntryCell> cells = new ArrayList<>();
+        String epoch = "";
+        for (LogCell cell : member.log().map(log -> columns.of(log, false)).orElse(List.of())) {
+            boolean beginsEpoch = cell.index() == 1 || !epoch.isEmpty() && !epoch.equals(cell.epoch());
+            cells.add(EntryCell.of(cell, beginsEpoch, member.presence().isHeard(), money));
+            epoch = cell.epoch();
+        }
+        return cells;
     }
 
     private static List<Long> indexes(List<EntryCell> cells) {
@@ -210,7 +216,7 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
             case SERVING ->
                 (account.isOfRing() ? "A change is committed once " : "A bid is accepted once ")
                         + quorum
-                        + (account.needed() == 1 ? " has stored it." : " have stored it.");
+                        + (account.needed() == 1 ? " stores it." : " store it.");
             case ELECTING -> "A new leader needs promises from " + quorum + ", and fetches the most up-to-date log.";
             case PAUSED -> whyPaused(account);
             case UNKNOWN -> "A silent node may still be running where this app cannot reach it.";

@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.election;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.Accounts;
@@ -9,12 +11,15 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.GroupAccount.State;
 import org.gavel.desktop.model.GroupMember;
+import org.gavel.desktop.model.LogCell;
+import org.gavel.desktop.model.LogCells;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Presence;
 import org.gavel.desktop.model.Remedy;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 
 /**
  * Keeps the votes and logs of an electing group at the step on show. The nodes' reports at that instant may already
@@ -80,7 +85,40 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 before.name(),
                 before.vote(),
                 hasCrashed ? Presence.DOWN : presence,
-                current.filter(one -> isDecided).flatMap(GroupMember::log).or(before::log),
+                current.filter(one -> isDecided)
+                        .flatMap(GroupMember::log)
+                        .map(log -> untilNewEpoch(before.log().orElse(log), log))
+                        .or(before::log),
                 node.map(NodeView::seenMsAgo).orElse(before.seenMsAgo()));
+    }
+
+    /** Ends a log at the winner's first entry. The earlier report supplies the entries that have left the tail since. */
+    private static LogStatus untilNewEpoch(LogStatus before, LogStatus now) {
+        Optional<LogCell> first = cells(now)
+                .filter(cell -> cell.epoch().equals(Long.toString(now.epoch())))
+                .findFirst()
+                .filter(cell -> cell.index() > before.commitIndex());
+        if (first.isEmpty()) {
+            return now;
+        }
+        long end = first.get().index();
+        Map<Long, LogCell> entries = new TreeMap<>();
+        Stream.concat(cells(before).filter(cell -> cell.index() <= before.commitIndex()), cells(now))
+                .filter(cell -> cell.index() <= end)
+                .forEach(cell -> entries.put(cell.index(), cell));
+        return new LogStatus(
+                now.role(),
+                now.epoch(),
+                end,
+                Math.min(end, now.commitIndex()),
+                entries.values().stream()
+                        .map(cell -> cell.label() + (cell.index() <= now.commitIndex() ? "+" : "-"))
+                        .toList(),
+                now.notice(),
+                entries.values().stream().map(LogCell::summary).toList());
+    }
+
+    private static Stream<LogCell> cells(LogStatus log) {
+        return new LogCells(List.of(log)).of(log, false).stream().filter(cell -> !cell.label().isEmpty());
     }
 }

@@ -83,6 +83,14 @@ class VotesModelTest {
     }
 
     @Test
+    void shouldCallOnlyTheFirstNoOpEntryAnEpoch() {
+        EntrySummary noOp = new EntrySummary("empty", null);
+        VotesModel model =
+                model(State.SERVING, true, member("fig", Vote.VOTES, Presence.RESPONDING, 3, noOp, BID, noOp));
+        assertThat(model.rows().get(0).cells()).extracting(EntryCell::text).containsExactly("epoch", "€45", "no-op");
+    }
+
+    @Test
     void shouldSayHowManyMoreMayFail() {
         VoteCount count = withTwoVoters(Presence.RESPONDING, State.SERVING).count();
         assertThat(count.tone()).isEqualTo(Tone.SAFE);

@@ -33,7 +33,7 @@ class StepAccountsTest {
             GroupAccount last = at(Stage.LEADER, cluster, id);
             assertThat(last.state()).isEqualTo(GroupAccount.State.SERVING);
             assertThat(last.member(last.leader()).flatMap(GroupMember::log).orElseThrow().lastIndex())
-                    .isGreaterThan(lastIndex);
+                    .isEqualTo(lastIndex + 1);
         }
     }
 
