@@ -89,10 +89,9 @@ final class ClassArchives implements AutoCloseable {
 
     /** Makes the missing archives as their lists appear. It returns when none is left to try or the app has exited. */
     void makeWhileRunning(Process app) throws IOException, InterruptedException {
-        if (toMake.isEmpty()) {
+        if (toMake.isEmpty() || !QuietShutdown.addHook(new Thread(this::close, "end-archiver"))) {
             return;
         }
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "end-archiver"));
         Set<Kind> due = EnumSet.copyOf(toMake);
         long listedBytes = 0;
         while (!due.isEmpty() && !app.waitFor(SETTLE_MS, TimeUnit.MILLISECONDS)) {

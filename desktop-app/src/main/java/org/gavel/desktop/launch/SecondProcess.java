@@ -160,20 +160,25 @@ public final class SecondProcess {
         if (System.getProperty(ORIGINAL) == null) {
             return;
         }
-        Thread watch = new Thread(
-                () -> {
-                    awaitEndOfInput();
-                    PrivateCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(jar -> Runtime.getRuntime()
-                            .addShutdownHook(new Thread(() -> PrivateCopy.removeCopyContaining(jar))));
-                    // JavaFX shuts down first, so that no frame is sent to a renderer that is gone. That ends all
-                    // non-daemon threads, and with them the process.
-                    Platform.exit();
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(END_MS));
-                    System.exit(0);
-                },
-                "end-with-the-first");
+        Thread watch = new Thread(SecondProcess::exitAfterLauncher, "end-with-the-first");
         watch.setDaemon(true);
         watch.start();
+    }
+
+    /** Waits until the first process has exited, and then ends this one. */
+    static void exitAfterLauncher() {
+        awaitEndOfInput();
+        Runnable removeCopy =
+                () -> PrivateCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(PrivateCopy::removeCopyContaining);
+        if (!QuietShutdown.addHook(new Thread(removeCopy, "remove-copy"))) {
+            removeCopy.run(); // The signal has reached both processes, so this one is already exiting.
+            return;
+        }
+        // JavaFX shuts down first, so that no frame is sent to a renderer that is gone. That ends all non-daemon
+        // threads, and with them the process.
+        Platform.exit();
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(END_MS));
+        System.exit(0);
     }
 
     private static void awaitEndOfInput() {
