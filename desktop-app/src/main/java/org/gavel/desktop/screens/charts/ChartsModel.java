@@ -12,6 +12,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.UserFaults;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.monitor.NodeStatus;
 
@@ -50,6 +51,7 @@ final class ChartsModel {
     private final List<Marker> outages = new ArrayList<>();
     private Map<String, RoundTrip> roundTrips = Map.of();
     private Map<Election, ChartedFailover> elections = Map.of();
+    private List<Marker> faults = List.of();
     private long firstMs = Long.MIN_VALUE;
     private long atMs = Long.MIN_VALUE;
     private boolean silent;
@@ -89,6 +91,13 @@ final class ChartsModel {
             described.put(election, known == null ? ChartedFailover.of(election, view) : known);
         }
         elections = described;
+    }
+
+    /** Sets the faults that the user has caused or ended. */
+    void setFaults(List<UserFaults.Fault> all) {
+        faults = all.stream()
+                .map(fault -> new Marker(fault.atMs(), fault.atMs(), fault.text(), null))
+                .toList();
     }
 
     private void recordOutage(ClusterView view) {
@@ -230,9 +239,11 @@ final class ChartsModel {
                 .toList();
     }
 
-    /** Returns the elections and outages that reach into the time since {@code fromMs}, oldest first. */
+    /** Returns the elections, outages and faults that reach into the time since {@code fromMs}, oldest first. */
     List<Marker> markers(long fromMs) {
-        return Stream.concat(outages.stream(), elections.values().stream().map(ChartedFailover::marker))
+        return Stream.concat(
+                        Stream.concat(faults.stream(), outages.stream()),
+                        elections.values().stream().map(ChartedFailover::marker))
                 .filter(marker -> marker.toMs() >= fromMs && marker.fromMs() <= atMs)
                 .sorted((a, b) -> Long.compare(a.fromMs(), b.fromMs()))
                 .toList();

@@ -149,6 +149,7 @@ public final class ChartsScreen implements Screen {
     }
 
     private void draw() {
+        model.setFaults(desk.userFaults().all());
         long toMs = model.hasBegun() ? model.atMs() : 0;
         long fromMs = spanMs == ALL_MS && model.hasBegun()
                 ? Math.min(toMs - MINUTE_MS, earliestMs())

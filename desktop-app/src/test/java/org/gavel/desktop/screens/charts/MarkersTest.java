@@ -7,6 +7,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.UserFaults;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.testing.FakeFeed;
@@ -114,5 +115,18 @@ class MarkersTest {
 
     private static Step tokensAt(long atMs) {
         return new Step("", Stage.TOKENS, new Step.Caption("", ""), 1, atMs, List.of(), List.of(), Step.Cast.NONE);
+    }
+
+    @Test
+    void shouldMarkTheUsersFaultsInThePeriodOnShow() {
+        ChartsModel charts = new ChartsModel();
+        long nowMs = view.nowMs();
+        charts.tick(view);
+
+        charts.setFaults(List.of(
+                new UserFaults.Fault(nowMs - 70_000, "You killed birch"),
+                new UserFaults.Fault(nowMs, "You killed amber")));
+
+        assertThat(charts.markers(nowMs - 60_000)).containsExactly(new Marker(nowMs, nowMs, "You killed amber", null));
     }
 }
