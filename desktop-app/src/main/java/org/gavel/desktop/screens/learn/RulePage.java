@@ -13,7 +13,6 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayFeed;
@@ -22,6 +21,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.verification.mutation.BrokenRule;
 
 /**
@@ -31,6 +31,10 @@ import org.gavel.node.verification.mutation.BrokenRule;
 final class RulePage extends BorderPane {
     private final LessonRing ring = new LessonRing();
     private final Label title = Labels.of("", "headline");
+    /** A run with the rule has no moment of failure to wait for, so its verdict is in sight from the start. */
+    private final Label verdict =
+            Labels.wrapping("With the rule, this scenario loses no bid and sells nothing twice.", "rule-kept");
+
     private final VBox card = new VBox();
     private final VBox lines = new VBox();
     private final ScrollPane page = new ScrollPane(lines);
@@ -79,7 +83,8 @@ final class RulePage extends BorderPane {
                 () -> actions.openReplay(run.recording()));
         FlowPane foot = new FlowPane(leave, again, keep, timeline);
         foot.getStyleClass().add("lesson-buttons");
-        card.getChildren().addAll(title, page, foot);
+        verdict.setMinHeight(USE_PREF_SIZE);
+        card.getChildren().addAll(title, verdict, page, foot);
         card.getStyleClass().addAll("card", "lesson-card");
         setLeft(card);
         setVisible(false);
@@ -147,7 +152,7 @@ final class RulePage extends BorderPane {
         }
         stage.showRing(
                 tick,
-                Partition.NONE,
+                run.partition(),
                 tick.view().groups().stream()
                         .filter(group -> group.priceCents() >= 0)
                         .map(group -> new LessonAuction(
@@ -160,6 +165,7 @@ final class RulePage extends BorderPane {
         boolean waits = !run.progress().isEmpty();
         List.of(again, keep, timeline).forEach(button -> button.setDisable(waits));
         keep.setText(run.isKept() ? "Without the rule" : "With the rule");
+        Visibility.show(run.isKept(), verdict);
         List<StyledLine> now = styledLines();
         // The text waits for the pictures, so that it does not tell the outcome first.
         if (now.equals(shown) || presenting) {

@@ -5,6 +5,7 @@ import java.util.concurrent.CancellationException;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
@@ -109,6 +110,13 @@ final class RuleRun implements AutoCloseable {
         boolean reset = restarted;
         restarted = false;
         return new Tick(model.absorb(frame), frame.events(), List.of(), reset);
+    }
+
+    /** Returns the partition at the replay's position. */
+    Partition partition() {
+        return replay == null
+                ? Partition.NONE
+                : Partition.around(scenario().cutOffAt(replay.positionMs() - replay.beginMs()));
     }
 
     /** Returns the steps up to the replay's position. */

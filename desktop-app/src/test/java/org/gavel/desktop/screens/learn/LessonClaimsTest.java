@@ -123,7 +123,7 @@ class LessonClaimsTest {
                 .filter(node -> page.partition().separates(node.uid(), old.uid()))
                 .max(Comparator.comparing(NodeView::uid))
                 .orElseThrow();
-        assertThat(page.text()).contains(verdict(elected), "two crowns");
+        assertThat(page.text()).contains(verdict(elected), "two managers");
         assertThat(page.drawnAs(Kind.MANAGER))
                 .extracting(NodeView::name)
                 .containsExactlyInAnyOrder(old.name(), elected.name());

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +22,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.LogFrame;
 import org.gavel.node.verification.mutation.RuleFinding;
@@ -124,6 +126,37 @@ class RuleRunTest {
                             .getParent()
                             .isVisible()))
                     .isTrue();
+        }
+    }
+
+    @Test
+    void shouldRecordWhenTheOldAuctioneerIsCutOff() {
+        RuleFinding found = new RuleSearch(BrokenRule.named("no-epochs").orElseThrow(), seed -> {}).repeat(1);
+
+        assertThat(List.of(found.broken(), found.sound())).allSatisfy(run -> {
+            assertThat(run.cutOffAt(0)).isEmpty();
+            assertThat(run.steps())
+                    .filteredOn(step -> step.text().contains("is cut off"))
+                    .isNotEmpty()
+                    .allMatch(step -> run.cutOffAt(step.atMs()).size() == 1);
+        });
+    }
+
+    @Test
+    void shouldShowTheVerdictAsSoonAsTheRuleIsKept() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            TestWindow.run(window.find(Ids.Learn.rule(RULE.name()), Button.class)::fire);
+            Button keep = window.find(Ids.Learn.RULE_KEEP, Button.class);
+            Callable<Boolean> hasVerdict = () ->
+                    keep.getScene().getRoot().lookupAll(".rule-kept").stream().anyMatch(Visibility::isVisible);
+            TestWindow.await("the search has ended", () -> !keep.isDisabled());
+            assertThat(TestWindow.call(hasVerdict)).isFalse();
+
+            TestWindow.run(keep::fire);
+
+            TestWindow.await("the other run", () -> keep.getText().equals("Without the rule"));
+            assertThat(TestWindow.call(hasVerdict)).isTrue();
         }
     }
 }

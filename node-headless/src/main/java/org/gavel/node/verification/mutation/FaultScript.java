@@ -90,6 +90,7 @@ enum FaultScript {
                 .toList());
         scenario.world().partition(List.of(auctioneer.host()), others);
         scenario.tell(auctioneer.name() + " is cut off from the other nodes, but bidders can still reach it");
+        scenario.recordCut(List.of(auctioneer));
         long slowMs = 400 + random.nextLong(600);
         scenario.whenPromised(next -> {
             others.remove(next.host());
@@ -99,9 +100,11 @@ enum FaultScript {
                 scenario.world().clog(next.host(), other, slowMs);
             }
             scenario.tell(next.name() + " has two promises but is slow; " + auctioneer.name() + " is reachable again");
+            scenario.recordCut(List.of());
             scenario.afterAnswer(random.nextLong(10), () -> {
                 scenario.world().partition(List.of(auctioneer.host()), others);
                 scenario.tell(auctioneer.name() + " is cut off again");
+                scenario.recordCut(List.of(auctioneer));
             });
         });
     }
@@ -149,6 +152,7 @@ enum FaultScript {
         one.addAll(scenario.clientHosts(0));
         other.addAll(scenario.clientHosts(1));
         scenario.world().partition(one, other);
+        scenario.recordCut(here);
         scenario.tell("a network partition separates " + names(here) + " from the other half of the nodes");
         scenario.in(2_500 + random.nextLong(4_000), () -> {
             scenario.start(0, SALE_MS);

@@ -127,6 +127,11 @@ public final class Scenario {
         recorder.tell(sentence);
     }
 
+    /** Records which nodes are now cut off from all others, so that the app can draw the partition. */
+    void recordCut(List<SimulatedNode> nodes) {
+        recorder.cutOff(nodes);
+    }
+
     SimulatedNode active() {
         return world.livingNodes().stream()
                 .filter(n -> n.inside().isActive())

@@ -31,6 +31,7 @@ final class ScenarioRecorder {
 
     private final ElectionAccounts elections = new ElectionAccounts();
     private final List<ScenarioResult.Line> steps = new ArrayList<>();
+    private final List<ScenarioResult.Cut> cuts = new ArrayList<>();
     private final List<JsonObject> lines = new ArrayList<>();
     private final Map<Uid, List<Object>> shown = new HashMap<>();
     private final Set<SimulatedNode> crashed = new HashSet<>();
@@ -74,6 +75,10 @@ final class ScenarioRecorder {
             steps.add(new ScenarioResult.Line(nowMs(), sentence));
             logs.caption(sentence.endsWith(".") ? sentence : sentence + ".");
         }
+    }
+
+    void cutOff(List<SimulatedNode> nodes) {
+        cuts.add(new ScenarioResult.Cut(nowMs(), nodes.stream().map(SimulatedNode::uid).toList()));
     }
 
     /** Records the failure. The logs stay as they are at this instant. */
@@ -185,6 +190,10 @@ final class ScenarioRecorder {
         }
         all.sort(Comparator.comparingLong(ScenarioResult.Line::atMs));
         return all;
+    }
+
+    List<ScenarioResult.Cut> cuts() {
+        return cuts;
     }
 
     List<LogFrame> logs() {

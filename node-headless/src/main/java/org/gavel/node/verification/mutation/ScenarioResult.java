@@ -2,6 +2,8 @@ package org.gavel.node.verification.mutation;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * The result of one {@link Scenario}.
@@ -12,6 +14,7 @@ import java.util.Locale;
  * @param steps the steps of the scenario
  * @param bids the numbers of the bids that were placed until then
  * @param logs the replicas' logs after every change; empty unless a recording was requested
+ * @param cuts the changes of the network partition, oldest first
  * @param recording the lines of a recording for the desktop app's replay; empty unless requested
  */
 public record ScenarioResult(
@@ -21,6 +24,7 @@ public record ScenarioResult(
         List<Line> steps,
         List<Integer> bids,
         List<LogFrame> logs,
+        List<Cut> cuts,
         List<String> recording) {
     /**
      * One bid.
@@ -28,6 +32,18 @@ public record ScenarioResult(
      * @param index the log position that its bidder was told
      */
     public record Bid(String bidder, long amountCents, String auctionId, long index) {}
+
+    /** From this time on, these nodes are cut off from all others. Without nodes, the partition ends. */
+    public record Cut(long atMs, List<Uid> nodes) {}
+
+    /** Returns the nodes that are cut off from all others at this time since the scenario began. */
+    public Set<Uid> cutOffAt(long timeMs) {
+        return cuts.stream()
+                .filter(cut -> cut.atMs() <= timeMs)
+                .reduce((earlier, later) -> later)
+                .map(cut -> Set.copyOf(cut.nodes()))
+                .orElse(Set.of());
+    }
 
     /** One step. */
     public record Line(long atMs, String text) {
