@@ -58,7 +58,7 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
             case UNKNOWN ->
                 new VoteCount(
                         "?/" + voters,
-                        share + (present == 1 ? " is in sight" : " are in sight"),
+                        share + (present == 1 ? " is in reach" : " are in reach"),
                         needed + ". The app cannot see whether the group " + work + ".",
                         Tone.UNKNOWN);
         };

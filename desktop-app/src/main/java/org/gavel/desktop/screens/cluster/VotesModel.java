@@ -48,7 +48,7 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     record Row(String name, Kind kind, String standing, String tone, List<EntryCell> cells, String note) {}
 
     private static final VotesModel NO_REPLICAS = new VotesModel(
-            VoteCount.NONE, List.of(), List.of(), "", "This auction has ended, or none of its nodes is in sight.");
+            VoteCount.NONE, List.of(), List.of(), "", "This auction has ended, or none of its nodes is in reach.");
 
     /** @param auctionId the auction in focus, or an empty string for the manager's group */
     static VotesModel of(ClusterView view, String auctionId, MoneyFormat money) {
