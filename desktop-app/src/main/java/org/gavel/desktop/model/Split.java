@@ -21,7 +21,7 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
      *
      * @param nodes its nodes in ring order, including dead ones
      */
-    public record Side(List<Uid> nodes, String title, String ability, boolean majority) {
+    public record Side(List<Uid> nodes, String title, boolean majority) {
         /** Returns whether enough of the group's voters respond on this side. */
         public boolean hasQuorum(GroupAccount group) {
             return group.votesAmong(nodes) >= group.needed();
@@ -111,7 +111,6 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         return new Side(
                 uids(group),
                 machines.isEmpty() ? count : join(machines) + ": " + count,
-                "",
                 ring.votesAmong(uids(group)) >= ring.needed());
     }
 

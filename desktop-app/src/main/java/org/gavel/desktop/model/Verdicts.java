@@ -2,10 +2,13 @@ package org.gavel.desktop.model;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -30,15 +33,20 @@ final class Verdicts {
 
     private final Map<Uid, Map<Uid, Doubt>> doubts = new HashMap<>();
 
+    /** Where each node was first heard. Members that have missed its move find the old port closed, which shows no crash. */
+    private final Map<String, String> firstAddresses = new HashMap<>();
+    private final Set<String> moved = new HashSet<>();
+
     void absorb(TraceEvent event, long now) {
         if (!event.protocol().equals("heartbeat") || event.subject().isNobody()) {
             return;
         }
         long atMs = Math.min(now, event.atMs());
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
+        boolean isEvidence = !moved.contains(event.subject().toString());
         switch (event.type()) {
             case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false));
-            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, event.isProofOfEnd(), event.showsCrash()),
+            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, isEvidence && event.isProofOfEnd(), isEvidence && event.showsCrash()),
                 (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed));
             case CLEARED -> ofSubject.remove(event.node());
             default -> { }
@@ -47,6 +55,13 @@ final class Verdicts {
 
     /** Whoever has spoken since it was given up is taken at its word; whoever is not known here any more needs no verdict. */
     void forget(Map<String, NodeReport> reports) {
+        firstAddresses.keySet().retainAll(reports.keySet());
+        moved.retainAll(reports.keySet());
+        reports.forEach((uid, report) -> {
+            if (!Objects.equals(firstAddresses.computeIfAbsent(uid, any -> report.status().address()), report.status().address())) {
+                moved.add(uid);
+            }
+        });
         doubts.forEach((subject, by) -> {
             NodeReport report = reports.get(subject.toString());
             by.values().removeIf(doubt -> report == null || doubt.deadMs >= 0 && report.heardMs() > doubt.deadMs);
@@ -113,5 +128,7 @@ final class Verdicts {
 
     void clear() {
         doubts.clear();
+        firstAddresses.clear();
+        moved.clear();
     }
 }

@@ -46,7 +46,7 @@ class HeaderTest {
 
         Header header = Header.of(feed, model.absorb(feed.take()));
 
-        assertThat(header.status()).isEqualTo("No quorum");
+        assertThat(header.status()).as("the two silent nodes may be a quorum").isEqualTo("Out of reach");
         assertThat(header.nodes()).isEqualTo("1 of 3 nodes responding");
     }
 

@@ -44,7 +44,12 @@ public final class WatchedWorld {
 
     /** Creates a world whose app runs on this machine, which nodes may share. */
     public WatchedWorld(long seed, String machine) {
-        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
+        this(seed, machine, WorldSettings.DEFAULTS.withLasting(true));
+    }
+
+    /** Creates a world with other settings, such as those of an event. */
+    public WatchedWorld(long seed, String machine, WorldSettings settings) {
+        world = new World(seed, settings);
         world.network().withoutDetours(); // The app's own simulation has none either.
         world.traces(event -> {
             if (!unheard.contains(event.node())) {

@@ -29,7 +29,8 @@ final class NodeChanges {
     /** What happened to a node. A failure is called a crash only if the evidence shows one. */
     private enum What {
         JOINED(Kind.UP, " joined the ring"),
-        RETURNED(Kind.UP, " came back"),
+        /** The app hears it, which says nothing about whether the other nodes do. */
+        RETURNED(Kind.UP, " responds again"),
         SILENT(Kind.DOWN, " stopped responding"),
         CRASHED(Kind.DOWN, " crashed"),
         POWER_OFF(Kind.DOWN, " lost power"),
@@ -64,12 +65,14 @@ final class NodeChanges {
     /** When each node that has no status yet reported its joining. */
     private final Map<Uid, Long> joinedMs = new HashMap<>();
 
+    private final Set<Uid> down = new HashSet<>();
     private final Set<Uid> returned = new HashSet<>();
 
     void absorb(Tick tick) {
         if (tick.reset()) {
             changes.clear();
             List.of(before, failures, joinedMs).forEach(Map::clear);
+            down.clear();
             returned.clear();
         }
         for (TraceEvent event : tick.events()) {
@@ -83,15 +86,20 @@ final class NodeChanges {
         before.clear();
         tick.view().nodes().forEach(node -> before.put(node.uid(), node));
         failures.keySet().retainAll(before.keySet());
+        down.retainAll(before.keySet());
         returned.retainAll(before.keySet());
     }
 
     private void compare(NodeView node, long nowMs) {
         NodeView earlier = before.get(node.uid());
         boolean living = node.health().isLiving();
-        if (earlier != null && earlier.health().isLiving() && !living) {
+        // The others' verdict comes and goes during a partition, so the node's own reports must agree with it.
+        if (earlier != null && !down.contains(node.uid()) && !living && !node.isHeard()) {
+            down.add(node.uid());
             failures.put(node.uid(), add(new Change(earlier, What.SILENT, nowMs - node.downMs())));
-        } else if (earlier != null && !earlier.health().isLiving() && living) {
+        } else if (earlier == null && !living) {
+            down.add(node.uid());
+        } else if (earlier != null && living && node.isHeard() && down.remove(node.uid())) {
             failures.remove(node.uid());
             returned.add(node.uid());
             add(new Change(node, What.RETURNED, nowMs));
@@ -111,6 +119,8 @@ final class NodeChanges {
             failure.what = What.POWER_OFF;
         } else if (failure.what == What.SILENT && Failure.of(node.why()) == Failure.CRASHED) {
             failure.what = What.CRASHED;
+        } else if (Failure.of(node.why()) == Failure.SHUT_DOWN) {
+            failure.what = What.SHUT_DOWN;
         }
     }
 
@@ -122,8 +132,6 @@ final class NodeChanges {
         failure.atMs = Math.min(failure.atMs, event.atMs());
         if (event.isShutdownNotice()) {
             failure.what = What.SHUT_DOWN;
-        } else if (event.showsCrash() && failure.what == What.SILENT) {
-            failure.what = What.CRASHED;
         }
     }
 

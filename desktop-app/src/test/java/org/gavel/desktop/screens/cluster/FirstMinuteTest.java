@@ -250,7 +250,6 @@ class FirstMinuteTest {
 
         awaitStep(ClusterIds.GUIDE_BID, "done");
         awaitActivity("2 bids, up to ");
-        awaitActivity("The last one is from Robin (automatic)");
         TestWindow.await("the cluster has both bids", () -> auction().bids() == 2);
         TestWindow.await("the card says so", () -> robot.from(side)
                 .lookup((Node node) ->

@@ -1,0 +1,69 @@
+package org.gavel.desktop.screens.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
+
+/** Checks that each line of the Activity list has happened. */
+final class ActivityChecks {
+    private final FaultyCluster cluster;
+    private final Set<ActivityEntry> checked = new HashSet<>();
+
+    /** When each fact, such as "amber is down", was last true, by the feed's clock. */
+    private final Map<String, Long> trueAtMs = new HashMap<>();
+
+    private final long startMs;
+
+    ActivityChecks(FaultyCluster cluster) {
+        this.cluster = cluster;
+        startMs = cluster.watched.view().nowMs();
+        cluster.world.traces(event -> {
+            if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
+                note(cluster.world.nameOf(event.node()) + (event.group() == Links.RING_GROUP ? " became manager" : " became auctioneer"));
+            } else if (event.is(TraceKind.JOINED)) {
+                note(cluster.world.nameOf(event.node()) + " joined the ring");
+            }
+        });
+    }
+
+    private void note(String fact) {
+        trueAtMs.put(fact, cluster.watched.host().wallClockMs());
+    }
+
+    void observe() {
+        for (SimulatedNode node : cluster.world.nodes()) {
+            note(node.name() + (cluster.works(node) && !cluster.isHidden(node) ? " responds again" : " stopped responding"));
+            if (!node.isAlive()) {
+                note(node.name() + " is down");
+            }
+        }
+        cluster.auctions.forEach(id -> note(cluster.leader(id).isPresent() ? "Auction resumed" : "Auction paused"));
+    }
+
+    void check(List<ActivityEntry> entries) {
+        entries.stream().filter(entry -> entry.atMs() > startMs && checked.add(entry)).forEach(this::check);
+    }
+
+    private void check(ActivityEntry entry) {
+        boolean isEnd = List.of(" crashed", " shut down", " lost power").contains(entry.after());
+        Stream<String> subjects = entry.strong().endsWith(" nodes")
+                ? Stream.of(entry.detail().split(", | and ")).filter(name -> !name.endsWith(" others"))
+                : Stream.of(entry.before() + entry.strong());
+        subjects.forEach(subject -> {
+            assertThat(trueAtMs.getOrDefault(subject + (isEnd ? " is down" : entry.after()), 0L))
+                    .as("the last time at which '%s%s' was true", subject, entry.after())
+                    .isGreaterThan(entry.atMs() - WatchingUser.NOTICE_MS);
+            if (entry.after().equals(" crashed")) {
+                assertThat(cluster.history).as("%s crashed", subject).anyMatch(fault -> fault.matches(".*: (kill|power off|shut down) .*" + subject + ".*"));
+            }
+        });
+    }
+}

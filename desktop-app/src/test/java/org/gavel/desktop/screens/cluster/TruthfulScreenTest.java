@@ -1,0 +1,44 @@
+package org.gavel.desktop.screens.cluster;
+
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Runs the app's models through random sequences of faults, compares what they say with the simulation, and follows their
+ * advice. {@code -Dgavel.firstSeed} and {@code -Dgavel.seeds} choose other seeds.
+ */
+class TruthfulScreenTest {
+    private static final int FAULTS = 4;
+
+    static LongStream seeds() {
+        long first = Long.getLong("gavel.firstSeed", 1);
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.full") ? 150 : 9));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldSayWhatIsTrueAndAdviseWhatHelps(long seed) {
+        FaultyCluster.Shape shape = FaultyCluster.Shape.values()[(int) (seed % FaultyCluster.Shape.values().length)];
+        FaultyCluster cluster = new FaultyCluster(shape, seed);
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        WatchingUser user = new WatchingUser(cluster, random);
+        try {
+            for (int i = 0; i < FAULTS; i++) {
+                cluster.next(random);
+                switch (random.nextInt(4)) {
+                    case 0 -> user.watch(200 + random.nextInt(4_000));
+                    case 1 -> user.followAdvice();
+                    default -> user.settle();
+                }
+            }
+            user.followAdvice();
+        } catch (AssertionError failure) {
+            throw new AssertionError(
+                    shape + " at " + cluster.world.nowMs() + " ms, after " + cluster.history + "\nThe news: " + user.news() + "\n" + String.join("\n", cluster.world.states()),
+                    failure);
+        }
+    }
+}

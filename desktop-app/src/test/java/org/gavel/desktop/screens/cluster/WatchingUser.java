@@ -1,0 +1,144 @@
+package org.gavel.desktop.screens.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.gavel.desktop.model.AccountWords;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.GroupAccount;
+import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.client.BidResult;
+
+/** Reads the Cluster screen's models in every frame, has them checked, and does what their words advise. */
+final class WatchingUser {
+    /** The failure detector's verdict, and the report of it, reach the app within this time. */
+    static final long NOTICE_MS = 12_000;
+
+    /** This covers the longest freeze, and an election after it. */
+    private static final long RECOVERY_MS = 45_000;
+
+    private static final long STEP_MS = 250;
+    private static final Pattern RESTART = Pattern.compile("(?i)restart (?:(\\d+) of )?(.*?)(?:, and wait|\\.)");
+
+    private final FaultyCluster cluster;
+    private final Random random;
+    private final ActivityModel activity = new ActivityModel();
+    private final ActivityChecks activityChecks;
+    private final Map<String, Long> falseSinceMs = new HashMap<>();
+    private long cents = 100_000;
+
+    WatchingUser(FaultyCluster cluster, Random random) {
+        this.cluster = cluster;
+        this.random = random;
+        activityChecks = new ActivityChecks(cluster);
+        watch(STEP_MS);
+    }
+
+    ClusterView view() {
+        return cluster.watched.view();
+    }
+
+    List<String> news() {
+        return News.of(view(), view().banners(), "").lines();
+    }
+
+    List<ActivityEntry> activity() {
+        return activity.entries(view(), List.of(), List.of(), List.of());
+    }
+
+    void watch(long ms) {
+        activityChecks.observe();
+        cluster.watched.run(ms, tick -> {
+            activity.absorb(tick);
+            activityChecks.observe();
+            activityChecks.check(activity());
+            AccountChecks checks = new AccountChecks(cluster, tick.view());
+            checks.requireAgreement(news());
+            requireBrief(checks.falseFacts());
+        });
+    }
+
+    private void requireBrief(Set<String> facts) {
+        long nowMs = cluster.world.nowMs();
+        falseSinceMs.keySet().retainAll(facts);
+        for (String fact : facts) {
+            long sinceMs = Math.max(cluster.changedMs(), falseSinceMs.computeIfAbsent(fact, any -> nowMs));
+            assertThat(nowMs - sinceMs).as("the time for which %s", fact).isLessThan(NOTICE_MS);
+        }
+    }
+
+    /** Watches until the reports of the last change have arrived. */
+    void settle() {
+        while (cluster.world.nowMs() - cluster.changedMs() <= NOTICE_MS) {
+            watch(STEP_MS);
+        }
+    }
+
+    /** Does what the screen advises for each group, and nothing else. The group must then commit. */
+    void followAdvice() {
+        for (String auctionId : cluster.auctions) {
+            follow(auctionId);
+            requireBid(auctionId);
+        }
+        follow("");
+    }
+
+    private void follow(String auctionId) {
+        settle();
+        GroupAccount account = view().accounts().inFocus(auctionId);
+        String advice = AccountWords.advice(account);
+        cluster.history.add("'" + auctionId + "' is " + account.state() + ": " + advice);
+        if (view().power().isCut() && view().alive() == 0) {
+            assertThat(news()).contains("The power is off.");
+            cluster.restart(cluster.world.nodes());
+        } else if (!advice.isEmpty()) {
+            assertThat(news()).contains(advice);
+            obey(advice);
+        }
+        await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
+    }
+
+    private void obey(String advice) {
+        if (advice.startsWith("Heal the network")) {
+            cluster.heal();
+        }
+        Matcher restart = RESTART.matcher(advice);
+        if (restart.find()) {
+            List<String> names = Arrays.asList(restart.group(2).split(", | and | or "));
+            int count = restart.group(1) != null ? Integer.parseInt(restart.group(1)) : restart.group(2).contains(" or ") ? 1 : names.size();
+            Collections.shuffle(names, random);
+            List<SimulatedNode> chosen = names.stream().limit(count).map(cluster.world::node).toList();
+            if (advice.contains("econnect") && chosen.stream().anyMatch(cluster::isHidden)) {
+                cluster.unplug("");
+            }
+            cluster.restart(chosen);
+        }
+    }
+
+    void requireBid(String auctionId) {
+        SimulatedClient bidder = cluster.world.newClient("bidder-" + cents);
+        cents += 10_000;
+        CompletableFuture<BidResult> answer = bidder.bid(auctionId, cents);
+        await("a bid is answered", answer::isDone);
+        assertThat(answer).isCompletedWithValueMatching(BidResult::accepted, "an accepted bid");
+        bidder.host().crash();
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        for (long ms = 0; ms < RECOVERY_MS && !condition.getAsBoolean(); ms += STEP_MS) {
+            watch(STEP_MS);
+        }
+        assertThat(condition.getAsBoolean()).as(what).isTrue();
+    }
+}
