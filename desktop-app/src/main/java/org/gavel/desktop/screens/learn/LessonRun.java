@@ -1,10 +1,14 @@
 package org.gavel.desktop.screens.learn;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
+import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -104,7 +108,7 @@ final class LessonRun implements AutoCloseable {
         if (view().state() == LessonView.State.PREPARING) {
             return new Tick(ClusterView.EMPTY, List.of(), List.of(), true);
         }
-        FeedFrame frame = current.take();
+        FeedFrame frame = withPower(current.take());
         if (current == modelled) {
             return new Tick(model.absorb(frame), frame.events(), List.of(), false);
         }
@@ -127,6 +131,30 @@ final class LessonRun implements AutoCloseable {
                 leaders,
                 List.of(),
                 leaders.size(),
+                frame.eventsTotal(),
+                frame.eventsDropped(),
+                frame.market(),
+                frame.trouble());
+    }
+
+    /** Marks the nodes that the lesson has switched off. Their silence alone would look like a lost connection. */
+    private FeedFrame withPower(FeedFrame frame) {
+        Map<Uid, Long> off = player.offSinceMs();
+        List<NodeReport> nodes = frame.nodes().stream()
+                .map(node -> {
+                    Long sinceMs = off.get(Uid.parseHex(node.status().uid()));
+                    return sinceMs == null
+                            ? node
+                            : new NodeReport(node.status(), node.heardMs(), sinceMs, FeedBuffer.POWER_CUT, NodePower.OFF);
+                })
+                .toList();
+        return new FeedFrame(
+                frame.nowMs(),
+                frame.reset(),
+                nodes,
+                frame.events(),
+                frame.remembered(),
+                frame.past(),
                 frame.eventsTotal(),
                 frame.eventsDropped(),
                 frame.market(),

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.util.WaitForAsyncUtils;
@@ -46,6 +48,21 @@ class LessonRunTest {
                             script -> view.elections().of(script).orElseThrow().account())
                     .singleElement()
                     .matches(account -> account.isWhole(), "is whole");
+        }
+    }
+
+    @Test
+    void shouldShowNodesWithoutPowerAsSwitchedOff() throws TimeoutException {
+        try (LessonRun run = new LessonRun(LessonLibrary.builtIn("10-power-cut.md"), 1)) {
+            run.allowFrames(Integer.MAX_VALUE);
+            await(run, () -> run.view().state() == State.READING);
+            run.next();
+            await(run, () -> run.view().state() == State.ASKING);
+            run.predict(run.view().choices().get(0));
+            await(run, () -> run.view().state() == State.READING);
+
+            assertThat(view.nodes()).filteredOn(node -> view.power().of(node.uid()) == NodePower.OFF).hasSize(4);
+            assertThat(view.isCutOff()).isFalse();
         }
     }
 }

@@ -49,7 +49,7 @@ final class LessonActions {
             form(
                     "switch off WHO",
                     "switch off (.+)",
-                    found -> toEach(found.group(1), " lost power.", SimulatedNode::powerOff)),
+                    found -> switchOff(selector(found.group(1)))),
             form("switch on WHO", "switch on (.+)", found -> switchOn(found.group(1))),
             form(
                     "pause WHO for 10 s",
@@ -235,6 +235,13 @@ final class LessonActions {
         };
     }
 
+    private static LessonAction switchOff(NodeSelector selector) {
+        return toNodes(
+                " lost power.",
+                cluster -> selector.in(cluster).stream().filter(SimulatedNode::isAlive).toList(),
+                LessonCluster::switchOff);
+    }
+
     private static LessonAction toEach(String text, String predicate, Consumer<SimulatedNode> action) {
         NodeSelector selector = selector(text);
         return toNodes(
@@ -255,7 +262,7 @@ final class LessonActions {
                 " started again.",
                 cluster -> (counted ? cluster.world().nodes() : selector.in(cluster))
                         .stream().filter(node -> !node.isAlive()).limit(count).toList(),
-                (cluster, nodes) -> nodes.forEach(node -> cluster.world().restart(node, false, true)));
+                LessonCluster::switchOn);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.SampleItems;
@@ -63,6 +64,7 @@ final class LessonCluster implements ElectionAccount.Names {
     }
 
     private final World world;
+    private final Map<Uid, Long> offSinceMs = new ConcurrentHashMap<>();
     private final Random random;
     private final ElectionAccounts accounts = new ElectionAccounts();
     private final List<ElectionAccount> elections = new ArrayList<>();
@@ -341,5 +343,23 @@ final class LessonCluster implements ElectionAccount.Names {
 
     long askedMs() {
         return askedMs;
+    }
+
+    void switchOff(List<SimulatedNode> nodes) {
+        for (SimulatedNode node : nodes) {
+            offSinceMs.put(node.uid(), node.host().wallClockMs());
+            node.powerOff();
+        }
+    }
+
+    void switchOn(List<SimulatedNode> nodes) {
+        for (SimulatedNode node : nodes) {
+            offSinceMs.remove(node.uid());
+            world.restart(node, false, true);
+        }
+    }
+
+    Map<Uid, Long> offSinceMs() {
+        return Map.copyOf(offSinceMs);
     }
 }

@@ -61,7 +61,7 @@ public final class LessonPlayer {
     private volatile LessonAuction auction;
     private volatile Set<Uid> cutOff = Set.of();
     private volatile List<Prediction> predictions = List.of();
-    private LessonCluster cluster;
+    private volatile LessonCluster cluster;
     private State state = State.PREPARING;
     private int page;
     private int part;
@@ -325,5 +325,10 @@ public final class LessonPlayer {
     /** Tells the simulator whether the lesson needs simulated time to pass. */
     public void applyPause() {
         simulator.setPaused(state != State.PLAYING);
+    }
+
+    /** Returns the nodes that the lesson has switched off, and when. Any thread may call this once the ring exists. */
+    public Map<Uid, Long> offSinceMs() {
+        return cluster.offSinceMs();
     }
 }
