@@ -139,11 +139,12 @@ public final class NodeFigure extends Group {
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
-        String name = compared && !shape.showsId() ? node.shortUid() + " " + node.name() : node.name();
         boolean important =
                 kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected || !cells.isEmpty();
+        boolean hasName = named || important;
         boolean reworded = label.show(new NodeLabel.Content(
-                named || important ? name : node.shortUid(),
+                hasName && compared && !shape.showsId() ? node.shortUid() : "",
+                hasName ? node.name() : node.shortUid(),
                 detected ? NodeNote.missed(missed) : note,
                 cells,
                 restartable,

@@ -30,6 +30,7 @@ final class NodeLabel extends VBox {
 
     /** What a label shows. That of a leader or a failed node is important, and chooses its place first. */
     record Content(
+            String id,
             String name,
             NodeNote note,
             List<LogCell.State> cells,
@@ -47,7 +48,7 @@ final class NodeLabel extends VBox {
     /** The button is created when it is first needed, because most nodes never need one. */
     private Button restart;
 
-    private Content content = new Content("", new NodeNote("", ""), List.of(), false, 0, false);
+    private Content content = new Content("", "", new NodeNote("", ""), List.of(), false, 0, false);
 
     NodeLabel(String restartId, Runnable onRestart) {
         this.restartId = restartId;
@@ -106,6 +107,11 @@ final class NodeLabel extends VBox {
     /** Takes a form and sizes the label for it. A name that is wider than {@code nameWidth} is shortened. */
     void shape(Form form, double nameWidth) {
         name.setMaxWidth(nameWidth);
+        name.setText((content.id() + " " + content.name()).strip());
+        if (name.prefWidth(-1) > nameWidth) {
+            // The ID gives way before the name is shortened.
+            name.setText(content.name());
+        }
         note.setText(
                 switch (form) {
                     case WIDE -> content.note().joined(" · ");
