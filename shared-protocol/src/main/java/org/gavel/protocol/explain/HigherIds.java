@@ -86,13 +86,10 @@ public record HigherIds(Map<Uid, Reason> reasons) {
         nodes.forEach(node -> reasons.put(node, reason));
     }
 
-    /** Accounts for dead nodes that the winner's group had already dropped, and that its nomination therefore omits. */
+    /** Accounts for dead nodes that the auction had already dropped, and that the nomination therefore omits. */
     public HigherIds withDead(Collection<Uid> dead) {
         Map<Uid, Reason> known = new TreeMap<>(reasons);
-        for (Uid node : dead) {
-            known.replace(node, Reason.OUTSIDE_AUCTION, Reason.DEAD);
-            known.replace(node, Reason.OUTSIDE_RING, Reason.DEAD);
-        }
+        dead.forEach(node -> known.replace(node, Reason.OUTSIDE_AUCTION, Reason.DEAD));
         return new HigherIds(known);
     }
 

@@ -54,6 +54,7 @@ public record ElectionScript(
     public HigherIds higherIds(ClusterView view) {
         List<Uid> nodes = view.nodes().stream().map(NodeView::uid).toList();
         List<Uid> dead = view.nodes().stream()
+                .filter(node -> !auctionId.isEmpty() && node.auctionId().equals(auctionId))
                 .filter(node -> !node.health().isLiving() && !node.isOutOfReach())
                 .filter(node -> view.nowMs() - node.downMs() <= endedMs)
                 .map(NodeView::uid)
