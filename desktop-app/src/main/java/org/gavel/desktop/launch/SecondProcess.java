@@ -168,8 +168,8 @@ public final class SecondProcess {
     /** Waits until the first process has exited, and then ends this one. */
     static void exitAfterLauncher() {
         awaitEndOfInput();
-        Runnable removeCopy =
-                () -> PrivateCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(PrivateCopy::removeCopyContaining);
+        Runnable removeCopy = () ->
+                PrivateCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(PrivateCopy::removeCopyContaining);
         if (!QuietShutdown.addHook(new Thread(removeCopy, "remove-copy"))) {
             removeCopy.run(); // The signal has reached both processes, so this one is already exiting.
             return;

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.GroupAccount.State;
 import org.gavel.desktop.model.GroupMember.Vote;
 import org.gavel.protocol.election.Quorum;
@@ -45,11 +46,8 @@ final class AccountReader {
     private final Served group;
     private final String title;
     private final Map<String, NodeView> nodes = new HashMap<>();
-    private final Map<String, Presence> presences = new HashMap<>();
+    private final Map<String, NodePresence> presences = new HashMap<>();
     private final Map<String, Report> reports = new LinkedHashMap<>();
-
-    /** The node that serves the latest epoch by its last report, even if it is silent now. */
-    private final Optional<Report> lastLeader;
 
     private final Optional<Report> leader;
     private final Optional<Report> source;
@@ -60,14 +58,12 @@ final class AccountReader {
         this.title = title;
         for (NodeView node : all) {
             nodes.put(node.status().uid(), node);
-            presences.put(node.status().uid(), Presence.of(node, power));
+            presences.put(node.status().uid(), NodePresence.of(node, power));
         }
         holders.forEach(node -> reports.put(node.status().uid(), report(node)));
-        long epoch = reports.values().stream().mapToLong(Report::ledEpoch).max().orElse(0);
-        lastLeader = reports.values().stream()
-                .filter(report -> serves(report) && report.ledEpoch() == epoch)
-                .max(Comparator.comparing(this::responds));
-        leader = lastLeader.filter(this::responds);
+        leader = reports.values().stream()
+                .filter(report -> serves(report) && responds(report) && !isDeposed(report))
+                .max(Comparator.comparingLong(Report::ledEpoch));
         source = leader.filter(report -> report.table() != null).or(() -> reports.values().stream()
                 .filter(report -> report.table() != null)
                 .max(Comparator.comparingLong(Report::commitIndex).thenComparing(this::responds)));
@@ -93,8 +89,16 @@ final class AccountReader {
         return isOfRing() ? report.node().role() == Role.INM : report.node().leadsAuction();
     }
 
+    /** Only its own group's epochs count, because the app may still show the nodes of an earlier cluster. */
+    private boolean isDeposed(Report claimant) {
+        Stream<String> members = claimant.table() == null
+                ? reports.keySet().stream()
+                : claimant.table().rows().stream().map(Replicas.Row::uid);
+        return members.map(reports::get).anyMatch(report -> report != null && report.ledEpoch() > claimant.ledEpoch());
+    }
+
     private boolean responds(Report report) {
-        return presences.get(report.node().status().uid()) == Presence.RESPONDING;
+        return presences.get(report.node().status().uid()) == NodePresence.RESPONDING;
     }
 
     GroupAccount read() {
@@ -106,7 +110,8 @@ final class AccountReader {
         }
         Set<String> voters = configurations().stream().flatMap(List::stream).collect(Collectors.toSet());
         Optional<Report> best = reports.values().stream()
-                .filter(report -> responds(report) && voters.contains(report.node().status().uid()))
+                .filter(report -> responds(report)
+                        && voters.contains(report.node().status().uid()))
                 .map(report -> Map.entry(report, reached(voters, Optional.of(report))))
                 .max(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey);
@@ -117,34 +122,46 @@ final class AccountReader {
         return count(best, mayServeUnseen(counted) ? State.UNKNOWN : State.PAUSED, remedy(voters, counted, best));
     }
 
-    /** Returns whether followers still have a leader that the app does not hear. */
+    /** Returns whether followers still hear a leader that the app does not hear. */
     private boolean isLeaderHidden() {
         return source.isPresent()
                 && reports.values().stream()
-                        .filter(report -> responds(report) && report.table() == null && !report.leader().isEmpty())
-                        .anyMatch(report -> presences.getOrDefault(report.leader(), Presence.SILENT) == Presence.SILENT);
+                        .filter(report -> responds(report)
+                                && report.table() == null
+                                && !report.leader().isEmpty())
+                        .anyMatch(report -> !nodes.containsKey(report.leader())
+                                || presences.get(report.leader()) == NodePresence.SILENT
+                                        && report.node().vouchesFor(nodes.get(report.leader())));
     }
 
     /** A node that was last seen down counts too, because it may have been restarted beyond the same partition. */
     private boolean mayServeUnseen(GroupAccount account) {
-        List<Presence> unseen = account.voters().stream()
+        List<NodePresence> unseen = account.voters().stream()
                 .filter(voter -> voter.vote() != Vote.LOST)
                 .map(GroupMember::presence)
-                .filter(presence -> presence == Presence.SILENT || presence == Presence.DOWN)
+                .filter(presence -> presence == NodePresence.SILENT || presence == NodePresence.DOWN)
                 .toList();
-        boolean isBlind = unseen.contains(Presence.SILENT) || nodes.values().stream().anyMatch(NodeView::isOutOfReach);
-        return isBlind && (unseen.size() >= account.needed() || isLeaderHidden() || leader.filter(one -> !one.isPaused()).isPresent());
+        boolean isBlind =
+                unseen.contains(NodePresence.SILENT) || nodes.values().stream().anyMatch(NodeView::isOutOfReach);
+        return isBlind
+                && (unseen.size() >= account.needed()
+                        || isLeaderHidden()
+                        || leader.filter(one -> !one.isPaused()).isPresent());
     }
 
-    /** All voters are asked for while they are being changed, or while one is doubtful, because not any choice will do. */
+    /**
+     * All voters are asked for while they are being changed, or while one is doubtful, because not any choice will do.
+     */
     private Remedy remedy(Set<String> voters, GroupAccount counted, Optional<Report> best) {
         List<GroupMember> usable = members(voters, best).stream()
                 .filter(member -> member.isVoter() && member.vote() != Vote.LOST)
                 .toList();
         boolean needsAll = configurations().size() > 1 || usable.stream().anyMatch(one -> one.vote() == Vote.DOUBTFUL);
-        List<NodeView> known = voters.stream().map(nodes::get).filter(Objects::nonNull).toList();
+        List<NodeView> known =
+                voters.stream().map(nodes::get).filter(Objects::nonNull).toList();
         boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(one::blocks));
-        return Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit);
+        Remedy remedy = Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit);
+        return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
     }
 
     // ---------------------------------------------------------------- counting
@@ -155,8 +172,8 @@ final class AccountReader {
 
     /** Counts the configuration that is closest to losing its quorum. */
     private GroupAccount count(Optional<Report> from, State state, Remedy remedy) {
-        List<String> voters = Collections.min(
-                configurations(), Comparator.comparingLong(one -> reached(one, from) - needed(one)));
+        List<String> voters =
+                Collections.min(configurations(), Comparator.comparingLong(one -> reached(one, from) - needed(one)));
         return new GroupAccount(
                 group.auctionId(),
                 group.group(),
@@ -182,7 +199,7 @@ final class AccountReader {
     private long reached(Collection<String> voters, Optional<Report> from) {
         Set<String> givenUp = presumedDead(from);
         return voters.stream()
-                .filter(uid -> vote(uid, true) == Vote.VOTES && presence(uid, from, givenUp) == Presence.RESPONDING)
+                .filter(uid -> vote(uid, true) == Vote.VOTES && presence(uid, from, givenUp) == NodePresence.RESPONDING)
                 .count();
     }
 
@@ -190,15 +207,18 @@ final class AccountReader {
         Set<String> givenUp = presumedDead(from);
         Set<String> uids = new HashSet<>(voters);
         leader.ifPresent(report -> uids.add(report.node().status().uid()));
-        rows.keySet().stream().filter(uid -> presences.get(uid) == Presence.RESPONDING).forEach(uids::add);
+        rows.keySet().stream()
+                .filter(uid -> presences.get(uid) == NodePresence.RESPONDING)
+                .forEach(uids::add);
         return uids.stream()
                 .map(uid -> member(uid, vote(uid, voters.contains(uid)), presence(uid, from, givenUp)))
-                .sorted(Comparator.comparing((GroupMember member) -> !member.uid().equals(leaderId()))
+                .sorted(Comparator.comparing(
+                                (GroupMember member) -> !member.uid().equals(leaderId()))
                         .thenComparing(GroupMember::name))
                 .toList();
     }
 
-    private GroupMember member(String id, Vote vote, Presence presence) {
+    private GroupMember member(String id, Vote vote, NodePresence presence) {
         Uid uid = Uid.parseHex(id);
         NodeView node = nodes.get(id);
         return new GroupMember(
@@ -213,8 +233,13 @@ final class AccountReader {
     private Vote vote(String uid, boolean isVoter) {
         Replicas.Row row = rows.get(uid);
         if (!isVoter) {
-            boolean isBehind = row != null && leader.filter(report -> row.matchIndex() < report.commitIndex()).isPresent();
+            boolean isBehind = row != null
+                    && leader.filter(report -> row.matchIndex() < report.commitIndex())
+                            .isPresent();
             return isBehind ? Vote.CATCHING_UP : Vote.NONE;
+        }
+        if (row != null && row.inMemory() && presences.get(uid) == NodePresence.DOWN) {
+            return Vote.LOST;
         }
         return switch (row == null ? "" : row.state()) {
             case "lost" -> Vote.LOST;
@@ -225,8 +250,10 @@ final class AccountReader {
 
     /** A follower reports no table, and reaches what its leader does. */
     private Set<String> presumedDead(Optional<Report> from) {
-        return from.map(report -> report.table() != null ? report : reports.get(report.leader()))
-                .filter(report -> responds(report) && !report.node().isSeparatedFrom(from.get().node()))
+        return from
+                .map(report -> report.table() != null ? report : reports.get(report.leader()))
+                .filter(report -> responds(report)
+                        && !report.node().isSeparatedFrom(from.get().node()))
                 .map(Report::table)
                 .stream()
                 .flatMap(table -> table.rows().stream())
@@ -235,15 +262,16 @@ final class AccountReader {
                 .collect(Collectors.toSet());
     }
 
-    private Presence presence(String uid, Optional<Report> from, Set<String> givenUp) {
-        Presence own = presences.getOrDefault(uid, Presence.SILENT);
-        if (own != Presence.RESPONDING) {
+    private NodePresence presence(String uid, Optional<Report> from, Set<String> givenUp) {
+        NodePresence own = presences.getOrDefault(uid, NodePresence.SILENT);
+        if (own != NodePresence.RESPONDING) {
             return own;
         }
         if (source.isPresent() && (!reports.containsKey(uid) || reports.get(uid).log() == null)) {
-            return Presence.STARTING;
+            return NodePresence.STARTING;
         }
-        boolean isSeparated = from.filter(report -> report.node().isSeparatedFrom(nodes.get(uid))).isPresent();
-        return isSeparated || givenUp.contains(uid) ? Presence.CUT_OFF : own;
+        boolean isSeparated = from.filter(report -> report.node().isSeparatedFrom(nodes.get(uid)))
+                .isPresent();
+        return isSeparated || givenUp.contains(uid) ? NodePresence.CUT_OFF : own;
     }
 }

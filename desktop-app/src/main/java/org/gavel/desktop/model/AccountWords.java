@@ -2,7 +2,6 @@ package org.gavel.desktop.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gavel.node.event.EventSentences;
 
 /** Puts a {@link GroupAccount} into sentences, so that all screens say the same. */
 public final class AccountWords {
@@ -23,11 +22,14 @@ public final class AccountWords {
         if (account.isOfRing()) {
             state = paused ? "No auction can start" : "It is unknown whether the ring has a quorum";
         } else {
-            state = paused ? account.title() + " is paused" : "It is unknown whether " + account.title() + " takes bids";
+            state = paused
+                    ? account.title() + " is paused"
+                    : "It is unknown whether " + account.title() + " takes bids";
         }
         int present = account.tally().present().size();
         return state + ": " + (present == 0 ? "none" : "only " + present) + " of "
-                + (account.isOfRing() && paused ? "the ring's " : "its ") + account.voters().size()
+                + (account.isOfRing() && paused ? "the ring's " : "its ")
+                + account.voters().size()
                 + (account.voters().size() == 1 ? " vote" : " votes") + (present > 1 ? " are" : " is")
                 + " in reach, and " + account.needed() + (account.needed() == 1 ? " is" : " are") + " needed.";
     }
@@ -36,18 +38,18 @@ public final class AccountWords {
     public static String advice(GroupAccount account) {
         Remedy remedy = account.remedy();
         if (remedy.giveUp()) {
-            return "Too many logs are lost for a restart to help. The command 'gavel-node status' lists the ways to continue.";
+            return "Too many logs are lost or doubtful for a restart to help. The command 'gavel-node status' lists the ways to continue.";
         }
         List<String> steps = new ArrayList<>();
         if (remedy.heal()) {
             steps.add("heal the network");
         }
         if (remedy.count() > 0) {
-            boolean allDown = remedy.candidates().stream().allMatch(one -> one.presence() == Presence.DOWN);
+            boolean allDown = remedy.candidates().stream().allMatch(one -> one.presence() == NodePresence.DOWN);
             steps.add((allDown ? "restart " : "reconnect or restart ") + choice(remedy));
         }
         if (!remedy.waitFor().isEmpty()) {
-            steps.add("wait for " + EventSentences.list(names(remedy.waitFor())));
+            steps.add("wait for " + list(names(remedy.waitFor())));
         }
         String text = String.join(", and ", steps);
         return text.isEmpty() ? "" : Character.toUpperCase(text.charAt(0)) + text.substring(1) + ".";
@@ -56,12 +58,18 @@ public final class AccountWords {
     private static String choice(Remedy remedy) {
         List<String> names = names(remedy.candidates());
         if (remedy.count() == names.size() || names.size() > CHOICE_MAX) {
-            return EventSentences.list(names.subList(0, remedy.count()));
+            return list(names.subList(0, remedy.count()));
         }
-        return remedy.count() == 1 ? String.join(" or ", names) : remedy.count() + " of " + EventSentences.list(names);
+        return remedy.count() == 1 ? String.join(" or ", names) : remedy.count() + " of " + list(names);
     }
 
     private static List<String> names(List<GroupMember> members) {
         return members.stream().map(GroupMember::name).toList();
+    }
+
+    /** Joins at least one name, as in "amber, birch and cedar". */
+    static String list(List<String> names) {
+        int last = names.size() - 1;
+        return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
     }
 }

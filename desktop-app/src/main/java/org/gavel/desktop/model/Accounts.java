@@ -26,9 +26,11 @@ public record Accounts(GroupAccount ring, List<GroupAccount> auctions) {
                 .collect(Collectors.groupingBy(node -> Served.by(node.status())));
         List<GroupAccount> auctions = new ArrayList<>();
         holders.forEach((auction, members) -> {
-            Optional<AuctionInfo> info = listed(market).filter(auction::isThatOf).findFirst();
+            Optional<AuctionInfo> info =
+                    listed(market).filter(auction::isThatOf).findFirst();
             boolean isOpen = info.map(one -> !one.status().isOver() && one.status() != AuctionStatus.CLOSED)
-                    .orElseGet(() -> members.stream().anyMatch(node -> node.health().isLiving()));
+                    .orElseGet(() ->
+                            members.stream().anyMatch(node -> node.health().isLiving()));
             if (isOpen) {
                 String title = info.map(AuctionInfo::title).map(PlainText::line).orElse(auction.auctionId());
                 auctions.add(new AccountReader(auction, title, members, nodes, power).read());
@@ -49,7 +51,9 @@ public record Accounts(GroupAccount ring, List<GroupAccount> auctions) {
     }
 
     public Optional<GroupAccount> auction(String auctionId) {
-        return auctions.stream().filter(one -> one.auctionId().equals(auctionId)).findFirst();
+        return auctions.stream()
+                .filter(one -> one.auctionId().equals(auctionId))
+                .findFirst();
     }
 
     /** Tells the auctions of two rings apart, which may have the same ID. */

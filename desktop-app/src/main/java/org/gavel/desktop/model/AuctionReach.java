@@ -11,7 +11,6 @@ import org.gavel.protocol.monitor.NodeStatus;
  * nodes that the app still hears, because silence does not show which side has been unplugged.
  */
 public final class AuctionReach {
-    
 
     private AuctionReach() {}
 
@@ -40,17 +39,8 @@ public final class AuctionReach {
      * Returns whether a follower has heard a later heartbeat of its auctioneer than the app has, and still hears it.
      */
     static boolean isVouchedFor(NodeView auctioneer, List<NodeView> nodes) {
-        long periodMs = ClusterModel.heartbeatMs(auctioneer.status());
         return nodes.stream()
-                .filter(node -> node.isHeard()
-                        && node.role() == Role.FOLLOWER
-                        && node.status().lastHeardMs() != null)
-                .anyMatch(follower -> follower.status().lastHeardMs().stream()
-                        .anyMatch(heard -> heard.uid()
-                                        .equals(auctioneer.status().uid())
-                                && heard.ageMs() >= 0
-                                && !ClusterModel.isOverdue(auctioneer.status(), heard.ageMs())
-                                && heard.ageMs() + follower.seenMsAgo() < auctioneer.seenMsAgo() - periodMs / 2));
+                .anyMatch(node -> node.isHeard() && node.role() == Role.FOLLOWER && node.vouchesFor(auctioneer));
     }
 
     private static boolean takesBids(NodeView node) {
@@ -59,6 +49,4 @@ public final class AuctionReach {
                 && node.isHeard()
                 && (log == null || log.notice() == null || !log.notice().startsWith("paused"));
     }
-
-    
 }

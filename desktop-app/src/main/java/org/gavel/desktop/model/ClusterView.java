@@ -3,6 +3,8 @@ package org.gavel.desktop.model;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
@@ -82,7 +84,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
 
     /** Returns whether every screen shows the node as responding. One that others suspect does while its heartbeats arrive. */
     public boolean responds(NodeView node) {
-        return Presence.of(node, power) == Presence.RESPONDING && !node.uid().equals(elections.scene().suspect());
+        return NodePresence.of(node, power) == NodePresence.RESPONDING && !node.uid().equals(elections.scene().suspect());
     }
 
     public int responding() {
@@ -96,5 +98,14 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
 
     public boolean isStale() {
         return connection == Connection.LOST;
+    }
+
+    /** Returns why the nodes of this view that have higher IDs did not win an election. */
+    public HigherIds higherIds(ElectionScript script) {
+        List<Uid> dead = nodes.stream()
+            .filter(node -> !script.auctionId().isEmpty() && node.auctionId().equals(script.auctionId()))
+            .filter(node -> !node.health().isLiving() && !node.isOutOfReach() && nowMs - node.downMs() <= script.endedMs())
+            .map(NodeView::uid).toList();
+        return script.higherIds(nodes.stream().map(NodeView::uid).toList(), dead);
     }
 }

@@ -117,7 +117,10 @@ public final class Countdown {
 
     /** Returns whether the auction's time is paused, as far as the view shows. */
     public static boolean standsStill(AuctionInfo info, ClusterView view) {
-        if (view.accounts().auction(info).filter(account -> account.isCounted() && account.state() != GroupAccount.State.SERVING).isPresent()) {
+        if (view.accounts()
+                .auction(info)
+                .filter(account -> account.isCounted() && account.state() != GroupAccount.State.SERVING)
+                .isPresent()) {
             return true;
         }
         if (reportingAuctioneer(info, view)

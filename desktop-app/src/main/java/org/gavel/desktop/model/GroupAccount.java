@@ -67,13 +67,16 @@ public record GroupAccount(
 
     /** Counts the votes that would remain if this node failed. */
     public long votesWithout(Uid node) {
-        return members.stream().filter(member -> member.counts() && !member.uid().equals(node)).count();
+        return members.stream()
+                .filter(member -> member.counts() && !member.uid().equals(node))
+                .count();
     }
 
     /** Counts the responding voters on one side of a partition. */
     long votesAmong(List<Uid> side) {
         return members.stream()
-                .filter(member -> member.vote() == GroupMember.Vote.VOTES && member.presence().isHeard())
+                .filter(member -> member.vote() == GroupMember.Vote.VOTES
+                        && member.presence().isHeard())
                 .filter(member -> side.contains(member.uid()))
                 .count();
     }

@@ -11,7 +11,7 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param seenMsAgo the age of that report
  */
 public record GroupMember(
-        Uid uid, String name, Vote vote, Presence presence, Optional<NodeStatus.LogStatus> log, long seenMsAgo) {
+        Uid uid, String name, Vote vote, NodePresence presence, Optional<NodeStatus.LogStatus> log, long seenMsAgo) {
     /** A replica's part in its group's quorum. */
     public enum Vote {
         VOTES,
@@ -32,6 +32,6 @@ public record GroupMember(
 
     /** Returns whether its vote is available now. */
     public boolean counts() {
-        return vote == Vote.VOTES && presence == Presence.RESPONDING;
+        return vote == Vote.VOTES && presence == NodePresence.RESPONDING;
     }
 }

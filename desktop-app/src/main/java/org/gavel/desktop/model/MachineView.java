@@ -87,6 +87,8 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
 
     /** Counts its nodes that the header does not count as responding. */
     public long silentNodes(ClusterView view) {
-        return nodes.stream().filter(node -> view.node(node.uid()).filter(view::responds).isEmpty()).count();
+        return nodes.stream()
+                .filter(node -> view.node(node.uid()).filter(view::responds).isEmpty())
+                .count();
     }
 }

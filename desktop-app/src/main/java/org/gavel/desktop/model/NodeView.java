@@ -68,7 +68,13 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
 
     /** Returns whether it enforces an injected partition against that node, in one direction or in both. */
     boolean blocks(NodeView other) {
-        return isHeard() && status.faultsAfter(seenMsAgo).stream().anyMatch(fault -> fault.kind().separates() && fault.peers().contains(other.uid));
+        return (isHeard() || has(InjectedFault.Kind.PAUSE)) && status.faultsAfter(seenMsAgo).stream().anyMatch(fault -> fault.kind().separates() && fault.peers().contains(other.uid));
+    }
+
+    /** Returns whether it has heard a later heartbeat of that node than the app has, and still hears it. */
+    boolean vouchesFor(NodeView other) {
+        return status.lastHeardMs() != null && status.lastHeardMs().stream().anyMatch(heard -> heard.uid().equals(other.status.uid()) && heard.ageMs() >= 0
+            && !ClusterModel.isOverdue(other.status, heard.ageMs()) && heard.ageMs() + seenMsAgo < other.seenMsAgo - ClusterModel.heartbeatMs(other.status) / 2);
     }
 
     boolean isSeparatedFrom(NodeView other) {

@@ -14,17 +14,19 @@ final class QuorumBanners {
         Map<Long, Long> before = lackingSinceMs;
         lackingSinceMs = new HashMap<>();
         List<Banner> banners = new ArrayList<>();
-        accounts.all().filter(account -> account.isCounted() && account.lacksQuorum()).forEach(account -> {
-            long sinceMs = before.getOrDefault(account.group(), nowMs);
-            lackingSinceMs.put(account.group(), sinceMs);
-            if (account.needsRestart() || nowMs - sinceMs >= Sides.LASTING_MS) {
-                String sentence = AccountWords.troubleAndAdvice(account);
-                banners.add(
-                        account.isOfRing()
-                                ? new Banner(Banner.Kind.NO_QUORUM, sentence, details)
-                                : new Banner(Banner.Kind.NO_AUCTION_QUORUM, sentence));
-            }
-        });
+        accounts.all()
+                .filter(account -> account.isCounted() && account.lacksQuorum())
+                .forEach(account -> {
+                    long sinceMs = before.getOrDefault(account.group(), nowMs);
+                    lackingSinceMs.put(account.group(), sinceMs);
+                    if (account.needsRestart() || nowMs - sinceMs >= Sides.LASTING_MS) {
+                        String sentence = AccountWords.troubleAndAdvice(account);
+                        banners.add(
+                                account.isOfRing()
+                                        ? new Banner(Banner.Kind.NO_QUORUM, sentence, details)
+                                        : new Banner(Banner.Kind.NO_AUCTION_QUORUM, sentence));
+                    }
+                });
         return banners;
     }
 

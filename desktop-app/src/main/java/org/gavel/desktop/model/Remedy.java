@@ -11,25 +11,27 @@ import java.util.List;
  * @param candidates the voters that are down or silent
  * @param giveUp whether too many logs are lost, so that only an operator's command can help
  */
-public record Remedy(
-        boolean heal, List<GroupMember> waitFor, int count, List<GroupMember> candidates, boolean giveUp) {
+public record Remedy(boolean heal, List<GroupMember> waitFor, int count, List<GroupMember> candidates, boolean giveUp) {
     static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false);
+    static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true);
 
     /** Returns the remedy that makes this many of these voters available. */
     static Remedy of(List<GroupMember> voters, int needed, boolean heal) {
-        List<GroupMember> candidates = with(voters, Presence.DOWN, Presence.SILENT);
+        List<GroupMember> candidates = with(voters, NodePresence.DOWN, NodePresence.SILENT);
         int count = Math.max(0, needed - (voters.size() - candidates.size()));
         return count > candidates.size()
-                ? new Remedy(false, List.of(), 0, List.of(), true)
+                ? GIVE_UP
                 : new Remedy(
-                        heal || !with(voters, Presence.CUT_OFF, Presence.ISOLATED).isEmpty(),
-                        with(voters, Presence.FROZEN, Presence.STARTING),
+                        heal
+                                || !with(voters, NodePresence.CUT_OFF, NodePresence.ISOLATED)
+                                        .isEmpty(),
+                        with(voters, NodePresence.FROZEN, NodePresence.STARTING),
                         count,
                         count == 0 ? List.of() : candidates,
                         false);
     }
 
-    private static List<GroupMember> with(List<GroupMember> voters, Presence one, Presence other) {
+    private static List<GroupMember> with(List<GroupMember> voters, NodePresence one, NodePresence other) {
         return voters.stream()
                 .filter(voter -> voter.presence() == one || voter.presence() == other)
                 .toList();

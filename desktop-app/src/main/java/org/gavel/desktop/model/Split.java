@@ -110,7 +110,7 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         GroupAccount ring = view.accounts().ring();
         return new Side(
                 uids(group),
-                machines.isEmpty() ? count : join(machines) + ": " + count,
+                machines.isEmpty() ? count : AccountWords.list(machines) + ": " + count,
                 ring.votesAmong(uids(group)) >= ring.needed());
     }
 
@@ -127,9 +127,10 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
 
     private static String fault(List<NodeView> subject, List<NodeView> others, boolean oneWay, ClusterView view) {
         List<String> names = names(subject, view);
-        String who = names.isEmpty() ? subject.size() + " nodes" : join(names);
-        String rest =
-                names(others, view).isEmpty() ? "the other " + others.size() + " nodes" : join(names(others, view));
+        String who = names.isEmpty() ? subject.size() + " nodes" : AccountWords.list(names);
+        String rest = names(others, view).isEmpty()
+                ? "the other " + others.size() + " nodes"
+                : AccountWords.list(names(others, view));
         return who + (oneWay ? " cannot send to " : names.size() == 1 ? " is cut off from " : " are cut off from ")
                 + rest + ".";
     }
@@ -138,7 +139,9 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         List<GroupAccount> auctions = view.accounts().auctions();
         long all = auctions.size();
         long running = groups.stream().mapToLong(group -> served(group, view)).sum();
-        if (all == 0 || view.isCutOff() || auctions.stream().anyMatch(one -> one.state() == GroupAccount.State.UNKNOWN)) {
+        if (all == 0
+                || view.isCutOff()
+                || auctions.stream().anyMatch(one -> one.state() == GroupAccount.State.UNKNOWN)) {
             return "";
         } else if (running == 0) {
             return "No auction is taking bids.";
@@ -172,10 +175,5 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         return nodes == group.size() && whole.size() < nodes && whole.size() <= NAMES_MAX
                 ? whole.stream().map(MachineView::tag).toList()
                 : List.of();
-    }
-
-    private static String join(List<String> names) {
-        int last = names.size() - 1;
-        return (last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ") + names.get(last);
     }
 }

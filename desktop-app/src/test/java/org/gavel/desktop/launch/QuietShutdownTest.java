@@ -25,7 +25,9 @@ class QuietShutdownTest {
     @Timeout(60)
     void shouldPrintNoExceptionIfBothProcessesAreTerminated(@TempDir Path folder) throws Exception {
         Process app = OwnProcess.drawingIntoMemory(
-                        List.of(), Terminated.class, List.of(folder.resolve("app.jar").toString()))
+                        List.of(),
+                        Terminated.class,
+                        List.of(folder.resolve("app.jar").toString()))
                 .redirectErrorStream(true)
                 .start();
         try {

@@ -118,7 +118,19 @@ class PausedAuctionCommandsTest {
     void shouldAdviseReconnectingAnAuctionThatMayBeTakingBids() {
         AuctionInfo.Copies copies = new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), true);
         program.house.auctions = List.of(new AuctionInfo(
-                "lamp-3", 4, "lamp", "Lamp", "paused", null, List.of(), 12_500, "mika", 3, 42_000, "out of reach", copies));
+                "lamp-3",
+                4,
+                "lamp",
+                "Lamp",
+                "paused",
+                null,
+                List.of(),
+                12_500,
+                "mika",
+                3,
+                42_000,
+                "out of reach",
+                copies));
 
         assertThat(program.run("status")).isZero();
 

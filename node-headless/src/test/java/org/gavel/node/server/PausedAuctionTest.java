@@ -71,7 +71,10 @@ class PausedAuctionTest {
                 .as("its clock is stopped")
                 .isEqualTo(before.endsInMs())
                 .isPositive();
-        assertThat(mika.notices).last().asString().startsWith("paused: " + OUT_OF_REACH + "1 of 3 replicas reachable; ");
+        assertThat(mika.notices)
+                .last()
+                .asString()
+                .startsWith("paused: " + OUT_OF_REACH + "1 of 3 replicas reachable; ");
     }
 
     @Test
@@ -90,7 +93,10 @@ class PausedAuctionTest {
         assertThat(lamp().leader()).isEqualTo("mika");
         assertThat(lamp().priceCents()).isEqualTo(50_000);
         assertThat(lamp().endsInMs()).isBetween(1L, 600_000L);
-        assertThat(mika.notices).last().asString().startsWith("waiting: " + OUT_OF_REACH + "1 of 3 replicas reachable; ");
+        assertThat(mika.notices)
+                .last()
+                .asString()
+                .startsWith("waiting: " + OUT_OF_REACH + "1 of 3 replicas reachable; ");
     }
 
     @Test
@@ -220,10 +226,17 @@ class PausedAuctionTest {
     void shouldNotCallAnAuctionPausedThatTakesBidsBeyondAPartition() {
         begin(12);
         List<Running> far = List.of(
-                cluster.active(LAMP), cluster.copies(LAMP).get(0), cluster.copies(LAMP).get(1));
+                cluster.active(LAMP),
+                cluster.copies(LAMP).get(0),
+                cluster.copies(LAMP).get(1));
         cluster.net.partition(
-                Stream.concat(far.stream().map(n -> n.host), Stream.of(mika.host)).toList(),
-                Stream.concat(cluster.nodes.stream().filter(n -> !far.contains(n)).map(n -> n.host), Stream.of(clerk.host))
+                Stream.concat(far.stream().map(n -> n.host), Stream.of(mika.host))
+                        .toList(),
+                Stream.concat(
+                                cluster.nodes.stream()
+                                        .filter(n -> !far.contains(n))
+                                        .map(n -> n.host),
+                                Stream.of(clerk.host))
                         .toList());
         cluster.run(30_000);
 

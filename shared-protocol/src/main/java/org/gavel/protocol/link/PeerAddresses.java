@@ -81,7 +81,8 @@ final class PeerAddresses {
         }
         PendingProbe last = pendingProbes.get(peer);
         if (last == null || host.nowMs() - last.sentMs >= PROBE_INTERVAL_MS) {
-            // A repetition keeps the nonce, or every reply would be outdated on a path that is slower than the interval.
+            // A repetition keeps the nonce, or every reply would be outdated on a path that is slower than the
+            // interval.
             long nonce = last != null && last.at.equals(from) ? last.nonce : host.random();
             PendingProbe probe = new PendingProbe(nonce, from, host.nowMs());
             put(pendingProbes, peer, probe);

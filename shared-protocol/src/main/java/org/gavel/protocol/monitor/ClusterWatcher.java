@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
@@ -40,6 +41,8 @@ public final class ClusterWatcher {
         private NodeRef node;
         private long heardMs;
         private long subscribedMs;
+        /** When the pause that it has announced ends. */
+        private long resumesMs;
 
         private Watched(NodeRef node, long nowMs) {
             this.node = node;
@@ -171,6 +174,13 @@ public final class ClusterWatcher {
             links.unwatch(watched.node);
             links.close(watched.node);
             listener.onLost(watched.node, why);
+            if (watched.resumesMs > host.nowMs()) {
+                // No other node may name it again, if it resumes beyond a partition.
+                host.schedule(watched.resumesMs - host.nowMs(), () -> {
+                    losses.remove(peer);
+                    found(watched.node);
+                });
+            }
         }
     }
 
@@ -191,6 +201,7 @@ public final class ClusterWatcher {
                 NodeStatus read = MonitorJson.readStatus(status.status());
                 boolean first = !watched.clock.isKnown();
                 watched.clock.onStatus(read.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
+                read.faultsAfter(0).stream().filter(fault -> fault.kind() == InjectedFault.Kind.PAUSE).forEach(pause -> watched.resumesMs = host.nowMs() + pause.forMs());
                 listener.onStatus(watched.node, read);
                 if (first && recalls) {
                     memories.call(watched.node);

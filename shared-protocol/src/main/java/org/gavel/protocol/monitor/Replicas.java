@@ -25,11 +25,20 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
      *
      * @param uid the ID of its node
      * @param logId in hexadecimal; {@code 0} for a member that has not acknowledged anything yet
-     * @param state {@code trusted}, {@code doubtful}, {@code moved} or {@code lost}, which includes a node that is confirmed dead
+     * @param state {@code trusted}, {@code doubtful}, {@code moved} or {@code lost}, which includes a node that is
+     *     confirmed dead
      * @param forgotten whether an operator has allowed the group to continue without it
      * @param up false if its node is presumed or confirmed dead
      * @param matchIndex the highest index that it has stored, or -1 if the reporting node does not know
+     * @param inMemory whether the log ends with its process
      */
     public record Row(
-            String uid, String logId, boolean acceptor, String state, boolean forgotten, boolean up, long matchIndex) {}
+            String uid,
+            String logId,
+            boolean acceptor,
+            String state,
+            boolean forgotten,
+            boolean up,
+            long matchIndex,
+            boolean inMemory) {}
 }

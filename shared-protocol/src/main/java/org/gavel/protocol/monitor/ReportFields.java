@@ -54,7 +54,8 @@ final class ReportFields {
                 || log.role() != null
                         && log.tail() != null
                         && each(log.tail(), entry -> true)
-                        && (log.entries() == null || log.entries().size() == log.tail().size())
+                        && (log.entries() == null
+                                || log.entries().size() == log.tail().size())
                         && each(log.entries(), entry -> entry.kind() != null);
     }
 
@@ -63,8 +64,7 @@ final class ReportFields {
                 || isIdOrEmpty(log.leader())
                         && log.holders() != null
                         && each(log.holders(), holder -> isId(holder.uid()))
-                        && (log.replicas() == null
-                                || areValid(log.replicas()));
+                        && (log.replicas() == null || areValid(log.replicas()));
     }
 
     private static boolean areValid(Replicas table) {

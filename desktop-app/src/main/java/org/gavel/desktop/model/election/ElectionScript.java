@@ -1,9 +1,8 @@
 package org.gavel.desktop.model.election;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.NodeView;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.explain.Nomination;
@@ -51,14 +50,7 @@ public record ElectionScript(
     }
 
     /** Returns why the nodes with higher IDs did not win, apart from a previous leader that failed. */
-    public HigherIds higherIds(ClusterView view) {
-        List<Uid> nodes = view.nodes().stream().map(NodeView::uid).toList();
-        List<Uid> dead = view.nodes().stream()
-                .filter(node -> !auctionId.isEmpty() && node.auctionId().equals(auctionId))
-                .filter(node -> !node.health().isLiving() && !node.isOutOfReach())
-                .filter(node -> view.nowMs() - node.downMs() <= endedMs)
-                .map(NodeView::uid)
-                .toList();
+    public HigherIds higherIds(Collection<Uid> nodes, Collection<Uid> dead) {
         return HigherIds.of(nomination, nodes, members)
                 .withDead(dead)
                 .except((node, reason) -> cause.isFailure() && node.equals(former));

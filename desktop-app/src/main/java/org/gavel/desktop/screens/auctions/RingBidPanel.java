@@ -16,7 +16,6 @@ import org.gavel.desktop.ui.Visibility;
 
 /** The card beside the ring. It shares its selection and its bid with the Auctions screen, or shows a recording. */
 final class RingBidPanel implements BidPanel {
-    
 
     private final Function<Desk, BidSender> senders;
     private final Consumer<String> onOpenSale;

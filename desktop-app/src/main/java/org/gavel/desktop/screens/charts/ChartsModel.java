@@ -136,7 +136,9 @@ final class ChartsModel {
     }
 
     private void noteOutdatedCounts(List<AuctionInfo> auctions) {
-        outdatedSinceMs.keySet().retainAll(auctions.stream().map(AuctionInfo::auctionId).toList());
+        outdatedSinceMs
+                .keySet()
+                .retainAll(auctions.stream().map(AuctionInfo::auctionId).toList());
         auctions.stream()
                 .filter(auction -> auction.standsStill() || auction.active() == null)
                 .forEach(auction -> outdatedSinceMs.putIfAbsent(auction.auctionId(), atMs));

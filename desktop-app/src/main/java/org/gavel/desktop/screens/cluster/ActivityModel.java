@@ -27,7 +27,6 @@ import org.gavel.protocol.monitor.TraceKind;
 final class ActivityModel {
     /** The Timeline has the full history, so the list holds only about three screens. */
     static final int ENTRIES_MAX = 20;
-    
 
     private final NodeChanges nodes = new NodeChanges();
     private final AuctionPauses pauses = new AuctionPauses();
@@ -89,7 +88,8 @@ final class ActivityModel {
      * @param view the cluster as the ring presents it, so that no leader is named before the ring shows it
      * @param bids the accepted bids of the auction beside the ring, newest first
      */
-    List<ActivityEntry> entries(ClusterView view, List<BoardLine> board, List<BidPanel.Bid> bids, List<UserFaults.Fault> faults) {
+    List<ActivityEntry> entries(
+            ClusterView view, List<BoardLine> board, List<BidPanel.Bid> bids, List<UserFaults.Fault> faults) {
         List<ActivityEntry> entries = new ArrayList<>();
         Map<Long, String> titles = new HashMap<>();
         for (AuctionInfo auction : auctions(view)) {
@@ -107,7 +107,8 @@ final class ActivityModel {
         entries.addAll(nodes.entries(board));
         startedMs.forEach((group, atMs) -> entries.add(new ActivityEntry(
                 atMs, Kind.STARTED, "Auction started", "", "", titles.getOrDefault(group, ""), null)));
-        faults.forEach(fault -> entries.add(new ActivityEntry(fault.atMs(), Kind.FAULT, fault.text(), "", "", "", null)));
+        faults.forEach(
+                fault -> entries.add(new ActivityEntry(fault.atMs(), Kind.FAULT, fault.text(), "", "", "", null)));
         entries.sort(Comparator.comparingLong(ActivityEntry::atMs).reversed());
         return withBids(entries, bids).stream().limit(ENTRIES_MAX).toList();
     }

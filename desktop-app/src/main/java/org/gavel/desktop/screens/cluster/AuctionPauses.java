@@ -22,7 +22,9 @@ final class AuctionPauses {
         List<GroupAccount> announced = News.withoutQuorum(tick.view());
         paused.retainAll(auctions.stream().map(GroupAccount::group).toList());
         for (GroupAccount auction : auctions) {
-            if (auction.state() == GroupAccount.State.PAUSED && announced.contains(auction) && paused.add(auction.group())) {
+            if (auction.state() == GroupAccount.State.PAUSED
+                    && announced.contains(auction)
+                    && paused.add(auction.group())) {
                 add(tick, ActivityEntry.Kind.PAUSED, "Auction paused", auction);
             } else if (auction.state() == GroupAccount.State.SERVING && paused.remove(auction.group())) {
                 add(tick, ActivityEntry.Kind.STARTED, "Auction resumed", auction);

@@ -59,8 +59,10 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
             case LEAVE -> new Words("leave", "a bidder leaves");
             case CLOSE, CLOSED -> new Words("close", "bidding closes");
             case CONFIG -> new Words("group", "the group's members or voters change");
-            case EMPTY -> 
-                beginsEpoch ? new Words("epoch", "the no-op entry that begins the epoch") : new Words("no-op", "a no-op entry");
+            case EMPTY ->
+                beginsEpoch
+                        ? new Words("epoch", "the no-op entry that begins the epoch")
+                        : new Words("no-op", "a no-op entry");
             default -> new Words("entry", "a command");
         };
     }

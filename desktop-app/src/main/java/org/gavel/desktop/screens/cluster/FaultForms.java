@@ -83,7 +83,8 @@ final class FaultForms {
                 "Unplug a machine?",
                 "All its nodes fall silent, as if its cable had been pulled. The others notice only by missed"
                         + " heartbeats and probes.",
-                "Unplug", "You unplugged a machine",
+                "Unplug",
+                "You unplugged a machine",
                 () -> FaultPlans.each(
                         uids(own(machines.get(choice.getSelectionModel().getSelectedIndex()))),
                         InjectedFault.of(InjectedFault.Kind.ISOLATE, forMs())),
@@ -110,7 +111,8 @@ final class FaultForms {
         Button yes = ask(
                 "Partition the network?",
                 "Tick the nodes of one side. The rest form the other. This app, the bidders and new nodes reach both.",
-                "Partition", "You partitioned the network",
+                "Partition",
+                "You partitioned the network",
                 () -> split(List.copyOf(side.picked()), direction.getValue()),
                 side,
                 direction);
@@ -136,7 +138,8 @@ final class FaultForms {
         ask(
                         "Lose datagrams?",
                         "The ticked nodes lose a random share of what is sent to them. The senders repeat it.",
-                        "Lose datagrams", "You caused a loss of datagrams",
+                        "Lose datagrams",
+                        "You caused a loss of datagrams",
                         () -> FaultPlans.loss(hit.picked(), percent.value(), forMs()),
                         hit,
                         percent)
@@ -152,7 +155,8 @@ final class FaultForms {
         ask(
                         "Delay datagrams?",
                         "The ticked nodes receive a random share of their datagrams late, so the others overtake them.",
-                        "Delay datagrams", "You delayed datagrams",
+                        "Delay datagrams",
+                        "You delayed datagrams",
                         () -> FaultPlans.delay(hit.picked(), percent.value(), delay.value(), forMs()),
                         hit,
                         percent,
@@ -172,7 +176,12 @@ final class FaultForms {
     }
 
     private Button ask(
-            String heading, String text, String verb, String done, Supplier<Map<Uid, InjectedFault>> plan, Node... fields) {
+            String heading,
+            String text,
+            String verb,
+            String done,
+            Supplier<Map<Uid, InjectedFault>> plan,
+            Node... fields) {
         VBox form = new VBox(12, fields);
         form.getChildren().add(seconds);
         return Dialogs.ask(
@@ -185,7 +194,8 @@ final class FaultForms {
     /** A node that does not respond gets no command. If it returns during a partition, the other side ignores it. */
     private void inject(Map<Uid, InjectedFault> plan, String done) {
         plan.keySet().retainAll(uids(nodes));
-        desk.notifyFailure(desk.noteFault(done, desk.feed().nodes().inject(plan)), "The fault has not reached every node");
+        desk.notifyFailure(
+                desk.noteFault(done, desk.feed().nodes().inject(plan)), "The fault has not reached every node");
     }
 
     private long forMs() {

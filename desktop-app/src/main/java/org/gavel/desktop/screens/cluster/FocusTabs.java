@@ -57,7 +57,9 @@ final class FocusTabs extends HBox {
                 label,
                 choice.equals(MANAGER)
                         ? VoteCount.of(accounts.ring())
-                        : accounts.auction(choice.auctionId()).map(VoteCount::of).orElse(VoteCount.NONE)));
+                        : accounts.auction(choice.auctionId())
+                                .map(VoteCount::of)
+                                .orElse(VoteCount.NONE)));
         for (int i = 0; i <= choices.indexOf(MANAGER); i++) {
             ((ToggleButton) getChildren().get(i))
                     .setSelected(choices.get(i).auctionId().equals(inFocus));

@@ -129,8 +129,17 @@ final class GuideModel {
 
     private Step start(ClusterView view, BoardLine running, int nodes, BidPanel.Progress progress) {
         if (running != null) {
-            boolean waits = view.accounts().auction(running.auctionId()).filter(account -> account.isCounted() && account.lacksQuorum()).isPresent();
-            return new Step(Task.START, State.DONE, running.title() + (waits ? " has too few votes in reach" : " runs on " + ClusterPhrases.count(nodes, "node")));
+            boolean waits = view.accounts()
+                    .auction(running.auctionId())
+                    .filter(account -> account.isCounted() && account.lacksQuorum())
+                    .isPresent();
+            return new Step(
+                    Task.START,
+                    State.DONE,
+                    running.title()
+                            + (waits
+                                    ? " has too few votes in reach"
+                                    : " runs on " + ClusterPhrases.count(nodes, "node")));
         }
         if (bid && failover != null) {
             return new Step(Task.START, State.DONE, "The auction is over");

@@ -79,9 +79,13 @@ final class KillForecast {
     }
 
     private String auctioneer() {
-        
+
         List<NodeView> candidates = group.stream()
-                .filter(node -> account().map(one -> one.member(node.uid()).filter(GroupMember::counts).isPresent()).orElse(true))
+                .filter(node -> account()
+                        .map(one -> one.member(node.uid())
+                                .filter(GroupMember::counts)
+                                .isPresent())
+                        .orElse(true))
                 .toList();
         if (candidates.isEmpty()) {
             return "No follower can take over, so the auction stops until this node returns with its data.";
@@ -101,7 +105,9 @@ final class KillForecast {
     }
 
     private boolean losesQuorum() {
-        return account().filter(one -> one.votesWithout(victim.uid()) < one.needed()).isPresent();
+        return account()
+                .filter(one -> one.votesWithout(victim.uid()) < one.needed())
+                .isPresent();
     }
 
     private String follower() {

@@ -66,7 +66,11 @@ final class MachinesCard extends VBox {
                 .map(machine -> row(
                         machine,
                         focus,
-                        state(machine, presented, cutOff, split.map(MachinesCard::plight).orElse(""))))
+                        state(
+                                machine,
+                                presented,
+                                cutOff,
+                                split.map(MachinesCard::plight).orElse(""))))
                 .toList();
 
         rows.getChildren().remove(Math.min(now.size(), shown.size()), shown.size());
@@ -111,7 +115,7 @@ final class MachinesCard extends VBox {
         if (apart > 0) {
             return apart == machine.nodes().size() ? plight : plight + ": " + apart;
         }
-        
+
         return silent == 0 ? RESPONDING : silent + " silent";
     }
 

@@ -78,13 +78,17 @@ record News(Urgency urgency, List<String> lines) {
 
     /** Returns the groups whose lack of a quorum is news, the auctions first. */
     static List<GroupAccount> withoutQuorum(ClusterView view) {
-        return view.banners().stream().anyMatch(Banner::isAboutQuorum)
-                ? view.accounts().all().filter(group -> group.isCounted() && group.lacksQuorum()).toList()
-                : List.of();
+        List<String> announced = view.banners().stream().map(Banner::sentence).toList();
+        return view.accounts()
+                .all()
+                .filter(group -> group.lacksQuorum() && announced.contains(AccountWords.troubleAndAdvice(group)))
+                .toList();
     }
 
     private static void explain(GroupAccount group, List<String> lines) {
-        Stream.of(AccountWords.trouble(group), AccountWords.advice(group)).filter(line -> !line.isEmpty()).forEach(lines::add);
+        Stream.of(AccountWords.trouble(group), AccountWords.advice(group))
+                .filter(line -> !line.isEmpty())
+                .forEach(lines::add);
     }
 
     private static String sentence(InjectedFaults.Line fault, boolean split) {
@@ -106,9 +110,8 @@ record News(Urgency urgency, List<String> lines) {
         if (view.isStale() || view.isCutOff()) {
             return "Most nodes are out of this computer's reach.";
         }
-        List<NodeView> absent = view.nodes().stream()
-                .filter(node -> !view.responds(node))
-                .toList();
+        List<NodeView> absent =
+                view.nodes().stream().filter(node -> !view.responds(node)).toList();
         return switch (absent.size()) {
             case 0 -> "Every node is responding.";
             case 1 -> absent.get(0).name() + " is not responding.";

@@ -66,7 +66,11 @@ final class NewsCard extends HBox {
         replay = addButton("replay-last-election", "Replay last", this::replayLast);
         replay.setAccessibleText("Replay the last election");
         guide = addButton(ClusterIds.SHOW_GUIDE, "Show guide", showGuide);
-        restart = addButton("restart-voter", "", () -> restartable().ifPresent(node -> actions.perform(NodeAction.RESTART, node.uid())), "accent");
+        restart = addButton(
+                "restart-voter",
+                "",
+                () -> restartable().ifPresent(node -> actions.perform(NodeAction.RESTART, node.uid())),
+                "accent");
         restart.setMnemonicParsing(false);
         heal = addButton(ClusterIds.HEAL_ALL, "Heal all", actions::healAll, "accent");
         close = addButton(
@@ -108,7 +112,9 @@ final class NewsCard extends HBox {
                 : "An election starts when the manager or an auctioneer fails.";
         lines = calm && banners.isEmpty() ? List.of(news.lines().get(0), hint) : news.lines();
         pseudoClassStateChanged(CALM, calm);
-        pseudoClassStateChanged(PAUSED, News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupAccount.State.PAUSED));
+        pseudoClassStateChanged(
+                PAUSED,
+                News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupAccount.State.PAUSED));
         Optional<NodeView> voter = restartable();
         voter.ifPresent(node -> restart.setText("Restart " + node.name()));
         offer(voter.isPresent(), restart);

@@ -30,7 +30,7 @@ final class NodeChanges {
     private enum What {
         JOINED(Kind.UP, " joined the ring"),
         /** The app hears it, which says nothing about whether the other nodes do. */
-        RETURNED(Kind.UP, " responds again"),
+        RETURNED(Kind.UP, " responded again"),
         SILENT(Kind.DOWN, " stopped responding"),
         CRASHED(Kind.DOWN, " crashed"),
         POWER_OFF(Kind.DOWN, " lost power"),

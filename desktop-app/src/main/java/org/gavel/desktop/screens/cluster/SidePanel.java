@@ -79,7 +79,11 @@ final class SidePanel extends VBox {
             inspector().show(selected, presented);
             lower.show(inspector.node(), home);
         } else {
-            activity.show(activityModel.entries(presented, desk.board().get(), bids.bids(bids.auctionId()), desk.userFaults().all()));
+            activity.show(activityModel.entries(
+                    presented,
+                    desk.board().get(),
+                    bids.bids(bids.auctionId()),
+                    desk.userFaults().all()));
             machines.show(presented, auctionInFocus);
             lower.show(overview, home);
         }

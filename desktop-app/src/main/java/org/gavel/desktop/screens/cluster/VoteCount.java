@@ -52,7 +52,8 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
                 new VoteCount(
                         brief,
                         headline,
-                        needed + (account.isOfRing() ? ", so no auction can start.\n" : ", so bidding is paused.\n")
+                        needed
+                                + (account.isOfRing() ? ", so no auction can start.\n" : ", so bidding is paused.\n")
                                 + AccountWords.advice(account),
                         Tone.PAUSED);
             case UNKNOWN ->

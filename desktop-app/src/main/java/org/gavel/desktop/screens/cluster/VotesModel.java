@@ -16,8 +16,8 @@ import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.LogCells;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.NodePresence;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.Presence;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
@@ -30,7 +30,9 @@ import org.gavel.protocol.monitor.NodeStatus.LogStatus;
  * @param reason explains the group's present state
  */
 record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String others, String reason) {
-    /** An auction has this many replicas while one is being replaced. A larger group shows only the rows that differ. */
+    /**
+     * An auction has this many replicas while one is being replaced. A larger group shows only the rows that differ.
+     */
     static final int ROWS_MAX = 5;
 
     private static final int COLUMNS_MAX = 6;
@@ -93,7 +95,9 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
 
     private static boolean isLike(GroupMember member, GroupMember reference) {
         return member.counts()
-                && member.log().map(VotesModel::lastEntry).equals(reference.log().map(VotesModel::lastEntry));
+                && member.log()
+                        .map(VotesModel::lastEntry)
+                        .equals(reference.log().map(VotesModel::lastEntry));
     }
 
     private static List<String> lastEntry(LogStatus log) {
@@ -114,8 +118,8 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     }
 
     private static String likeness(GroupMember member, GroupMember reference) {
-        if (member.presence() != Presence.RESPONDING) {
-            return member.presence() == Presence.CUT_OFF ? "cut off" : "not responding";
+        if (member.presence() != NodePresence.RESPONDING) {
+            return member.presence() == NodePresence.CUT_OFF ? "cut off" : "not responding";
         } else if (!member.counts()) {
             return "without a vote";
         }
@@ -136,7 +140,8 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     private static List<Long> indexes(List<EntryCell> cells) {
         List<Long> all = cells.stream().map(EntryCell::index).distinct().toList();
         int chars = cells.stream()
-                .mapToInt(cell -> Math.max(cell.text().length(), Long.toString(cell.index()).length()))
+                .mapToInt(cell -> Math.max(
+                        cell.text().length(), Long.toString(cell.index()).length()))
                 .max()
                 .orElse(0);
         int columns = Math.max(1, Math.min(COLUMNS_MAX, ROW_CHARS / (chars + 1)));
@@ -151,7 +156,8 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
                 log.stream().filter(cell -> indexes.contains(cell.index())).toList();
         boolean isBlank = cells.stream().allMatch(cell -> cell.look() == EntryCell.Look.ABSENT);
         String note = member.log()
-                .map(own -> own.lastIndex() == 0 ? "Its log is empty." : "Its log ends at entry " + own.lastIndex() + ".")
+                .map(own ->
+                        own.lastIndex() == 0 ? "Its log is empty." : "Its log ends at entry " + own.lastIndex() + ".")
                 .orElse("It has not reported its log.");
         return new Row(
                 member.name(),
@@ -182,7 +188,8 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
             case STARTING -> "Starting" + vote;
             case FROZEN -> "Frozen" + vote;
             case ISOLATED -> "Isolated" + vote;
-            case SILENT -> member.seenMsAgo() == 0 ? "Not seen" + vote : "Silent for " + NodeWords.roughTime(member.seenMsAgo());
+            case SILENT ->
+                member.seenMsAgo() == 0 ? "Not seen" + vote : "Silent for " + NodeWords.roughTime(member.seenMsAgo());
             case DOWN -> howDown(member, view) + vote;
         };
     }

@@ -166,12 +166,16 @@ final class VotesPanel extends HBox {
             name.setText(row.name());
             standing.setText(row.standing());
             standing.getStyleClass().setAll("label", "replica-standing", row.tone());
-            if (shown == null || !row.cells().equals(shown.cells()) || !row.note().equals(shown.note())) {
+            if (shown == null
+                    || !row.cells().equals(shown.cells())
+                    || !row.note().equals(shown.note())) {
                 cells.getChildren()
                         .setAll(
                                 row.cells().isEmpty()
                                         ? List.of(Labels.of(row.note(), "caption", "diagram-empty"))
-                                        : row.cells().stream().map(VotesPanel::cell).toList());
+                                        : row.cells().stream()
+                                                .map(VotesPanel::cell)
+                                                .toList());
             }
             shown = row;
         }

@@ -131,14 +131,16 @@ final class ElectionPlayer {
 
     private boolean isOvertaken(Playback playback) {
         Overtaken overtaken = new Overtaken(playback.script(), latest);
-        return overtaken.byLaterFault(instants.atEnd(playback.script()).orElse(latest)) || overtaken.byLostQuorum(playback.isStalled());
+        return overtaken.byLaterFault(instants.atEnd(playback.script()).orElse(latest))
+                || overtaken.byLostQuorum(playback.isStalled());
     }
 
     /** Returns whether the result says that entries were lost, or may have been. */
     boolean reportsLoss() {
         return outcome()
                 .flatMap(shown -> latest.elections().of(shown.script()))
-                .filter(election -> election.account().lost() > 0 || election.account().forgotten())
+                .filter(election ->
+                        election.account().lost() > 0 || election.account().forgotten())
                 .isPresent();
     }
 

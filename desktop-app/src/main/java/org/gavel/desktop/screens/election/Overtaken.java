@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupAccount;
+import org.gavel.desktop.model.NodePresence;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.Presence;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
@@ -20,7 +20,9 @@ record Overtaken(ElectionScript script, ClusterView present) {
         return script.isFinished()
                 && atEnd.nodes().stream()
                         .filter(then -> atEnd.responds(then) && !then.uid().equals(script.former()))
-                        .anyMatch(then -> present.node(then.uid()).filter(now -> hasFailed(then, now)).isPresent());
+                        .anyMatch(then -> present.node(then.uid())
+                                .filter(now -> hasFailed(then, now))
+                                .isPresent());
     }
 
     /** A node that fell silent together with the former leader is noticed later, but has sent nothing in between. */
@@ -28,33 +30,44 @@ record Overtaken(ElectionScript script, ClusterView present) {
         long reportedMs = present.nowMs() - now.seenMsAgo();
         return now.status().faultsAfter(0).size() > then.status().faultsAfter(0).size()
                 || !present.responds(now) && reportedMs > script.endedMs()
-                || Presence.of(now, present.power()) == Presence.DOWN
+                || NodePresence.of(now, present.power()) == NodePresence.DOWN
                         && present.nowMs() - now.downMs() > script.endedMs() + SAME_MOMENT_MS;
     }
 
     /** Returns whether the election cannot finish, so that the reason should be shown instead. */
     boolean byLostQuorum(boolean hasStalled) {
         return !script.isFinished()
-                && account().filter(group -> group.needsRestart() || hasStalled && group.lacksQuorum()).isPresent();
+                && account()
+                        .filter(group -> group.needsRestart() || hasStalled && group.lacksQuorum())
+                        .isPresent();
     }
 
     /**
      * Returns whether the winner no longer leads.
      *
-     * @param successor the node to which the result says that the winner has handed over. That keeps the result of a crash
-     *     true, whereas "stopped responding" would read as the present state.
+     * @param successor the node to which the result says that the winner has handed over. That keeps the result of a
+     *     crash true, whereas "stopped responding" would read as the present state.
      */
     boolean byAnotherLeader(Optional<Uid> successor) {
-        Uid expected = successor.filter(any -> script.cause() == ElectionAccount.Cause.ENDED).orElse(script.leader());
+        Uid expected = successor
+                .filter(any -> script.cause() == ElectionAccount.Cause.ENDED)
+                .orElse(script.leader());
         return present.nowMs() - script.endedMs() > SAME_MOMENT_MS
-                && present.elections().scripts().stream().noneMatch(other -> other.group() == script.group() && !other.isFinished() && other.cause() == ElectionAccount.Cause.YIELDED)
+                && present.elections().scripts().stream()
+                        .noneMatch(other -> other.group() == script.group()
+                                && !other.isFinished()
+                                && other.cause() == ElectionAccount.Cause.YIELDED)
                 && account()
                         .filter(group -> group.needsRestart()
-                                || group.state() == GroupAccount.State.SERVING && !List.of(expected, script.leader()).contains(group.leader()))
+                                || group.state() == GroupAccount.State.SERVING
+                                        && !List.of(expected, script.leader()).contains(group.leader()))
                         .isPresent();
     }
 
     private Optional<GroupAccount> account() {
-        return present.accounts().all().filter(group -> group.isCounted() && group.group() == script.group()).findFirst();
+        return present.accounts()
+                .all()
+                .filter(group -> group.isCounted() && group.group() == script.group())
+                .findFirst();
     }
 }

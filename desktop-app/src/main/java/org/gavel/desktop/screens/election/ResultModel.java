@@ -49,7 +49,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
                     case YIELDED -> former + " stepped down. " + tookOver;
                     case UNKNOWN -> leader + " took over from " + former + ".";
                 };
-        HigherIds higher = script.higherIds(view);
+        HigherIds higher = view.higherIds(script);
         // Several reasons need the room of the last line.
         String detail = Stream.of(
                         why(script, leader),

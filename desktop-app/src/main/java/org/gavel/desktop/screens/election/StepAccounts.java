@@ -13,8 +13,8 @@ import org.gavel.desktop.model.GroupAccount.State;
 import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.LogCells;
+import org.gavel.desktop.model.NodePresence;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.Presence;
 import org.gavel.desktop.model.Remedy;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -74,8 +74,9 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
     private GroupMember member(GroupMember before, GroupAccount now) {
         Optional<GroupMember> current = now.member(before.uid());
         Optional<NodeView> node = view.node(before.uid());
-        Presence presence = current.map(GroupMember::presence)
-                .or(() -> node.map(one -> Presence.of(one, view.power())).filter(own -> own != Presence.RESPONDING))
+        NodePresence presence = current.map(GroupMember::presence)
+                .or(() -> node.map(one -> NodePresence.of(one, view.power()))
+                        .filter(own -> own != NodePresence.RESPONDING))
                 .orElse(before.presence());
         boolean hasCrashed = before.uid().equals(script.former())
                 && script.cause() == Cause.ENDED
@@ -84,7 +85,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 before.uid(),
                 before.name(),
                 before.vote(),
-                hasCrashed ? Presence.DOWN : presence,
+                hasCrashed ? NodePresence.DOWN : presence,
                 current.filter(one -> isDecided)
                         .flatMap(GroupMember::log)
                         .map(log -> untilNewEpoch(before.log().orElse(log), log))
@@ -92,7 +93,9 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 node.map(NodeView::seenMsAgo).orElse(before.seenMsAgo()));
     }
 
-    /** Ends a log at the winner's first entry. The earlier report supplies the entries that have left the tail since. */
+    /**
+     * Ends a log at the winner's first entry. The earlier report supplies the entries that have left the tail since.
+     */
     private static LogStatus untilNewEpoch(LogStatus before, LogStatus now) {
         Optional<LogCell> first = cells(now)
                 .filter(cell -> cell.epoch().equals(Long.toString(now.epoch())))
@@ -119,6 +122,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
     }
 
     private static Stream<LogCell> cells(LogStatus log) {
-        return new LogCells(List.of(log)).of(log, false).stream().filter(cell -> !cell.label().isEmpty());
+        return new LogCells(List.of(log))
+                .of(log, false).stream().filter(cell -> !cell.label().isEmpty());
     }
 }

@@ -145,7 +145,8 @@ final class LessonRun implements AutoCloseable {
                     Long sinceMs = off.get(Uid.parseHex(node.status().uid()));
                     return sinceMs == null
                             ? node
-                            : new NodeReport(node.status(), node.heardMs(), sinceMs, FeedBuffer.POWER_CUT, NodePower.OFF);
+                            : new NodeReport(
+                                    node.status(), node.heardMs(), sinceMs, FeedBuffer.POWER_CUT, NodePower.OFF);
                 })
                 .toList();
         return new FeedFrame(

@@ -35,7 +35,9 @@ public final class PowerSwitch {
         CompletableFuture<?>[] starts = stoppedNodes(desk.view().get()).stream()
                 .map(node -> commands().restart(node.uid()))
                 .toArray(CompletableFuture[]::new);
-        desk.notifyFailure(desk.noteFault("You started the stopped nodes", CompletableFuture.allOf(starts)), "A node could not be started");
+        desk.notifyFailure(
+                desk.noteFault("You started the stopped nodes", CompletableFuture.allOf(starts)),
+                "A node could not be started");
     }
 
     List<NodeView> stoppedNodes(ClusterView view) {
@@ -57,7 +59,8 @@ public final class PowerSwitch {
                                 + " When you restore the power, the app compares the bids before and after.",
                         "Cut power",
                         "Cancel"),
-                () -> desk.notifyFailure(desk.noteFault("You cut the power", commands().cutPower()), "The power could not be cut"));
+                () -> desk.notifyFailure(
+                        desk.noteFault("You cut the power", commands().cutPower()), "The power could not be cut"));
     }
 
     private NodeCommands commands() {

@@ -208,7 +208,8 @@ final class BidLayer extends Group {
                 }
             }
             pills.values()
-                    .forEach(pill -> pill.setVisible(moving.contains(pill) && (still ? occupy(pill, occupied) : isClear(pill))));
+                    .forEach(pill ->
+                            pill.setVisible(moving.contains(pill) && (still ? occupy(pill, occupied) : isClear(pill))));
         }
 
         private boolean isClear(Pill pill) {

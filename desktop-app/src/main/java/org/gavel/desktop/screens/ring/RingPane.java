@@ -388,7 +388,8 @@ public final class RingPane extends Pane {
             boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
                     && account.isCounted()
                     && !view.elections().scene().isShown();
-            boolean votes = account.member(node.uid()).filter(GroupMember::isVoter).isPresent();
+            boolean votes =
+                    account.member(node.uid()).filter(GroupMember::isVoter).isPresent();
             if (isDown && votes) {
                 note = new NodeNote(note.state(), "has a vote");
             }
@@ -396,7 +397,9 @@ public final class RingPane extends Pane {
             NodeFigure figure = figures.get(node.uid());
             labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
             figure.setFaded(isDown && !votes && !wouldHelp(node.uid()));
-            figure.setHeart(view.node(node.uid()).filter(view::responds).isPresent(), pulses.isBeating(node.uid()));
+            figure.setHeart(
+                    view.node(node.uid()).filter(view::responds).isPresent() && !Detections.isSilent(node),
+                    pulses.isBeating(node.uid()));
             if (elsewhere) {
                 marks.add(Mark.ELSEWHERE);
             }

@@ -138,10 +138,12 @@ public record Header(
 
     /** Returns the state of a live cluster of which some nodes respond. */
     public static State quorumState(ClusterView view) {
-        if (view.banners().stream().noneMatch(Banner::isAboutQuorum)) {
+        if (view.banners().stream().noneMatch(Banner::isAboutQuorum)
+                || view.accounts().all().allMatch(group -> group.isCounted() && !group.lacksQuorum())) {
             return State.LIVE;
         }
-        List<GroupAccount.State> states = view.accounts().all().map(GroupAccount::state).toList();
+        List<GroupAccount.State> states =
+                view.accounts().all().map(GroupAccount::state).toList();
         return states.contains(GroupAccount.State.UNKNOWN) && !states.contains(GroupAccount.State.PAUSED)
                 ? State.OUT_OF_REACH
                 : State.NO_QUORUM;
@@ -166,7 +168,8 @@ public record Header(
     public static Manager manager(ClusterView view) {
         List<LeaderView.Claim> claims = view.leaders().claims();
         if (claims.stream().allMatch(claim -> claim.inm().isNobody())) {
-            return view.isCutOff() || view.accounts().ring().state() == GroupAccount.State.UNKNOWN ? new Manager(Agreement.STALE, "Manager unknown", "")
+            return view.isCutOff() || view.accounts().ring().state() == GroupAccount.State.UNKNOWN
+                    ? new Manager(Agreement.STALE, "Manager unknown", "")
                     : new Manager(Agreement.NONE, "No manager", "");
         }
         List<LeaderView.Claim> named =

@@ -43,7 +43,10 @@ class HealedPartitionTest {
         far.add(world.active(LAMP));
         world.partition(
                 far.stream().map(SimulatedNode::host).toList(),
-                world.nodes().stream().filter(node -> !far.contains(node)).map(SimulatedNode::host).toList());
+                world.nodes().stream()
+                        .filter(node -> !far.contains(node))
+                        .map(SimulatedNode::host)
+                        .toList());
         bidEverySecond(bidder, 40);
         boolean drawnMeanwhile = charts.bids().isLive();
         world.heal();

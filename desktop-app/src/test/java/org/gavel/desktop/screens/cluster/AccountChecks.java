@@ -11,9 +11,9 @@ import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.GroupAccount.State;
 import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.MachineView;
+import org.gavel.desktop.model.NodePresence;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
-import org.gavel.desktop.model.Presence;
 import org.gavel.desktop.model.Split;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -26,17 +26,20 @@ record AccountChecks(FaultyCluster cluster, ClusterView view) {
     Set<String> falseFacts() {
         Set<String> found = new HashSet<>();
         for (NodeView node : view.nodes()) {
-            if (!isTrue(Presence.of(node, view.power()), cluster.node(node.uid()))) {
-                found.add(node.name() + " is shown as " + Presence.of(node, view.power()));
+            if (!isTrue(NodePresence.of(node, view.power()), cluster.node(node.uid()))) {
+                found.add(node.name() + " is shown as " + NodePresence.of(node, view.power()));
             }
         }
-        cluster.auctions.stream().filter(id -> view.accounts().auction(id).isEmpty()).forEach(id -> found.add(id + " has no account"));
-        view.accounts().all().forEach(account -> falseFact(account).ifPresent(fact -> found.add("group '" + account.auctionId() + "' " + fact)));
+        cluster.auctions.stream()
+                .filter(id -> view.accounts().auction(id).isEmpty())
+                .forEach(id -> found.add(id + " has no account"));
+        view.accounts().all().forEach(account -> falseFact(account)
+                .ifPresent(fact -> found.add("group '" + account.auctionId() + "' " + fact)));
         return found;
     }
 
     /** Of a node beyond a pulled cable, the app can only keep what it saw last. */
-    private boolean isTrue(Presence presence, SimulatedNode node) {
+    private boolean isTrue(NodePresence presence, SimulatedNode node) {
         return switch (presence) {
             case RESPONDING, CUT_OFF -> cluster.works(node) && !cluster.isHidden(node);
             case DOWN -> !node.isAlive() || cluster.isHidden(node);
@@ -48,23 +51,31 @@ record AccountChecks(FaultyCluster cluster, ClusterView view) {
     private Optional<String> falseFact(GroupAccount account) {
         Optional<SimulatedNode> leader = cluster.leader(account.auctionId());
         return switch (account.state()) {
-            case SERVING -> leader.filter(node -> node.uid().equals(account.leader())).isEmpty()
-                    ? Optional.of("is not served by the leader on show")
-                    : falseVotes(account, cluster.votes(leader.get(), account.auctionId()));
+            case SERVING ->
+                leader.filter(node -> node.uid().equals(account.leader())).isEmpty()
+                        ? Optional.of("is not served by the leader on show")
+                        : falseVotes(account, cluster.votes(leader.get(), account.auctionId()));
             case PAUSED, ELECTING -> leader.map(node -> "is shown as " + account.state() + " although it serves");
-            case UNKNOWN -> leader.filter(node -> !cluster.isHidden(node)).map(node -> "is unknown although its leader responds");
+            case UNKNOWN ->
+                leader.filter(node -> !cluster.isHidden(node)).map(node -> "is unknown although its leader responds");
         };
     }
 
     private static Optional<String> falseVotes(GroupAccount account, Quorum.Tally<Acceptor> votes) {
         Quorum.Tally<GroupMember> shown = account.tally();
-        return areSame(shown.present(), votes.present()) && areSame(shown.missing(), votes.missing()) && shown.needed() == votes.needed()
+        return areSame(shown.present(), votes.present())
+                        && areSame(shown.missing(), votes.missing())
+                        && shown.needed() == votes.needed()
                 ? Optional.empty()
                 : Optional.of("has other votes: " + votes);
     }
 
     private static boolean areSame(List<GroupMember> shown, List<Acceptor> real) {
-        return shown.stream().map(GroupMember::uid).sorted().toList().equals(real.stream().map(one -> one.node().uid()).sorted().toList());
+        return shown.stream()
+                .map(GroupMember::uid)
+                .sorted()
+                .toList()
+                .equals(real.stream().map(one -> one.node().uid()).sorted().toList());
     }
 
     /** Checks that no two statements contradict each other, which must hold in every frame. */
@@ -72,19 +83,27 @@ record AccountChecks(FaultyCluster cluster, ClusterView view) {
         view.accounts().all().forEach(account -> requireAgreement(account, String.join(" ", news)));
         List<MachineView> machines = MachineView.several(view);
         if (!machines.isEmpty()) {
-            assertThat(machines.stream().mapToLong(machine -> machine.silentNodes(view)).sum()).as("the silent nodes of the machines").isEqualTo(view.nodes().size() - view.responding());
+            assertThat(machines.stream()
+                            .mapToLong(machine -> machine.silentNodes(view))
+                            .sum())
+                    .as("the silent nodes of the machines")
+                    .isEqualTo(view.nodes().size() - view.responding());
         }
         if (news.contains("Every node is responding.")) {
             assertThat(view.responding()).isEqualTo(view.nodes().size());
         }
         Header.Manager manager = Header.manager(view);
-        if (manager.agreement() == Header.Agreement.AGREED && view.accounts().ring().state() == State.SERVING) {
-            assertThat(manager.text()).isEqualTo("Manager: " + view.nameOf(view.accounts().ring().leader()));
+        if (manager.agreement() == Header.Agreement.AGREED
+                && view.accounts().ring().state() == State.SERVING) {
+            assertThat(manager.text())
+                    .isEqualTo("Manager: " + view.nameOf(view.accounts().ring().leader()));
         }
     }
 
     private void requireAgreement(GroupAccount account, String news) {
-        assertThat(account.tally().present()).as("the votes that count").allMatch(voter -> view.responds(view.node(voter.uid()).orElseThrow()));
+        assertThat(account.tally().present())
+                .as("the votes that count")
+                .allMatch(voter -> view.responds(view.node(voter.uid()).orElseThrow()));
         if (news.contains(account.isOfRing() ? "No auction can start" : account.title() + " is paused")) {
             assertThat(account.state()).as(news).isEqualTo(State.PAUSED);
             assertThat(Header.quorumState(view)).isEqualTo(Header.State.NO_QUORUM);

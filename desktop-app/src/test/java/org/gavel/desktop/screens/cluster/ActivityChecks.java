@@ -27,7 +27,8 @@ final class ActivityChecks {
         startMs = cluster.watched.view().nowMs();
         cluster.world.traces(event -> {
             if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
-                note(cluster.world.nameOf(event.node()) + (event.group() == Links.RING_GROUP ? " became manager" : " became auctioneer"));
+                note(cluster.world.nameOf(event.node())
+                        + (event.group() == Links.RING_GROUP ? " became manager" : " became auctioneer"));
             } else if (event.is(TraceKind.JOINED)) {
                 note(cluster.world.nameOf(event.node()) + " joined the ring");
             }
@@ -40,7 +41,8 @@ final class ActivityChecks {
 
     void observe() {
         for (SimulatedNode node : cluster.world.nodes()) {
-            note(node.name() + (cluster.works(node) && !cluster.isHidden(node) ? " responds again" : " stopped responding"));
+            note(node.name()
+                    + (cluster.works(node) && !cluster.isHidden(node) ? " responded again" : " stopped responding"));
             if (!node.isAlive()) {
                 note(node.name() + " is down");
             }
@@ -49,7 +51,9 @@ final class ActivityChecks {
     }
 
     void check(List<ActivityEntry> entries) {
-        entries.stream().filter(entry -> entry.atMs() > startMs && checked.add(entry)).forEach(this::check);
+        entries.stream()
+                .filter(entry -> entry.atMs() > startMs && checked.add(entry))
+                .forEach(this::check);
     }
 
     private void check(ActivityEntry entry) {
@@ -62,7 +66,9 @@ final class ActivityChecks {
                     .as("the last time at which '%s%s' was true", subject, entry.after())
                     .isGreaterThan(entry.atMs() - WatchingUser.NOTICE_MS);
             if (entry.after().equals(" crashed")) {
-                assertThat(cluster.history).as("%s crashed", subject).anyMatch(fault -> fault.matches(".*: (kill|power off|shut down) .*" + subject + ".*"));
+                assertThat(cluster.history)
+                        .as("%s crashed", subject)
+                        .anyMatch(fault -> fault.matches(".*: (kill|power off|shut down) .*" + subject + ".*"));
             }
         });
     }

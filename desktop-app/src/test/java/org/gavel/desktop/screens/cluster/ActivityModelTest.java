@@ -102,7 +102,7 @@ class ActivityModelTest {
         assertThat(lines()).containsExactly("amber stopped responding / It was idle");
         feed.pass(100);
         feed.say(Statuses.member(2, RING));
-        assertThat(lines()).first().isEqualTo("amber responds again / Its ID is cdde");
+        assertThat(lines()).first().isEqualTo("amber responded again / Its ID is cdde");
     }
 
     @Test

@@ -38,7 +38,7 @@ import org.gavel.protocol.wire.InjectedFault.Kind;
 /** A simulated cluster with running auctions, which causes faults and knows their true effect. */
 final class FaultyCluster {
     static final long FOR_MS = InjectedFault.DURATION_MS_MAX;
-    private static final String OF_THE_APP = "pc-1";
+    static final String OF_THE_APP = "pc-1";
 
     /** The clusters that people use. */
     enum Shape {
@@ -74,10 +74,13 @@ final class FaultyCluster {
 
     FaultyCluster(Shape shape, long seed) {
         WorldSettings settings = WorldSettings.DEFAULTS.withLasting(true).withRecentEvents(0);
-        watched = new WatchedWorld(seed, OF_THE_APP, shape == Shape.EVENT ? settings.asEvent().withFounders(1) : settings);
+        watched = new WatchedWorld(
+                seed, OF_THE_APP, shape == Shape.EVENT ? settings.asEvent().withFounders(1) : settings);
         world = watched.world();
         world.clientTimeoutMs(15_000);
-        world.network().cutWhen((from, to) -> isUnplugged(from.process().host(), to.process().host()));
+        world.network()
+                .cutWhen((from, to) ->
+                        isUnplugged(from.process().host(), to.process().host()));
         SplittableRandom ids = new SplittableRandom(seed);
         for (int i = 0; i < shape.nodes; i++) {
             Uid uid = new Uid(ids.nextLong() | 1);
@@ -90,7 +93,8 @@ final class FaultyCluster {
         }
         assertThat(world.runUntil(world::isSettled, 60_000)).isTrue();
         SimulatedClient seller = world.newClientOn("sela", OF_THE_APP);
-        shape.items.forEach(item -> auctions.add(await(seller.start(item, FOR_MS)).auctionId()));
+        shape.items.forEach(
+                item -> auctions.add(await(seller.start(item, FOR_MS)).auctionId()));
         watched.pollMarket(seller.client());
         watched.run(4_000, tick -> {});
     }
@@ -101,7 +105,8 @@ final class FaultyCluster {
         world.startNode(node, machine);
         SimulatedClient service = world.newClientOn("", machine);
         AuctionHouse house = new ConfinedClient(service.host()::execute, service.client(), "closed");
-        Enrolment enrolment = new Enrolment(node, Computer.Platform.LINUX, List.of(node), role, "Fair", "€", new PhotoHandover(null, null));
+        Enrolment enrolment = new Enrolment(
+                node, Computer.Platform.LINUX, List.of(node), role, "Fair", "€", new PhotoHandover(null, null));
         while (enrolment.role() != ComputerRole.MEMBER) {
             world.run(2_000);
             await(enrolment.check(house));
@@ -127,7 +132,10 @@ final class FaultyCluster {
             return;
         }
         switch (choice) {
-            case 0 -> restart(world.nodes().stream().filter(node -> random.nextInt(4) > 0).toList());
+            case 0 ->
+                restart(world.nodes().stream()
+                        .filter(node -> random.nextInt(4) > 0)
+                        .toList());
             case 1, 2, 3 -> stop("kill", victims, SimulatedNode::kill);
             case 4 -> stop("shut down", victims, SimulatedNode::terminate);
             case 5 -> stop("power off", victims, SimulatedNode::powerOff);
@@ -144,14 +152,20 @@ final class FaultyCluster {
     }
 
     private List<SimulatedNode> victims(Random random) {
-        List<SimulatedNode> running = new ArrayList<>(world.nodes().stream().filter(this::works).toList());
+        List<SimulatedNode> running =
+                new ArrayList<>(world.nodes().stream().filter(this::works).toList());
         Collections.shuffle(running, random);
         switch (random.nextInt(6)) {
             case 0 -> running.sort(Comparator.comparing(node -> !node.inside().isManager()));
             case 1 -> {
-                return running.stream().filter(node -> node.machine().equals(running.get(0).machine())).limit(4).toList();
+                return running.stream()
+                        .filter(node -> node.machine().equals(running.get(0).machine()))
+                        .limit(4)
+                        .toList();
             }
-            default -> running.sort(Comparator.comparing(node -> replica(node, auctions.get(0)).isEmpty()));
+            default ->
+                running.sort(Comparator.comparing(
+                        node -> replica(node, auctions.get(0)).isEmpty()));
         }
         return running.stream().limit(1 + random.nextInt(3)).toList();
     }
@@ -169,23 +183,24 @@ final class FaultyCluster {
         note(what + " " + SimulatedNode.names(victims));
     }
 
-
     void cutPower() {
         watched.cutPower();
         note("power cut");
     }
 
-    private void freeze(List<SimulatedNode> victims, long ms) {
+    void freeze(List<SimulatedNode> victims, long ms) {
         victims.forEach(node -> frozenUntilMs.put(node, world.nowMs() + ms));
         stop("freeze for " + ms + " ms", victims, node -> node.inject(InjectedFault.of(Kind.PAUSE, ms)));
         world.in(ms, () -> note("a freeze ends"));
     }
 
     void inject(String what, List<Uid> side, Map<Uid, InjectedFault> plan) {
-        world.nodes().stream().filter(node -> works(node) && plan.containsKey(node.uid())).forEach(node -> {
-            injected.put(node, plan.get(node.uid()));
-            node.inject(plan.get(node.uid()));
-        });
+        world.nodes().stream()
+                .filter(node -> works(node) && plan.containsKey(node.uid()))
+                .forEach(node -> {
+                    injected.put(node, plan.get(node.uid()));
+                    node.inject(plan.get(node.uid()));
+                });
         note(what + " " + side.stream().map(world::nameOf).toList());
     }
 
@@ -215,7 +230,9 @@ final class FaultyCluster {
     private void note(String what) {
         changedMs = world.nowMs();
         history.add(changedMs + " ms: " + what);
-        watched.missEventsOf(Set.copyOf(uids(world.nodes().stream().filter(node -> isHidden(node) || has(node, Kind.ISOLATE)).toList())));
+        watched.missEventsOf(Set.copyOf(uids(world.nodes().stream()
+                .filter(node -> isHidden(node) || has(node, Kind.ISOLATE))
+                .toList())));
     }
 
     // ---------------------------------------------------------------- the truth
@@ -251,7 +268,11 @@ final class FaultyCluster {
     }
 
     boolean canTalk(SimulatedNode one, SimulatedNode other) {
-        return works(one) && works(other) && !blocks(one, other) && !blocks(other, one) && !isUnplugged(one.machine(), other.machine());
+        return works(one)
+                && works(other)
+                && !blocks(one, other)
+                && !blocks(other, one)
+                && !isUnplugged(one.machine(), other.machine());
     }
 
     private boolean blocks(SimulatedNode one, SimulatedNode other) {
@@ -268,7 +289,9 @@ final class FaultyCluster {
     /** Returns the leader that can commit now. */
     Optional<SimulatedNode> leader(String auctionId) {
         return world.livingNodes().stream()
-                .filter(node -> replica(node, auctionId).filter(ReplicatedGroup::isServing).isPresent())
+                .filter(node -> replica(node, auctionId)
+                        .filter(ReplicatedGroup::isServing)
+                        .isPresent())
                 .filter(node -> votes(node, auctionId).isReached())
                 .findFirst();
     }
@@ -279,7 +302,9 @@ final class FaultyCluster {
         return Quorum.majority(log.committedConfiguration().acceptors(), acceptor -> {
             SimulatedNode voter = node(acceptor.node().uid());
             return canTalk(leader, voter)
-                    && replica(voter, auctionId).filter(own -> own.logId() == acceptor.logId() && own.promisedEpoch() <= log.epoch()).isPresent();
+                    && replica(voter, auctionId)
+                            .filter(own -> own.logId() == acceptor.logId() && own.promisedEpoch() <= log.epoch())
+                            .isPresent();
         });
     }
 }

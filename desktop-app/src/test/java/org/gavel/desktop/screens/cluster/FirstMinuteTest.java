@@ -245,7 +245,7 @@ class FirstMinuteTest {
                 .lookup((Node node) ->
                         node instanceof Button button && button.getText().startsWith("Bid "))
                 .queryButton();
-        
+
         robot.clickOn(bid);
 
         awaitStep(ClusterIds.GUIDE_BID, "done");

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.AccountWords;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.GroupMember;
@@ -42,7 +43,8 @@ class MisleadingMomentsTest {
 
     private void cutOff(List<SimulatedNode> nodes) {
         List<Uid> side = FaultyCluster.uids(nodes);
-        cluster.inject("cut off", side, FaultPlans.partition(List.of(side, cluster.others(side)), FaultyCluster.FOR_MS));
+        cluster.inject(
+                "cut off", side, FaultPlans.partition(List.of(side, cluster.others(side)), FaultyCluster.FOR_MS));
         user.settle();
     }
 
@@ -70,13 +72,20 @@ class MisleadingMomentsTest {
                 .noneMatch(line -> line.contains("safe"));
         assertThat(Header.quorumState(user.view())).isEqualTo(Header.State.NO_QUORUM);
         user.followAdvice();
-        assertThat(user.activity()).extracting(ActivityEntry::headline).containsSubsequence("Auction resumed", "Auction paused");
+        assertThat(user.activity())
+                .extracting(ActivityEntry::headline)
+                .containsSubsequence("Auction resumed", "Auction paused");
     }
 
     @Test
     void shouldSayThatTheSmallerSideTakesBidsWithTwoVotes() {
         open(Shape.LAB);
-        cutOff(Stream.concat(Stream.of(lamp().leader()), lamp().voters().stream().map(GroupMember::uid).limit(2)).distinct().map(cluster::node).toList());
+        cutOff(Stream.concat(
+                        Stream.of(lamp().leader()),
+                        lamp().voters().stream().map(GroupMember::uid).limit(2))
+                .distinct()
+                .map(cluster::node)
+                .toList());
 
         assertThat(Split.of(user.view(), Partition.NONE).orElseThrow().sides())
                 .extracting(side -> side.ability(lamp()))
@@ -107,9 +116,11 @@ class MisleadingMomentsTest {
         cluster.inject("loss at", hit, FaultPlans.loss(hit, 60, FaultyCluster.FOR_MS));
         List<ClusterView> disputed = new ArrayList<>();
         cluster.watched.run(30_000, tick -> disputed.add(tick.view()));
-        disputed.removeIf(view -> view.responding() < 12 || view.nodes().stream().allMatch(node -> node.health() == NodeHealth.ALIVE));
+        disputed.removeIf(view ->
+                view.responding() < 12 || view.nodes().stream().allMatch(node -> node.health() == NodeHealth.ALIVE));
 
-        assertThat(disputed).isNotEmpty().allMatch(view -> MachineView.several(view).stream().allMatch(machine -> machine.silentNodes(view) == 0));
+        assertThat(disputed).isNotEmpty().allMatch(view -> MachineView.several(view).stream()
+                .allMatch(machine -> machine.silentNodes(view) == 0));
     }
 
     @Test
@@ -121,5 +132,19 @@ class MisleadingMomentsTest {
         assertThat(user.news().get(0)).startsWith("It is unknown whether Banker's lamp takes bids");
         assertThat(Header.quorumState(user.view())).isEqualTo(Header.State.OUT_OF_REACH);
         user.requireBid(LAMP);
+    }
+
+    @Test
+    void shouldFindAFrozenVoterAgainThatCannotSendToTheOthers() {
+        open(Shape.DEMO);
+        List<SimulatedNode> frozen = cluster.world.followers(LAMP).subList(0, 2);
+        List<Uid> muted = List.of(frozen.get(0).uid());
+        cluster.inject("mute", muted, FaultPlans.oneWay(muted, cluster.others(muted), FaultyCluster.FOR_MS));
+        cluster.freeze(frozen, 20_000);
+        user.settle();
+        assertThat(AccountWords.advice(lamp())).startsWith("Heal the network, and wait for ");
+
+        user.watch(12_000);
+        assertThat(user.view().responding()).isEqualTo(7);
     }
 }

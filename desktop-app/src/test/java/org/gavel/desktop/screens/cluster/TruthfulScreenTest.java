@@ -7,8 +7,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the app's models through random sequences of faults, compares what they say with the simulation, and follows their
- * advice. {@code -Dgavel.firstSeed} and {@code -Dgavel.seeds} choose other seeds.
+ * Runs the app's models through random sequences of faults, compares what they say with the simulation, and follows
+ * their advice. {@code -Dgavel.firstSeed} and {@code -Dgavel.seeds} choose other seeds.
  */
 class TruthfulScreenTest {
     private static final int FAULTS = 4;
@@ -37,7 +37,8 @@ class TruthfulScreenTest {
             user.followAdvice();
         } catch (AssertionError failure) {
             throw new AssertionError(
-                    shape + " at " + cluster.world.nowMs() + " ms, after " + cluster.history + "\nThe news: " + user.news() + "\n" + String.join("\n", cluster.world.states()),
+                    shape + " at " + cluster.world.nowMs() + " ms, after " + cluster.history + "\nThe news: "
+                            + user.news() + "\n" + String.join("\n", cluster.world.states()),
                     failure);
         }
     }

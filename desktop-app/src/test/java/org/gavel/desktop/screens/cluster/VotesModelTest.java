@@ -12,11 +12,11 @@ import org.gavel.desktop.model.GroupAccount.State;
 import org.gavel.desktop.model.GroupMember;
 import org.gavel.desktop.model.GroupMember.Vote;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.NodePresence;
 import org.gavel.desktop.model.Remedy;
 import org.gavel.desktop.screens.cluster.EntryCell.Look;
 import org.gavel.desktop.screens.cluster.VoteCount.Tone;
 import org.gavel.desktop.screens.cluster.VotesModel.Row;
-import org.gavel.desktop.model.Presence;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -27,7 +27,8 @@ class VotesModelTest {
     private static final EntrySummary BID = new EntrySummary("bid", 4_500L);
 
     /** Creates a replica whose entries are committed up to the given index. */
-    private static GroupMember member(String name, Vote vote, Presence presence, int commit, EntrySummary... entries) {
+    private static GroupMember member(
+            String name, Vote vote, NodePresence presence, int commit, EntrySummary... entries) {
         List<String> tail = IntStream.rangeClosed(1, entries.length)
                 .mapToObj(index -> "3." + index + (index <= commit ? "+" : "-"))
                 .toList();
@@ -35,13 +36,13 @@ class VotesModelTest {
         return new GroupMember(new Uid(name.hashCode()), name, vote, presence, Optional.of(log), 4_000);
     }
 
-    private static GroupMember voter(String name, Presence presence) {
+    private static GroupMember voter(String name, NodePresence presence) {
         return member(name, Vote.VOTES, presence, 1, BID);
     }
 
     private static VotesModel model(State state, boolean isCounted, GroupMember... members) {
         List<GroupMember> down = Stream.of(members)
-                .filter(member -> member.presence() == Presence.DOWN)
+                .filter(member -> member.presence() == NodePresence.DOWN)
                 .toList();
         Uid leader = state == State.SERVING ? members[0].uid() : Uid.NOBODY;
         Remedy remedy = new Remedy(false, List.of(), Math.min(1, down.size()), down, false);
@@ -49,9 +50,13 @@ class VotesModelTest {
         return VotesModel.of(account, ClusterView.EMPTY, new MoneyFormat("€"));
     }
 
-    private static VotesModel withTwoVoters(Presence presence, State state) {
+    private static VotesModel withTwoVoters(NodePresence presence, State state) {
         return model(
-                state, true, voter("haven", Presence.RESPONDING), voter("delta", presence), voter("fjord", presence));
+                state,
+                true,
+                voter("haven", NodePresence.RESPONDING),
+                voter("delta", presence),
+                voter("fjord", presence));
     }
 
     @Test
@@ -59,11 +64,11 @@ class VotesModelTest {
         VotesModel model = model(
                 State.SERVING,
                 true,
-                member("arbor", Vote.NONE, Presence.RESPONDING, 2, BID, EntrySummary.REJECTED, BID),
-                voter("fig", Presence.RESPONDING),
-                voter("adder", Presence.RESPONDING),
-                voter("azure", Presence.SILENT),
-                member("koala", Vote.CATCHING_UP, Presence.RESPONDING, 0));
+                member("arbor", Vote.NONE, NodePresence.RESPONDING, 2, BID, EntrySummary.REJECTED, BID),
+                voter("fig", NodePresence.RESPONDING),
+                voter("adder", NodePresence.RESPONDING),
+                voter("azure", NodePresence.SILENT),
+                member("koala", Vote.CATCHING_UP, NodePresence.RESPONDING, 0));
 
         assertThat(model.count().brief()).isEqualTo("2/3");
         assertThat(model.count().tone()).isEqualTo(Tone.AT_RISK);
@@ -86,20 +91,20 @@ class VotesModelTest {
     void shouldCallOnlyTheFirstNoOpEntryAnEpoch() {
         EntrySummary noOp = new EntrySummary("empty", null);
         VotesModel model =
-                model(State.SERVING, true, member("fig", Vote.VOTES, Presence.RESPONDING, 3, noOp, BID, noOp));
+                model(State.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 3, noOp, BID, noOp));
         assertThat(model.rows().get(0).cells()).extracting(EntryCell::text).containsExactly("epoch", "€45", "no-op");
     }
 
     @Test
     void shouldSayHowManyMoreMayFail() {
-        VoteCount count = withTwoVoters(Presence.RESPONDING, State.SERVING).count();
+        VoteCount count = withTwoVoters(NodePresence.RESPONDING, State.SERVING).count();
         assertThat(count.tone()).isEqualTo(Tone.SAFE);
         assertThat(count.detail()).contains("1 more may fail");
     }
 
     @Test
     void shouldSayWhyAnAuctionIsPausedAndWhatToRestart() {
-        VotesModel model = withTwoVoters(Presence.DOWN, State.PAUSED);
+        VotesModel model = withTwoVoters(NodePresence.DOWN, State.PAUSED);
         assertThat(model.count().tone()).isEqualTo(Tone.PAUSED);
         assertThat(model.count().detail()).contains("paused", "Restart delta or fjord.");
         assertThat(model.reason()).startsWith("haven cannot continue alone, because delta and fjord may have");
@@ -107,7 +112,7 @@ class VotesModelTest {
 
     @Test
     void shouldNotCallAnUnknownStatePausedOrCrashed() {
-        VotesModel model = withTwoVoters(Presence.SILENT, State.UNKNOWN);
+        VotesModel model = withTwoVoters(NodePresence.SILENT, State.UNKNOWN);
         assertThat(model.count().brief()).isEqualTo("?/3");
         assertThat(model.toString()).doesNotContainIgnoringCase("paused", "crashed", "restart");
     }
@@ -115,7 +120,7 @@ class VotesModelTest {
     @Test
     void shouldCountNothingInAnOldRecording() {
         VotesModel model =
-                model(State.SERVING, false, voter("haven", Presence.RESPONDING), voter("delta", Presence.DOWN));
+                model(State.SERVING, false, voter("haven", NodePresence.RESPONDING), voter("delta", NodePresence.DOWN));
         assertThat(model.count()).isEqualTo(VoteCount.NONE);
         assertThat(model.rows()).extracting(Row::standing).containsExactly("Leads", "Down");
     }
@@ -123,7 +128,7 @@ class VotesModelTest {
     @Test
     void shouldShowOnlyTheLeaderAndTheRowsThatDifferOfALargeGroup() {
         GroupMember[] members = IntStream.range(0, 30)
-                .mapToObj(i -> voter("n" + i, i < 25 ? Presence.RESPONDING : Presence.SILENT))
+                .mapToObj(i -> voter("n" + i, i < 25 ? NodePresence.RESPONDING : NodePresence.SILENT))
                 .toArray(GroupMember[]::new);
         VotesModel model = model(State.SERVING, true, members);
         assertThat(model.rows()).extracting(Row::name).containsExactly("n0", "n25", "n26", "n27");

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.gavel.desktop.model.AccountWords;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupAccount;
+import org.gavel.desktop.screens.auctions.BidPanelChecks;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.BidResult;
@@ -36,12 +37,17 @@ final class WatchingUser {
     private final ActivityModel activity = new ActivityModel();
     private final ActivityChecks activityChecks;
     private final Map<String, Long> falseSinceMs = new HashMap<>();
+    private final BidPanelChecks panel;
     private long cents = 100_000;
 
     WatchingUser(FaultyCluster cluster, Random random) {
         this.cluster = cluster;
         this.random = random;
         activityChecks = new ActivityChecks(cluster);
+        SimulatedClient own = cluster.world.newClientOn("mika", FaultyCluster.OF_THE_APP);
+        panel = new BidPanelChecks(cluster.auctions.get(0), own, own, complaint -> {
+            throw new AssertionError(complaint);
+        });
         watch(STEP_MS);
     }
 
@@ -66,6 +72,10 @@ final class WatchingUser {
             AccountChecks checks = new AccountChecks(cluster, tick.view());
             checks.requireAgreement(news());
             requireBrief(checks.falseFacts());
+            panel.check(
+                    tick.view(),
+                    cluster.leader(cluster.auctions.get(0)).isPresent(),
+                    cluster.isNetworkWhole() && cluster.world.nodes().stream().allMatch(cluster::works));
         });
     }
 
@@ -116,9 +126,12 @@ final class WatchingUser {
         Matcher restart = RESTART.matcher(advice);
         if (restart.find()) {
             List<String> names = Arrays.asList(restart.group(2).split(", | and | or "));
-            int count = restart.group(1) != null ? Integer.parseInt(restart.group(1)) : restart.group(2).contains(" or ") ? 1 : names.size();
+            int count = restart.group(1) != null
+                    ? Integer.parseInt(restart.group(1))
+                    : restart.group(2).contains(" or ") ? 1 : names.size();
             Collections.shuffle(names, random);
-            List<SimulatedNode> chosen = names.stream().limit(count).map(cluster.world::node).toList();
+            List<SimulatedNode> chosen =
+                    names.stream().limit(count).map(cluster.world::node).toList();
             if (advice.contains("econnect") && chosen.stream().anyMatch(cluster::isHidden)) {
                 cluster.unplug("");
             }

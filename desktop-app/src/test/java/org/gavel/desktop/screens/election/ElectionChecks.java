@@ -114,7 +114,7 @@ final class ElectionChecks {
         }
         if (script.nomination() != null) {
             List<Uid> drawn = outcome.view().nodes().stream().map(NodeView::uid).toList();
-            checkHigherIds(truth, term, script.cause(), script.higherIds(outcome.view()), drawn, complain);
+            checkHigherIds(truth, term, script.cause(), outcome.view().higherIds(script), drawn, complain);
         }
         if (card.headline().contains("re-elected") != term.leader().equals(term.former())) {
             complain.accept("a re-election is confused: " + card);

@@ -81,8 +81,12 @@ class OvertakenTest {
     @Test
     void shouldCloseTheResultWhenTheSilentManagerLeadsAgain() {
         SimulatedNode manager = world.manager();
-        List<Uid> others = world.nodes().stream().filter(node -> node != manager).map(SimulatedNode::uid).toList();
-        manager.inject(FaultPlans.oneWay(List.of(manager.uid()), others, 600_000).get(manager.uid()));
+        List<Uid> others = world.nodes().stream()
+                .filter(node -> node != manager)
+                .map(SimulatedNode::uid)
+                .toList();
+        manager.inject(
+                FaultPlans.oneWay(List.of(manager.uid()), others, 600_000).get(manager.uid()));
         run(40_000);
         assertThat(player.outcome().orElseThrow().script().former()).isEqualTo(manager.uid());
 
@@ -90,6 +94,7 @@ class OvertakenTest {
         run(15_000);
 
         assertThat(world.manager()).isSameAs(manager);
-        assertThat(player.outcome().map(outcome -> outcome.script().cause())).isNotEqualTo(Optional.of(ElectionAccount.Cause.SILENT));
+        assertThat(player.outcome().map(outcome -> outcome.script().cause()))
+                .isNotEqualTo(Optional.of(ElectionAccount.Cause.SILENT));
     }
 }

@@ -28,11 +28,15 @@ class StepAccountsTest {
                 assertThat(step.voters().stream().map(GroupMember::name))
                         .containsExactlyElementsOf(
                                 before.voters().stream().map(GroupMember::name).toList());
-                assertThat(step.members()).allMatch(one -> one.log().orElseThrow().lastIndex() <= lastIndex);
+                assertThat(step.members())
+                        .allMatch(one -> one.log().orElseThrow().lastIndex() <= lastIndex);
             }
             GroupAccount last = at(Stage.LEADER, cluster, id);
             assertThat(last.state()).isEqualTo(GroupAccount.State.SERVING);
-            assertThat(last.member(last.leader()).flatMap(GroupMember::log).orElseThrow().lastIndex())
+            assertThat(last.member(last.leader())
+                            .flatMap(GroupMember::log)
+                            .orElseThrow()
+                            .lastIndex())
                     .isEqualTo(lastIndex + 1);
         }
     }

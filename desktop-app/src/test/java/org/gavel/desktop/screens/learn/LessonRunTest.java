@@ -61,7 +61,9 @@ class LessonRunTest {
             run.predict(run.view().choices().get(0));
             await(run, () -> run.view().state() == State.READING);
 
-            assertThat(view.nodes()).filteredOn(node -> view.power().of(node.uid()) == NodePower.OFF).hasSize(4);
+            assertThat(view.nodes())
+                    .filteredOn(node -> view.power().of(node.uid()) == NodePower.OFF)
+                    .hasSize(4);
             assertThat(view.isCutOff()).isFalse();
         }
     }

@@ -42,8 +42,7 @@ class SpareFollowerTest {
 
         ClusterView after = watched.view();
         List<ElectionScript> scripts = after.elections().scripts();
-        HigherIds onTheCard = scripts.get(scripts.size() - 1)
-                .higherIds(after);
+        HigherIds onTheCard = after.higherIds(scripts.get(scripts.size() - 1));
         assertThat(onTheCard.sentence(after::nameOf))
                 .isEqualTo("Of the higher IDs, ember was a spare without a vote; delta was not in this auction.");
         assertThat(after.elections().latest().orElseThrow().sentence())

@@ -48,7 +48,11 @@ public record NodeFolders(Path folder) {
      * @throws NodeDataDirectory.RefusedException if this node's folder is a copy; the next folder is not tried
      */
     public NodeDataDirectory open(
-            String cluster, String name, int firstNumber, IntFunction<NodeDataDirectory.Start> start, Consumer<String> onNotice) {
+            String cluster,
+            String name,
+            int firstNumber,
+            IntFunction<NodeDataDirectory.Start> start,
+            Consumer<String> onNotice) {
         if (!folder.isAbsolute()) {
             throw new DataFolderException(
                     "this user has no home folder to store data in; name a folder with --data DIR");

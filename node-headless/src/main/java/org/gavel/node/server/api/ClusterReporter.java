@@ -323,7 +323,9 @@ final class ClusterReporter {
     private AuctionInfo pausedInfo(
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, Message.CopyReport report) {
         AuctionInfo.Copies copies = new AuctionInfo.Copies(
-                Math.max(0, report.copies() - report.missing().size()), report.copies(), names(report.missing()),
+                Math.max(0, report.copies() - report.missing().size()),
+                report.copies(),
+                names(report.missing()),
                 ReachableReplicas.mayRunElsewhere(report, context));
         return new AuctionInfo(
                 auction.auctionId(),

@@ -70,7 +70,7 @@ final class StatusDetails {
 
     private static Replicas replicas(ReplicatedGroup group) {
         List<Replicas.Row> rows = group.replicas().rows().stream().map(row -> new Replicas.Row(row.node().uid().toString(), Long.toHexString(row.logId()),
-            row.isAcceptor(), (row.health() == Health.CONFIRMED_DEAD ? ReplicaTable.State.LOST : row.state()).word(), row.isForgotten(), !row.health().isDead(), row.matchIndex())).toList();
+            row.isAcceptor(), (row.health() == Health.CONFIRMED_DEAD ? ReplicaTable.State.LOST : row.state()).word(), row.isForgotten(), !row.health().isDead(), row.matchIndex(), !row.node().process().isLasting())).toList();
         List<List<String>> configurations = group.configurations().size() < 2 ? null
             : group.configurations().stream().map(one -> one.acceptors().stream().map(acceptor -> acceptor.node().uid().toString()).toList()).toList();
         return group.tally().map(tally -> new Replicas(tally.needed(), tally.present().size(), tally.margin(), rows, configurations)).orElse(null);

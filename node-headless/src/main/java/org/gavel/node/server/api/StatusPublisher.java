@@ -132,8 +132,7 @@ public final class StatusPublisher {
     private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first) {
         return auctions.all().stream()
                 .filter(auction -> auction != first)
-                .map(auction -> StatusDetails.other(
-                        auction, ownRole(auction).word(), log(auction)))
+                .map(auction -> StatusDetails.other(auction, ownRole(auction).word(), log(auction)))
                 .toList();
     }
 

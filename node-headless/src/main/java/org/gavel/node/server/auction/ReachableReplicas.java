@@ -109,7 +109,9 @@ public final class ReachableReplicas {
     public static boolean mayRunElsewhere(Message.CopyReport report, NodeContext context) {
         PeerTable health = context.health();
         long silent = report.missing().stream()
-                .filter(node -> !context.isSelf(node) && !health.hasCrashed(node) && !health.of(node.peer()).isGone())
+                .filter(node -> !context.isSelf(node)
+                        && !health.hasCrashed(node)
+                        && !health.of(node.peer()).isGone())
                 .count();
         return Quorum.isMajority((int) silent, report.copies());
     }

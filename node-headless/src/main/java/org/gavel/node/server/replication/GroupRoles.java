@@ -217,8 +217,8 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     }
 
     /**
-     * A doubtful replica follows only a new epoch. That includes a learner, because this leader may have been deposed by
-     * one that made the learner an acceptor. A failover asks only acceptors, so the learners are asked here.
+     * A doubtful replica follows only a new epoch. That includes a learner, because this leader may have been deposed
+     * by one that made the learner an acceptor. A failover asks only acceptors, so the learners are asked here.
      */
     void onDoubtful(NodeRef node, Message.Doubtful answer) {
         if (leadership == null || answer.epoch() != leadership.epoch()) {

@@ -81,7 +81,8 @@ final class SafetyObserver implements OperationObserver {
     }
 
     ScenarioResult result() {
-        return new ScenarioResult(violation, lost, atMs, recorder.steps(), bids, recorder.logs(), recorder.cuts(), recorder.lines());
+        return new ScenarioResult(
+                violation, lost, atMs, recorder.steps(), bids, recorder.logs(), recorder.cuts(), recorder.lines());
     }
 
     // ---------------------------------------------------------------- what clients are told

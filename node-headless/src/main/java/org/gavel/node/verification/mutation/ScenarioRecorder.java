@@ -78,7 +78,8 @@ final class ScenarioRecorder {
     }
 
     void cutOff(List<SimulatedNode> nodes) {
-        cuts.add(new ScenarioResult.Cut(nowMs(), nodes.stream().map(SimulatedNode::uid).toList()));
+        cuts.add(new ScenarioResult.Cut(
+                nowMs(), nodes.stream().map(SimulatedNode::uid).toList()));
     }
 
     /** Records the failure. The logs stay as they are at this instant. */

@@ -34,8 +34,8 @@ class EntrySummariesTest {
     void startAuction() {
         world.runUntil(world::isSettled, LIMIT_MS);
         answer(world.newClient("sela").start("lamp", 600_000));
-        world.afterStepOfNode(node -> Optional.ofNullable(node.status().auction())
-                .ifPresent(log -> everReported.addAll(log.entries())));
+        world.afterStepOfNode(node ->
+                Optional.ofNullable(node.status().auction()).ifPresent(log -> everReported.addAll(log.entries())));
     }
 
     private <T> T answer(CompletableFuture<T> request) {
@@ -50,7 +50,8 @@ class EntrySummariesTest {
         assertThat(answer(ada.bid(LAMP, 9_000)).accepted()).isTrue();
         assertThat(answer(ada.bid(LAMP, 8_000)).accepted()).isFalse();
 
-        for (SimulatedNode node : List.of(world.active(LAMP), world.followers(LAMP).get(0))) {
+        for (SimulatedNode node :
+                List.of(world.active(LAMP), world.followers(LAMP).get(0))) {
             NodeStatus status = MonitorJson.readStatus(MonitorJson.write(node.status()));
             assertThat(status.auction().entries())
                     .hasSameSizeAs(status.auction().tail())

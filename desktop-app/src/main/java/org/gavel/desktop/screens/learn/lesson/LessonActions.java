@@ -46,10 +46,7 @@ final class LessonActions {
 
     private static final List<Form> FORMS = List.of(
             form("kill WHO", "kill (.+)", found -> toEach(found.group(1), " crashed.", SimulatedNode::kill)),
-            form(
-                    "switch off WHO",
-                    "switch off (.+)",
-                    found -> switchOff(selector(found.group(1)))),
+            form("switch off WHO", "switch off (.+)", found -> switchOff(selector(found.group(1)))),
             form("switch on WHO", "switch on (.+)", found -> switchOn(found.group(1))),
             form(
                     "pause WHO for 10 s",
@@ -238,7 +235,9 @@ final class LessonActions {
     private static LessonAction switchOff(NodeSelector selector) {
         return toNodes(
                 " lost power.",
-                cluster -> selector.in(cluster).stream().filter(SimulatedNode::isAlive).toList(),
+                cluster -> selector.in(cluster).stream()
+                        .filter(SimulatedNode::isAlive)
+                        .toList(),
                 LessonCluster::switchOff);
     }
 

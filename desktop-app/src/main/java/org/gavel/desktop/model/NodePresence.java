@@ -4,7 +4,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** What the app knows about whether a node runs. */
-public enum Presence {
+public enum NodePresence {
     RESPONDING,
     /** It responds to the app, but the part of its group that has the most votes does not reach it. */
     CUT_OFF,
@@ -20,7 +20,7 @@ public enum Presence {
     DOWN;
 
     /** Returns a node's presence towards the app, which is never {@link #CUT_OFF}. */
-    public static Presence of(NodeView node, PowerView power) {
+    public static NodePresence of(NodeView node, PowerView power) {
         boolean isMissed = node.health() == NodeHealth.LATE
                 || node.health() == NodeHealth.SUSPECTED && ClusterModel.isOverdue(node.status(), node.seenMsAgo());
         boolean heard = node.isHeard() && !isMissed;
