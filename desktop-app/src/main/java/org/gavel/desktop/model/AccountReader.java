@@ -158,7 +158,7 @@ final class AccountReader {
                 .toList();
         boolean needsAll = configurations().size() > 1 || usable.stream().anyMatch(one -> one.vote() == Vote.DOUBTFUL);
         List<NodeView> known =
-                voters.stream().map(nodes::get).filter(Objects::nonNull).toList();
+                Stream.concat(voters.stream(), reports.keySet().stream()).map(nodes::get).filter(Objects::nonNull).toList();
         boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(one::blocks));
         Remedy remedy = Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit);
         return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
@@ -270,8 +270,15 @@ final class AccountReader {
         if (source.isPresent() && (!reports.containsKey(uid) || reports.get(uid).log() == null)) {
             return NodePresence.STARTING;
         }
-        boolean isSeparated = from.filter(report -> report.node().isSeparatedFrom(nodes.get(uid)))
+        boolean isSeparated = from.filter(report -> report.node().isSeparatedFrom(nodes.get(uid)) || staysWithLeader(uid, report))
                 .isPresent();
         return isSeparated || givenUp.contains(uid) ? NodePresence.CUT_OFF : own;
+    }
+
+    /** A follower that still reaches its leader helps nobody beyond the leader's reach to replace it. */
+    private boolean staysWithLeader(String follower, Report candidate) {
+        return leader.map(Report::node)
+                .filter(node -> node.isSeparatedFrom(candidate.node()) && !node.isSeparatedFrom(nodes.get(follower)))
+                .isPresent();
     }
 }

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -13,7 +15,6 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
@@ -41,8 +42,6 @@ public final class ClusterWatcher {
         private NodeRef node;
         private long heardMs;
         private long subscribedMs;
-        /** When the pause that it has announced ends. */
-        private long resumesMs;
 
         private Watched(NodeRef node, long nowMs) {
             this.node = node;
@@ -62,6 +61,8 @@ public final class ClusterWatcher {
     private final boolean traces;
     private final Map<PeerId, Watched> nodes = new LinkedHashMap<>();
     private final Map<PeerId, Loss> losses = new LinkedHashMap<>();
+    /** The nodes that fell silent. They are probed, because nobody names a node that has been evicted and cannot rejoin. */
+    private final Map<PeerId, NodeRef> silent = BoundedCollections.map(NODES_MAX);
     private final HistoryFetcher memories;
     private Host.Cancellable next;
     /** Numbers lookups one by one: an answer names a few members only, and with the next number the next few. */
@@ -124,12 +125,13 @@ public final class ClusterWatcher {
         long now = host.nowMs();
         for (Watched watched : new ArrayList<>(nodes.values())) {
             if (now - watched.heardMs > LEASE_MS) {
-                lose(watched.node.peer(), "no response for " + LEASE_MS / 1_000 + " s");
+                loseSilent(watched.node.peer(), "no response for " + LEASE_MS / 1_000 + " s");
             } else if (now - watched.subscribedMs >= RENEW_MS) {
                 subscribe(watched);
             }
         }
         losses.values().removeIf(loss -> now - loss.atMs() > LOST_MS);
+        silent.forEach((peer, node) -> links.sendUnreliable(node, Links.NODE_GROUP, new Message.Probe(lookups, peer)));
         memories.retryOverdue();
         next = host.schedule(nodes.isEmpty() || fresh ? SEARCH_MS : REFRESH_MS, this::beat);
         fresh = false;
@@ -155,6 +157,7 @@ public final class ClusterWatcher {
         } else if (!closed && !lost && nodes.size() < NODES_MAX) {
             Watched watched = new Watched(node, host.nowMs());
             nodes.put(peer, watched);
+            silent.keySet().removeIf(former -> former.uid().equals(peer.uid()));
             fresh = true;
             links.watch(node);
             subscribe(watched);
@@ -166,6 +169,13 @@ public final class ClusterWatcher {
         listener.onMemory(watched.node, events.stream().map(watched.clock::toLocalTime).toList());
     }
 
+    private void loseSilent(PeerId peer, String why) {
+        if (nodes.containsKey(peer)) {
+            silent.put(peer, nodes.get(peer).node);
+        }
+        lose(peer, why);
+    }
+
     private void lose(PeerId peer, String why) {
         memories.onLost(peer);
         Watched watched = nodes.remove(peer);
@@ -174,13 +184,6 @@ public final class ClusterWatcher {
             links.unwatch(watched.node);
             links.close(watched.node);
             listener.onLost(watched.node, why);
-            if (watched.resumesMs > host.nowMs()) {
-                // No other node may name it again, if it resumes beyond a partition.
-                host.schedule(watched.resumesMs - host.nowMs(), () -> {
-                    losses.remove(peer);
-                    found(watched.node);
-                });
-            }
         }
     }
 
@@ -201,7 +204,6 @@ public final class ClusterWatcher {
                 NodeStatus read = MonitorJson.readStatus(status.status());
                 boolean first = !watched.clock.isKnown();
                 watched.clock.onStatus(read.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
-                read.faultsAfter(0).stream().filter(fault -> fault.kind() == InjectedFault.Kind.PAUSE).forEach(pause -> watched.resumesMs = host.nowMs() + pause.forMs());
                 listener.onStatus(watched.node, read);
                 if (first && recalls) {
                     memories.call(watched.node);
@@ -231,6 +233,7 @@ public final class ClusterWatcher {
                 case HELLO -> found(((Message.Hello) message).node());
                 case STATUS, TRACES, RECALLED -> read(from, message);
                 case GOODBYE -> lose(((Message.Goodbye) message).leaver(), "shut down");
+                case PROBE_REPLY -> Optional.ofNullable(silent.get(from)).ifPresent(ClusterWatcher.this::found);
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);
                 default -> { }
             }
@@ -244,7 +247,7 @@ public final class ClusterWatcher {
 
         @Override
         public void onUnacknowledged(PeerId peer) {
-            lose(peer, "does not acknowledge messages");
+            loseSilent(peer, "does not acknowledge messages");
         }
 
         @Override

@@ -178,7 +178,8 @@ final class ActivityModel {
         } else if (candidates == 1) {
             detail = "It was the only candidate";
         } else {
-            detail = account.isOfRing() ? "It assigns idle nodes to auctions" : "It takes the bids";
+            // The app has missed the election, and has only seen a follower learn of it.
+            detail = "Elected by this time, out of sight";
         }
         if (titles.size() > 1 && titles.containsKey(account.group())) {
             detail = titles.get(account.group()) + ": " + Character.toLowerCase(detail.charAt(0)) + detail.substring(1);

@@ -2,16 +2,18 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.model.Tick;
 
 /** Records when auctions pause and resume, for the Activity list. */
 final class AuctionPauses {
     private final Deque<ActivityEntry> entries = new ArrayDeque<>();
-    private final Set<Long> paused = new HashSet<>();
+    
+    /** When each paused auction was last seen not serving. */
+    private final Map<Long, Long> paused = new HashMap<>();
 
     void absorb(Tick tick) {
         if (tick.reset()) {
@@ -20,16 +22,25 @@ final class AuctionPauses {
         }
         List<GroupAccount> auctions = tick.view().accounts().auctions();
         List<GroupAccount> announced = News.withoutQuorum(tick.view());
-        paused.retainAll(auctions.stream().map(GroupAccount::group).toList());
+        long nowMs = tick.view().nowMs();
+        paused.keySet().retainAll(auctions.stream().map(GroupAccount::group).toList());
         for (GroupAccount auction : auctions) {
             if (auction.state() == GroupAccount.State.PAUSED
                     && announced.contains(auction)
-                    && paused.add(auction.group())) {
+                    && paused.put(auction.group(), nowMs) == null) {
                 add(tick, ActivityEntry.Kind.PAUSED, "Auction paused", auction);
-            } else if (auction.state() == GroupAccount.State.SERVING && paused.remove(auction.group())) {
+            } else if (auction.state() != GroupAccount.State.SERVING) {
+                paused.replace(auction.group(), nowMs);
+            } else if (paused.containsKey(auction.group()) && isConfirmed(auction, nowMs - paused.get(auction.group()))) {
+                paused.remove(auction.group());
                 add(tick, ActivityEntry.Kind.STARTED, "Auction resumed", auction);
             }
         }
+    }
+
+    /** A line stays, so it waits until a quorum has reported again. One of the voters may have just fallen silent. */
+    private static boolean isConfirmed(GroupAccount auction, long servingMs) {
+        return auction.tally().present().stream().filter(voter -> voter.seenMsAgo() < servingMs).count() >= auction.needed();
     }
 
     private void add(Tick tick, ActivityEntry.Kind kind, String headline, GroupAccount auction) {

@@ -3,8 +3,10 @@ package org.gavel.desktop.screens.cluster;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the app's models through random sequences of faults, compares what they say with the simulation, and follows
@@ -41,5 +43,13 @@ class TruthfulScreenTest {
                             + user.news() + "\n" + String.join("\n", cluster.world.states()),
                     failure);
         }
+    }
+
+    /** Each of these has exposed another false statement or useless advice. */
+    @Tag("full")
+    @ParameterizedTest
+    @ValueSource(longs = {16, 114, 168, 5014, 5020, 5032, 5079, 5209})
+    void shouldPassTheTellingSeeds(long seed) {
+        shouldSayWhatIsTrueAndAdviseWhatHelps(seed);
     }
 }
