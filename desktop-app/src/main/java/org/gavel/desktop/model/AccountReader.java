@@ -157,8 +157,10 @@ final class AccountReader {
                 .filter(member -> member.isVoter() && member.vote() != Vote.LOST)
                 .toList();
         boolean needsAll = configurations().size() > 1 || usable.stream().anyMatch(one -> one.vote() == Vote.DOUBTFUL);
-        List<NodeView> known =
-                Stream.concat(voters.stream(), reports.keySet().stream()).map(nodes::get).filter(Objects::nonNull).toList();
+        List<NodeView> known = Stream.concat(voters.stream(), reports.keySet().stream())
+                .map(nodes::get)
+                .filter(Objects::nonNull)
+                .toList();
         boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(one::blocks));
         Remedy remedy = Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit);
         return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
@@ -270,7 +272,8 @@ final class AccountReader {
         if (source.isPresent() && (!reports.containsKey(uid) || reports.get(uid).log() == null)) {
             return NodePresence.STARTING;
         }
-        boolean isSeparated = from.filter(report -> report.node().isSeparatedFrom(nodes.get(uid)) || staysWithLeader(uid, report))
+        boolean isSeparated = from.filter(
+                        report -> report.node().isSeparatedFrom(nodes.get(uid)) || staysWithLeader(uid, report))
                 .isPresent();
         return isSeparated || givenUp.contains(uid) ? NodePresence.CUT_OFF : own;
     }

@@ -47,6 +47,7 @@ public final class ClusterModel {
     private final Sides sides = new Sides();
     private final Verdicts verdicts = new Verdicts();
     private final OwnReach reach = new OwnReach();
+    private final SlowStarts starts = new SlowStarts();
     private final ElectionSource elections;
     private long heardMs = -1;
     private TraceEvent lastEvent;
@@ -115,7 +116,7 @@ public final class ClusterModel {
         int alive = (int) nodes.stream().filter(node -> node.health().isLiving()).count();
         List<NodeView> living = nodes.stream().filter(node -> node.health().isLiving()).toList();
         List<GroupView> groups = groups(nodes, frame);
-        PowerView power = PowerView.from(reports.values());
+        PowerView power = starts.mark(PowerView.from(reports.values()), now);
         accounts = Accounts.of(nodes, power, frame.market());
         List<Banner> banners = sides.banners(nodes, accounts, names, power, frame);
         ElectionsView known = new ElectionsView(elections.until(now), tracker.update(Offices.of(nodes), now, nodeNames), ElectionScene.NONE);

@@ -26,7 +26,7 @@ public enum NodePresence {
         boolean heard = node.isHeard() && !isMissed;
         NodePower switched = power.of(node.uid());
         if (!heard && switched == NodePower.STARTING) {
-            return STARTING;
+            return power.slow().contains(node.uid()) ? SILENT : STARTING;
         }
         if (switched == NodePower.OFF
                 || node.has(InjectedFault.Kind.KEEP_DOWN)

@@ -2,6 +2,7 @@ package org.gavel.desktop.model;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
@@ -11,12 +12,17 @@ import org.gavel.protocol.identity.Uid;
  * Tells which nodes are switched off or starting. A node's {@link NodeHealth} only tells whether it responds.
  *
  * @param nodes every node whose state is not {@link NodePower#ON}
+ * @param slow the starting nodes that have taken so long that they may have failed again
  */
-public record PowerView(Map<Uid, NodePower> nodes) {
+public record PowerView(Map<Uid, NodePower> nodes, Set<Uid> slow) {
     public static final PowerView NONE = new PowerView(Map.of());
 
     public PowerView {
         nodes = Map.copyOf(nodes);
+    }
+
+    public PowerView(Map<Uid, NodePower> nodes) {
+        this(nodes, Set.of());
     }
 
     static PowerView from(Collection<NodeReport> reports) {

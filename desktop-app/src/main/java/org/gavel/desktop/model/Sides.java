@@ -33,7 +33,7 @@ final class Sides {
             banners.add(new Banner(Banner.Kind.WARNING, frame.trouble()));
         }
         boolean managed = living.stream().anyMatch(node -> node.role() == Role.INM);
-        boolean starting = power.isStarting() && !managed;
+        boolean starting = power.isStarting() && power.slow().isEmpty() && !managed;
         if (power.isCut()) {
             banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, living.size(), all.size())));
         } else if (starting) {

@@ -16,6 +16,9 @@ import org.gavel.protocol.identity.Uid;
 public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
     private static final int NAMES_MAX = 3;
 
+    /** A longer auction ID would not fit into a small side's heading. */
+    private static final int ID_CHARS_MAX = 12;
+
     /**
      * One side.
      *
@@ -29,7 +32,10 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
 
         /** Says how many of the group's votes this side has, and what follows from that. */
         public String ability(GroupAccount group) {
-            String votes = group.votesAmong(nodes) + " of the " + (group.isOfRing() ? "ring's " : "auction's ")
+            String owner = group.isOfRing()
+                    ? "the ring"
+                    : group.auctionId().length() > ID_CHARS_MAX ? "this auction" : group.auctionId();
+            String votes = group.votesAmong(nodes) + " of " + owner + "'s "
                     + group.voters().size() + " votes: ";
             String what;
             if (group.servesAmong(nodes)) {

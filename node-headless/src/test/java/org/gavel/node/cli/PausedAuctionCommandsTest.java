@@ -59,8 +59,9 @@ class PausedAuctionCommandsTest {
 
         assertThat(program.run("bid", "lamp-3", "130")).isZero();
         assertThat(program.err)
-                .containsExactly(SENTENCE
-                        + "; your bid waits for them until --timeout expires; 'status' shows which nodes are back");
+                .containsExactly(
+                        SENTENCE
+                                + "; your bid waits for an answer until --timeout expires; 'status' shows which nodes are back");
         assertThat(program.out).containsExactly("130.00 is the high bid in lamp-3 (event 7)");
     }
 
@@ -136,11 +137,11 @@ class PausedAuctionCommandsTest {
 
         assertThat(program.out)
                 .anyMatch(line -> line.startsWith("lamp-3   lamp  unknown"))
-                .contains("Reconnect their machines, or switch them on.")
+                .contains("Reconnect their machines or switch them on, or end an injected fault with 'heal'.")
                 .noneMatch(line -> line.contains("paused") || line.contains("no quorum"))
                 .filteredOn(line -> line.contains("recover"))
                 .singleElement()
                 .asString()
-                .startsWith("If you have made sure that they are off for good, ");
+                .startsWith("If you have made sure that they are permanently off, ");
     }
 }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.charts;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
@@ -32,7 +33,9 @@ final class MarkerNames {
     /** Returns names that cover all the markers, which must be in order of time. */
     List<Name> place(List<Marker> markers) {
         List<List<Marker>> groups = new ArrayList<>();
-        markers.forEach(marker -> groups.add(new ArrayList<>(List.of(marker))));
+        markers.stream()
+                .sorted(Comparator.comparingDouble(this::middle))
+                .forEach(marker -> groups.add(new ArrayList<>(List.of(marker))));
         List<Name> names = fit(groups);
         while (names.size() < groups.size()) {
             int closest = 0;
@@ -62,8 +65,7 @@ final class MarkerNames {
                     ? group.get(0).name()
                     : group.size() + (areElections(group) ? " elections" : " events");
             double textWidth = widthOf.applyAsDouble(text);
-            double middle =
-                    (x(group.get(0).fromMs()) + x(group.get(group.size() - 1).toMs())) / 2;
+            double middle = (middle(group.get(0)) + middle(group.get(group.size() - 1))) / 2;
             double left = Math.max(0, Math.min(width - textWidth, middle - textWidth / 2));
             int row = 0;
             while (row < ROWS && left < freeFrom[row]) {
@@ -76,6 +78,11 @@ final class MarkerNames {
             names.add(new Name(text, List.copyOf(group), left, row));
         }
         return names;
+    }
+
+    /** An election is named after its result, so its name stands at its end. */
+    private double middle(Marker marker) {
+        return marker.election() != null ? x(marker.toMs()) : (x(marker.fromMs()) + x(marker.toMs())) / 2;
     }
 
     private double x(long atMs) {

@@ -11,7 +11,7 @@ import org.gavel.desktop.model.Tick;
 /** Records when auctions pause and resume, for the Activity list. */
 final class AuctionPauses {
     private final Deque<ActivityEntry> entries = new ArrayDeque<>();
-    
+
     /** When each paused auction was last seen not serving. */
     private final Map<Long, Long> paused = new HashMap<>();
 
@@ -31,7 +31,8 @@ final class AuctionPauses {
                 add(tick, ActivityEntry.Kind.PAUSED, "Auction paused", auction);
             } else if (auction.state() != GroupAccount.State.SERVING) {
                 paused.replace(auction.group(), nowMs);
-            } else if (paused.containsKey(auction.group()) && isConfirmed(auction, nowMs - paused.get(auction.group()))) {
+            } else if (paused.containsKey(auction.group())
+                    && isConfirmed(auction, nowMs - paused.get(auction.group()))) {
                 paused.remove(auction.group());
                 add(tick, ActivityEntry.Kind.STARTED, "Auction resumed", auction);
             }
@@ -40,7 +41,10 @@ final class AuctionPauses {
 
     /** A line stays, so it waits until a quorum has reported again. One of the voters may have just fallen silent. */
     private static boolean isConfirmed(GroupAccount auction, long servingMs) {
-        return auction.tally().present().stream().filter(voter -> voter.seenMsAgo() < servingMs).count() >= auction.needed();
+        return auction.tally().present().stream()
+                        .filter(voter -> voter.seenMsAgo() < servingMs)
+                        .count()
+                >= auction.needed();
     }
 
     private void add(Tick tick, ActivityEntry.Kind kind, String headline, GroupAccount auction) {

@@ -38,7 +38,7 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
         String headline = share + (present == 1 ? " responds" : " respond");
         String needed = tally.needed() + (tally.needed() == 1 ? " is needed" : " are needed");
         String margin = needed + ", so " + (tally.margin() == 0 ? "no other" : tally.margin() + " more") + " may fail.";
-        String work = account.isOfRing() ? "starts auctions" : "takes bids";
+        String work = account.isOfRing() ? "commits changes" : "takes bids";
         Tone tone = tally.margin() == 0 ? Tone.AT_RISK : Tone.SAFE;
         return switch (account.state()) {
             case SERVING -> new VoteCount(brief, headline, margin + "\nThe group " + work + ".", tone);

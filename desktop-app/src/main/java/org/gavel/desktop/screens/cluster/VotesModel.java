@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -183,7 +184,12 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
         boolean leads = member.uid().equals(account.leader());
         String vote = !account.isCounted() ? "" : member.isVoter() ? " · has a vote" : " · no vote";
         return switch (member.presence()) {
-            case RESPONDING -> account.isCounted() ? part(member.vote(), leads) : leads ? "Leads" : "";
+            case RESPONDING ->
+                account.isCounted()
+                        ? lag(member, account)
+                                .map(lag -> (leads ? "Leads" : "Votes") + " · " + lag)
+                                .orElse(part(member.vote(), leads))
+                        : leads ? "Leads" : "";
             case CUT_OFF -> "Cut off" + vote;
             case STARTING -> "Starting" + vote;
             case FROZEN -> "Frozen" + vote;
@@ -192,6 +198,19 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
                 member.seenMsAgo() == 0 ? "Not seen" + vote : "Silent for " + NodeWords.roughTime(member.seenMsAgo());
             case DOWN -> howDown(member, view) + vote;
         };
+    }
+
+    /** Says why a row lacks committed entries. It is really behind only if they were committed before its report. */
+    private static Optional<String> lag(GroupMember member, GroupAccount account) {
+        long last = member.log().map(LogStatus::lastIndex).orElse(Long.MAX_VALUE);
+        boolean leads = member.uid().equals(account.leader());
+        return account.members().stream()
+                .filter(other ->
+                        other.log().filter(log -> log.commitIndex() > last).isPresent())
+                .map(GroupMember::seenMsAgo)
+                .max(Long::compare)
+                .filter(any -> account.state() == GroupAccount.State.SERVING && (leads || member.counts()))
+                .map(ageMs -> ageMs > member.seenMsAgo() && !leads ? "catching up" : "older report");
     }
 
     private static String howDown(GroupMember member, ClusterView view) {

@@ -393,7 +393,9 @@ public final class RingPane extends Pane {
             if (isDown && votes) {
                 note = new NodeNote(note.state(), "has a vote");
             }
-            boolean offered = kind == Kind.CRASHED && restartable.test(node.uid());
+            boolean offered = kind == Kind.CRASHED
+                    && restartable.test(node.uid())
+                    && (wouldHelp(node.uid()) || view.accounts().all().noneMatch(GroupAccount::needsRestart));
             NodeFigure figure = figures.get(node.uid());
             labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
             figure.setFaded(isDown && !votes && !wouldHelp(node.uid()));

@@ -64,7 +64,8 @@ final class ActivityChecks {
         subjects.forEach(subject -> {
             assertThat(trueAtMs.getOrDefault(subject + (isEnd ? " is down" : entry.after()), 0L))
                     .as("the last time at which '%s%s' was true", subject, entry.after())
-                    .isGreaterThan(entry.detail().contains("by this time") ? startMs : entry.atMs() - WatchingUser.NOTICE_MS);
+                    .isGreaterThan(
+                            entry.detail().contains("by this time") ? startMs : entry.atMs() - WatchingUser.NOTICE_MS);
             if (entry.after().equals(" crashed")) {
                 assertThat(cluster.history)
                         .as("%s crashed", subject)

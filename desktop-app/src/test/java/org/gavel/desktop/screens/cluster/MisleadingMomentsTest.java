@@ -89,7 +89,7 @@ class MisleadingMomentsTest {
 
         assertThat(Split.of(user.view(), Partition.NONE).orElseThrow().sides())
                 .extracting(side -> side.ability(lamp()))
-                .containsExactly("1 of the auction's 3 votes: takes no bids", "2 of the auction's 3 votes: takes bids");
+                .containsExactly("1 of lamp-1's 3 votes: takes no bids", "2 of lamp-1's 3 votes: takes bids");
         user.requireBid(LAMP);
     }
 

@@ -75,7 +75,12 @@ class VotesModelTest {
         assertThat(model.count().detail()).contains("no other may fail", "takes bids");
         assertThat(model.rows())
                 .extracting(Row::standing)
-                .containsExactly("Leads, has no vote", "Votes", "Votes", "Silent for 4 s", "Catching up · no vote");
+                .containsExactly(
+                        "Leads, has no vote",
+                        "Votes · older report",
+                        "Votes · older report",
+                        "Silent for 4 s",
+                        "Catching up · no vote");
         assertThat(model.indexes()).containsExactly(1L, 2L, 3L);
         assertThat(model.rows().get(0).cells())
                 .extracting(EntryCell::look)
@@ -133,5 +138,20 @@ class VotesModelTest {
         VotesModel model = model(State.SERVING, true, members);
         assertThat(model.rows()).extracting(Row::name).containsExactly("n0", "n25", "n26", "n27");
         assertThat(model.others()).isEqualTo("2 more not responding\n24 more with the same log as n0");
+    }
+
+    @Test
+    void shouldSayThatAVoterIsCatchingUpOnlyIfItsReportIsTheNewerOne() {
+        GroupMember fig = voter("fig", NodePresence.RESPONDING);
+        VotesModel model = model(
+                State.SERVING,
+                true,
+                member("arbor", Vote.VOTES, NodePresence.RESPONDING, 2, BID, BID),
+                member("adder", Vote.VOTES, NodePresence.RESPONDING, 2, BID, BID),
+                new GroupMember(fig.uid(), fig.name(), fig.vote(), fig.presence(), fig.log(), 100));
+
+        assertThat(model.rows())
+                .extracting(Row::standing)
+                .containsExactly("Leads and votes", "Votes", "Votes · catching up");
     }
 }

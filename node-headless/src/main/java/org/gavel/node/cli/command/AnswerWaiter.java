@@ -49,7 +49,10 @@ public final class AnswerWaiter {
                 .map(AuctionInfo::notice)
                 .findFirst()
                 .filter(notice -> notified.compareAndSet(false, true))
-                .ifPresent(notice -> lines.err(Tables.plain(notice
-                        + "; your bid waits for them until --timeout expires; 'status' shows which nodes are back")));
+                .ifPresent(
+                        notice -> lines.err(
+                                Tables.plain(
+                                        notice
+                                                + "; your bid waits for an answer until --timeout expires; 'status' shows which nodes are back")));
     }
 }

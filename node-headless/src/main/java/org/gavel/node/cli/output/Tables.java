@@ -131,8 +131,8 @@ public final class Tables {
 
     private static List<String> noticed(AuctionInfo auction) {
         if (auction.mayRunElsewhere()) {
-            return List.of(plain(auction.notice()), "Reconnect their machines, or switch them on.",
-                    "If you have made sure that they are off for good, " + remedy(auction));
+            return List.of(plain(auction.notice()), "Reconnect their machines or switch them on, or end an injected fault with 'heal'.",
+                    "If you have made sure that they are permanently off, " + remedy(auction));
         }
         return auction.standsStill()
                 ? List.of(plain(auction.notice()), "If they never come back, " + remedy(auction))
