@@ -65,7 +65,7 @@ class LiveClusterTest {
         NodeView paused = idle(live.see("one idle node", view -> idle(view).size() == 1)).get(0);
         live.feed().nodes().inject(Map.of(paused.uid(), InjectedFault.of(InjectedFault.Kind.PAUSE, FAULT_MS))).join();
         live.see("the paused one drawn as suspected", v -> v.node(paused.uid()).map(node -> RoleMark.Kind.of(node, v)).orElse(null) == RoleMark.Kind.SUSPECTED);
-        live.see("and cleared", v -> health(v, paused) == NodeHealth.ALIVE);
+        live.see("and cleared", v -> health(v, paused) == NodeHealth.ALIVE && v.responding() == NODES);
         NodeView isolated = idle(live.see("the whole ring", view -> live.isOneRing(view) && idle(view).size() == 1)).get(0);
         live.feed().nodes().inject(Map.of(isolated.uid(), InjectedFault.of(InjectedFault.Kind.ISOLATE, FAULT_MS))).join();
         live.see("the isolated one suspected or late", v -> health(v, isolated) != NodeHealth.ALIVE);

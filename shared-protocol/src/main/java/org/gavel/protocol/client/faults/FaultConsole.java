@@ -29,6 +29,9 @@ public final class FaultConsole {
     private final long timeoutMs;
     private final List<FaultSurvey> surveys = new ArrayList<>();
 
+    /** The receiver of each unanswered command. */
+    private final List<PeerId> awaited = new ArrayList<>();
+
     /** Creates a console whose calls fail if no answer arrives within the timeout. */
     public FaultConsole(Host host, long timeoutMs, BiFunction<NodeRef, LinkListener, Links> factory) {
         this.host = host;
@@ -53,9 +56,21 @@ public final class FaultConsole {
     /** Sends each node its fault. The result fails if any of them refuses or does not answer. */
     public CompletableFuture<Void> inject(Map<NodeRef, InjectedFault> faults) {
         return CompletableFuture.allOf(faults.entrySet().stream()
-                .map(each -> calls.send(each.getKey(), id -> each.getValue()
-                        .command(id, each.getKey().peer())))
+                .map(each -> send(each.getKey(), each.getValue()))
                 .toArray(CompletableFuture[]::new));
+    }
+
+    /**
+     * Starts a new link unless one is in use. A node that has restarted would refuse the old one, and a command that is
+     * refused late is not repeated, because it may have been obeyed.
+     */
+    private CompletableFuture<Void> send(NodeRef node, InjectedFault fault) {
+        if (!awaited.contains(node.peer())) {
+            links.close(node);
+        }
+        awaited.add(node.peer());
+        return calls.send(node, id -> fault.command(id, node.peer()))
+                .whenComplete((nothing, failure) -> awaited.remove(node.peer()));
     }
 
     /** Ends the faults of those of these nodes that have any, and returns them. */
