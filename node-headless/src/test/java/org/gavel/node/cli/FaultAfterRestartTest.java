@@ -21,7 +21,9 @@ class FaultAfterRestartTest {
             for (int round = 0; round < 3; round++) {
                 SimulatedNode node = world.node("amber");
                 node.pause(800); // A process that has just started is slow to answer.
-                console.call(each -> each.inject(Map.of(node.status().ref(), InjectedFault.of(InjectedFault.Kind.KILL, 0)))).join();
+                console.call(each ->
+                                each.inject(Map.of(node.status().ref(), InjectedFault.of(InjectedFault.Kind.KILL, 0))))
+                        .join();
                 world.run(2_000);
                 assertThat(node.isAlive()).isFalse();
                 world.restart(node, samePort, true);
