@@ -34,8 +34,10 @@ final class Sides {
         }
         boolean managed = living.stream().anyMatch(node -> node.role() == Role.INM);
         boolean starting = power.isStarting() && power.slow().isEmpty() && !managed;
+        boolean allOff = power.isCut() && living.isEmpty()
+            && all.stream().map(node -> NodePresence.of(node, power)).allMatch(presence -> presence == NodePresence.DOWN || presence == NodePresence.STARTING);
         if (power.isCut()) {
-            banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, living.size(), all.size())));
+            banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, allOff, all.size())));
         } else if (starting) {
             banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
         } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED)) {
@@ -44,7 +46,7 @@ final class Sides {
         if (frame.market().list() != null && frame.market().list().warning() != null) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));
         }
-        if (starting || power.isCut() && living.isEmpty()) {
+        if (starting || allOff) {
             // The manager's last answer is outdated, and nodes that are still looking for each other are no partition.
             clear();
             return banners;
@@ -77,8 +79,8 @@ final class Sides {
         return banners;
     }
 
-    private static String powerOff(PowerView power, int living, int all) {
-        return living == 0 ? "The power is off." : "The power is off on " + power.count(NodePower.OFF) + " of " + all + " nodes.";
+    private static String powerOff(PowerView power, boolean allOff, int all) {
+        return allOff ? "The power is off." : "The power is off on " + power.count(NodePower.OFF) + " of " + all + " nodes.";
     }
 
     private static String withoutManager(int living, int all, boolean tooFew) {

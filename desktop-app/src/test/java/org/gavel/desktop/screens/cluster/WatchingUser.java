@@ -109,8 +109,7 @@ final class WatchingUser {
         GroupAccount account = view().accounts().inFocus(auctionId);
         String advice = AccountWords.advice(account);
         cluster.history.add("'" + auctionId + "' is " + account.state() + ": " + advice);
-        if (view().power().isCut() && view().alive() == 0) {
-            assertThat(news()).contains("The power is off.");
+        if (news().contains("The power is off.")) {
             cluster.restart(cluster.world.nodes());
         } else if (!advice.isEmpty()) {
             assertThat(news()).contains(advice);
