@@ -108,18 +108,19 @@ final class AccountReader {
         if (serving.isPresent()) {
             return serving.get();
         }
-        Set<String> voters = configurations().stream().flatMap(List::stream).collect(Collectors.toSet());
+        Set<String> voters = voters(Optional.empty());
         Optional<Report> best = reports.values().stream()
                 .filter(report -> responds(report)
                         && voters.contains(report.node().status().uid()))
                 .map(report -> Map.entry(report, reached(voters, Optional.of(report))))
-                .max(Map.Entry.comparingByValue())
+                .max(Map.Entry.<Report, Long>comparingByValue()
+                        .thenComparing(each -> each.getKey().commitIndex()))
                 .map(Map.Entry::getKey);
         GroupAccount counted = count(best, State.ELECTING, Remedy.NONE);
         if (!counted.lacksQuorum()) {
             return isLeaderHidden() ? count(best, State.UNKNOWN, Remedy.NONE) : counted;
         }
-        return count(best, mayServeUnseen(counted) ? State.UNKNOWN : State.PAUSED, remedy(voters, counted, best));
+        return count(best, mayServeUnseen(counted) ? State.UNKNOWN : State.PAUSED, remedy(voters(best), counted, best));
     }
 
     /** Returns whether followers still hear a leader that the app does not hear. */
@@ -156,7 +157,8 @@ final class AccountReader {
         List<GroupMember> usable = members(voters, best).stream()
                 .filter(member -> member.isVoter() && member.vote() != Vote.LOST)
                 .toList();
-        boolean needsAll = configurations().size() > 1 || usable.stream().anyMatch(one -> one.vote() == Vote.DOUBTFUL);
+        boolean needsAll =
+                configurations(best).size() > 1 || usable.stream().anyMatch(one -> one.vote() == Vote.DOUBTFUL);
         List<NodeView> known = Stream.concat(voters.stream(), reports.keySet().stream())
                 .map(nodes::get)
                 .filter(Objects::nonNull)
@@ -172,10 +174,20 @@ final class AccountReader {
         return source.map(report -> report.table().voters()).orElse(List.of(List.copyOf(reports.keySet())));
     }
 
+    /** A voter that has missed a commit also needs a quorum of the earlier voters in its own table. */
+    private List<List<String>> configurations(Optional<Report> from) {
+        Stream<List<String>> own = from.map(Report::table).stream().flatMap(table -> table.voters().stream());
+        return Stream.concat(configurations().stream(), own).distinct().toList();
+    }
+
+    private Set<String> voters(Optional<Report> from) {
+        return configurations(from).stream().flatMap(List::stream).collect(Collectors.toSet());
+    }
+
     /** Counts the configuration that is closest to losing its quorum. */
     private GroupAccount count(Optional<Report> from, State state, Remedy remedy) {
-        List<String> voters =
-                Collections.min(configurations(), Comparator.comparingLong(one -> reached(one, from) - needed(one)));
+        List<String> voters = Collections.min(
+                configurations(from), Comparator.comparingLong(one -> reached(one, from) - needed(one)));
         return new GroupAccount(
                 group.auctionId(),
                 group.group(),
@@ -193,7 +205,7 @@ final class AccountReader {
     }
 
     private int needed(List<String> voters) {
-        return source.isPresent() && configurations().size() == 1
+        return source.isPresent() && configurations().equals(List.of(voters))
                 ? source.get().table().needed()
                 : Quorum.majorityOf(voters.size());
     }
