@@ -17,8 +17,7 @@ import java.util.regex.Pattern;
  *
  * <p>One or two digits after a single {@code .} or {@code ,} are decimals, because no group is that short. So
  * {@code 1.25} and {@code 125,5} are unambiguous. Three digits mean thousands in some countries and decimals in others.
- * A typed {@code 1,250} is read as thousands, because every screen shows amounts that way, and {@code 1.250} is
- * rejected. A trailing separator is rejected too, because the amount may have been cut off.
+ * The caller says which marks it rejects there, and any other marks thousands. A trailing separator is rejected too, because the amount may have been cut off.
  */
 final class AmountGrammar {
     private static final String EXAMPLES = "write it like 125 or 125.50";

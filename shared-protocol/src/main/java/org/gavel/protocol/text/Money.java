@@ -3,10 +3,8 @@ package org.gavel.protocol.text;
 import java.util.Locale;
 
 /**
- * Reads and writes every amount of money. Amounts are whole cents in a {@code long}, in every currency, so 1000 yen are
- * 100000 cents. No result depends on the computer's region.
- *
- * <p>The bidding page has the same rules in {@code money.js}. Both pass the examples in {@code amounts.json}.
+ * Reads and writes amounts for the terminal, files and programs. Amounts are whole cents in a {@code long}, in every
+ * currency, so 1000 yen are 100000 cents. No result depends on a region; screens and print use {@link AmountFormat}.
  */
 public final class Money {
     /** Sums and differences of two amounts stay far from overflow, and a JavaScript reader loses no digit. */
@@ -29,13 +27,16 @@ public final class Money {
 
     /** Reads an amount that may begin or end with this currency, which can be any word, such as "Tokens". */
     public static long parse(String text, String currency) {
-        String typed = text.strip();
-        if (typed.length() > currency.length() && typed.startsWith(currency)) {
-            typed = typed.substring(currency.length());
-        } else if (typed.endsWith(" " + currency)) {
-            typed = typed.substring(0, typed.length() - currency.length());
+        return AmountGrammar.parse(withoutCurrency(text, currency), ".", () -> display(AMOUNT_CENTS_MAX, currency));
+    }
+
+    static String withoutCurrency(String text, String currency) {
+        String typed = text.replace('\u00a0', ' ').strip();
+        String own = currency.strip();
+        if (typed.length() > own.length() && typed.startsWith(own)) {
+            return typed.substring(own.length());
         }
-        return AmountGrammar.parse(typed, ".", () -> display(AMOUNT_CENTS_MAX, currency));
+        return typed.endsWith(" " + own) ? typed.substring(0, typed.length() - own.length()) : typed;
     }
 
     /** Reads an amount from a file, where {@code 1,250} is as ambiguous as {@code 1.250}. */
@@ -49,7 +50,7 @@ public final class Money {
     }
 
     /**
-     * Writes an amount for a screen: {@code €1,250} or {@code 1,250.00 CHF}. A whole amount loses its decimals only
+     * Writes an amount for an English sentence: {@code €1,250} or {@code 1,250.00 CHF}. A whole amount loses its decimals only
      * after a symbol, which marks the number as money.
      */
     public static String display(long cents, String currency) {

@@ -28,7 +28,11 @@ public enum EventField implements Worded {
     /** Identifies the state of the bills when the app last saved the results. */
     RESULTS_SAVED(32),
     /** The names of the computers that were removed while they were off, one on each line. They kept their copies. */
-    REMOVED_WHILE_OFF(1_000);
+    REMOVED_WHILE_OFF(1_000),
+    /** The guests' language and region, as a tag such as {@code de-CH}. Without it, they are English. */
+    LANGUAGE(7),
+    /** It is {@code true} if the projector shows the winners' paddles without names and prices. */
+    PADDLES_ONLY(4);
 
     private final int charsMax;
 
@@ -53,7 +57,8 @@ public enum EventField implements Worded {
                     case PAYMENT_NOTE -> value.chars().noneMatch(c -> c != '\n' && Character.isISOControl(c));
                     case GOAL -> value.matches("[1-9][0-9]*");
                     case CONTACT -> Worded.find(ContactRequest.class, value).isPresent();
-                    case CHECK_IN_CLOSED -> value.equals("true");
+                    case LANGUAGE -> value.matches("[a-z]{2,3}(-[A-Z]{2}|-[0-9]{3})?");
+                    case CHECK_IN_CLOSED, PADDLES_ONLY -> value.equals("true");
                 };
         return isValid
                 ? Optional.empty()

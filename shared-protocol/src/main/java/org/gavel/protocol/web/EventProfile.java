@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,6 +52,16 @@ public record EventProfile(Map<EventField, String> fields, List<Computer> comput
 
     public ContactRequest contactRequest() {
         return Worded.findOr(ContactRequest.class, get(EventField.CONTACT), ContactRequest.NONE);
+    }
+
+    /** Returns the language and region of print, of the projector and of the organiser's amounts. */
+    public Locale locale() {
+        return get(EventField.LANGUAGE).isEmpty() ? Locale.ENGLISH : Locale.forLanguageTag(get(EventField.LANGUAGE));
+    }
+
+    /** Returns true if the projector shows no names, and lists the winners without prices. */
+    public boolean showsPaddlesOnly() {
+        return !get(EventField.PADDLES_ONLY).isEmpty();
     }
 
     public boolean isCheckInClosed() {
