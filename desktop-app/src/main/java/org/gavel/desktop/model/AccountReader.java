@@ -164,8 +164,18 @@ final class AccountReader {
                 .filter(Objects::nonNull)
                 .toList();
         boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(one::blocks));
-        Remedy remedy = Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit);
+        Remedy remedy = Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit, this::mayBeUnplugged);
         return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
+    }
+
+    /** Only a node that is heard shows that its machine is still connected to the others. */
+    private boolean mayBeUnplugged(GroupMember member) {
+        if (member.presence() != NodePresence.DOWN) {
+            return true;
+        }
+        String host = MachineView.host(nodes.get(member.uid().toString()));
+        List<NodeView> neighbours = nodes.values().stream().filter(node -> MachineView.host(node).equals(host)).toList();
+        return neighbours.size() < nodes.size() && neighbours.stream().noneMatch(node -> presences.get(node.status().uid()).isHeard());
     }
 
     // ---------------------------------------------------------------- counting

@@ -45,8 +45,7 @@ public final class AccountWords {
             steps.add("heal the network");
         }
         if (remedy.count() > 0) {
-            boolean allDown = remedy.candidates().stream().allMatch(one -> one.presence() == NodePresence.DOWN);
-            steps.add((allDown ? "restart " : "reconnect or restart ") + choice(remedy));
+            steps.add((remedy.reconnect() ? "reconnect or restart " : "restart ") + choice(remedy));
         }
         if (!remedy.waitFor().isEmpty()) {
             steps.add("wait for " + list(names(remedy.waitFor())));

@@ -56,7 +56,7 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
     }
 
     /** Returns the node's IP address, or an empty string if it is not known. */
-    private static String host(NodeView node) {
+    static String host(NodeView node) {
         String address = node.status().address();
         return address == null || !address.matches("[1-9][0-9.]{6,14}:[0-9]+")
                 ? ""

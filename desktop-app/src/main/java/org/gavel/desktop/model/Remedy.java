@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What gives a group its quorum back. All parts are needed together.
@@ -10,13 +11,14 @@ import java.util.List;
  * @param count how many of the candidates must be brought back; any choice will do
  * @param candidates the voters that are down or silent
  * @param giveUp whether too many logs are lost, so that only an operator's command can help
+ * @param reconnect whether a candidate may need more than a restart, because it or its whole machine is silent
  */
-public record Remedy(boolean heal, List<GroupMember> waitFor, int count, List<GroupMember> candidates, boolean giveUp) {
-    static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false);
-    static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true);
+public record Remedy(boolean heal, List<GroupMember> waitFor, int count, List<GroupMember> candidates, boolean giveUp, boolean reconnect) {
+    public static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false, false);
+    static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true, false);
 
     /** Returns the remedy that makes this many of these voters available. */
-    static Remedy of(List<GroupMember> voters, int needed, boolean heal) {
+    static Remedy of(List<GroupMember> voters, int needed, boolean heal, Predicate<GroupMember> mayBeUnplugged) {
         List<GroupMember> candidates = with(voters, NodePresence.DOWN, NodePresence.SILENT);
         int count = Math.max(0, needed - (voters.size() - candidates.size()));
         return count > candidates.size()
@@ -27,8 +29,7 @@ public record Remedy(boolean heal, List<GroupMember> waitFor, int count, List<Gr
                                         .isEmpty(),
                         with(voters, NodePresence.FROZEN, NodePresence.STARTING),
                         count,
-                        count == 0 ? List.of() : candidates,
-                        false);
+                        count == 0 ? List.of() : candidates, false, count > 0 && candidates.stream().anyMatch(mayBeUnplugged));
     }
 
     private static List<GroupMember> with(List<GroupMember> voters, NodePresence one, NodePresence other) {

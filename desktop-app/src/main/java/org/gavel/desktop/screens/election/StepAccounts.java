@@ -68,7 +68,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 before.members().stream().map(member -> member(member, now)).toList(),
                 before.needed(),
                 before.isCounted(),
-                new Remedy(false, List.of(), 0, List.of(), false));
+                Remedy.NONE);
     }
 
     private GroupMember member(GroupMember before, GroupAccount now) {

@@ -209,6 +209,17 @@ final class FaultyCluster {
         note("unplug " + machine);
     }
 
+    /** Ends whatever hides these nodes from the app. */
+    void reconnect(List<SimulatedNode> nodes) {
+        if (nodes.stream().anyMatch(this::isHidden)) {
+            unplug("");
+        }
+        stop("reconnect", nodes.stream().filter(node -> node.isAlive() && has(node, Kind.ISOLATE)).toList(), node -> {
+            injected.remove(node);
+            node.inject(InjectedFault.HEAL);
+        });
+    }
+
     void heal() {
         world.livingNodes().stream().filter(injected::containsKey).forEach(node -> node.inject(InjectedFault.HEAL));
         injected.clear();
@@ -245,7 +256,11 @@ final class FaultyCluster {
         return world.node(world.nameOf(uid));
     }
 
-    boolean isNetworkWhole() {
+    boolean hasPulledCable() {
+ return !unplugged.isEmpty();
+ }
+
+ boolean isNetworkWhole() {
         return injected.isEmpty() && unplugged.isEmpty();
     }
 

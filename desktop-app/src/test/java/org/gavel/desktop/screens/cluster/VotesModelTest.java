@@ -45,7 +45,7 @@ class VotesModelTest {
                 .filter(member -> member.presence() == NodePresence.DOWN)
                 .toList();
         Uid leader = state == State.SERVING ? members[0].uid() : Uid.NOBODY;
-        Remedy remedy = new Remedy(false, List.of(), Math.min(1, down.size()), down, false);
+        Remedy remedy = new Remedy(false, List.of(), Math.min(1, down.size()), down, false, false);
         var account = new GroupAccount("lamp-1", 2, "Lamp", state, leader, List.of(members), 2, isCounted, remedy);
         return VotesModel.of(account, ClusterView.EMPTY, new MoneyFormat("€"));
     }

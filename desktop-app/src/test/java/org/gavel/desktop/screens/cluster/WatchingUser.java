@@ -105,6 +105,16 @@ final class WatchingUser {
     }
 
     private void follow(String auctionId) {
+        // Faults beyond a pulled cable cannot be known, so the user reads the screen again once it is plugged in.
+        boolean wasUnplugged = cluster.hasPulledCable();
+        readAndObey(auctionId);
+        if (wasUnplugged && !cluster.hasPulledCable()) {
+            readAndObey(auctionId);
+        }
+        await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
+    }
+
+    private void readAndObey(String auctionId) {
         settle();
         GroupAccount account = view().accounts().inFocus(auctionId);
         String advice = AccountWords.advice(account);
@@ -115,7 +125,6 @@ final class WatchingUser {
             assertThat(news()).contains(advice);
             obey(advice);
         }
-        await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
     }
 
     private void obey(String advice) {
@@ -131,8 +140,8 @@ final class WatchingUser {
             Collections.shuffle(names, random);
             List<SimulatedNode> chosen =
                     names.stream().limit(count).map(cluster.world::node).toList();
-            if (advice.contains("econnect") && chosen.stream().anyMatch(cluster::isHidden)) {
-                cluster.unplug("");
+            if (advice.contains("econnect")) {
+ cluster.reconnect(chosen);
             }
             cluster.restart(chosen);
         }
