@@ -1,6 +1,7 @@
 package org.gavel.node.client;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.ledger.Change;
@@ -15,6 +16,8 @@ import org.gavel.protocol.wire.SurveyCodec;
  * What an organiser can set for a whole event. The title is in the ledger, and the rest in the {@link EventProfile}.
  *
  * @param goalCents the amount to raise, or 0 for no goal
+ * @param locale see {@link EventProfile#locale}
+ * @param paddlesOnly see {@link EventProfile#showsPaddlesOnly}
  */
 public record EventSettings(
         String title,
@@ -23,7 +26,7 @@ public record EventSettings(
         long goalCents,
         String paymentNote,
         String wifi,
-        ContactRequest contact) {
+        ContactRequest contact, Locale locale, boolean paddlesOnly) {
     /** Reads the current settings. */
     public static CompletableFuture<EventSettings> read(AuctionHouse house) {
         return house.ledger().thenCombine(house.currentWebDirectory(), (ledger, directory) -> {
@@ -35,7 +38,7 @@ public record EventSettings(
                     event.goalCents(),
                     event.get(EventField.PAYMENT_NOTE),
                     event.get(EventField.WIFI),
-                    event.contactRequest());
+                    event.contactRequest(), event.locale(), event.showsPaddlesOnly());
         });
     }
 
@@ -55,7 +58,7 @@ public record EventSettings(
                 EventChange.SetField.goal(goalCents),
                 new EventChange.SetField(EventField.PAYMENT_NOTE, paymentNote),
                 new EventChange.SetField(EventField.WIFI, wifi),
-                EventChange.SetField.contactRequest(contact));
+                EventChange.SetField.contactRequest(contact), new EventChange.SetField(EventField.LANGUAGE, locale.toLanguageTag()), new EventChange.SetField(EventField.PADDLES_ONLY, paddlesOnly ? "true" : ""));
     }
 
     /**

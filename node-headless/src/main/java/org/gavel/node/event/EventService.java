@@ -2,6 +2,7 @@ package org.gavel.node.event;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.util.Locale;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.gavel.node.client.GavelClient;
@@ -12,6 +13,7 @@ import org.gavel.node.client.event.NetworkChoice;
 import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.runtime.NodeProblem;
+import org.gavel.node.text.language.EventLocales;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.seal.ClusterKey;
@@ -176,6 +178,9 @@ public final class EventService {
             Enrolment enrolment = new Enrolment(
                     event.computer(), platform, own.ids(), event.role(), event.title(), event.currency(), photos);
             enrolment.resume(folder.isListed());
+ if (event.role() == ComputerRole.CREATING) {
+ enrolment.createWith(EventLocales.closestTo(Locale.getDefault(Locale.Category.FORMAT)));
+}
             latestEnrolment = enrolment;
             while (event.runsNodes()) {
                 try (GavelClient client = EventClients.open(event.name(), key(), event.network(), bind)) {

@@ -1,6 +1,7 @@
 package org.gavel.node.text;
 
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -51,13 +52,15 @@ public final class ClosingSentences {
         });
     }
 
-    /**
-     * Returns the minute, rounded down so that nobody is late, with its day unless that is today, in a form that can be
-     * typed in again.
-     */
+    /** Writes the {@link #minute}, with its day unless that is today, in a form that can be typed in again. */
     public static String time(long atMs, ZonedDateTime now) {
         ZonedDateTime at =
-                Instant.ofEpochMilli(atMs + TOLERANCE_MS).atZone(now.getZone()).truncatedTo(ChronoUnit.MINUTES);
+                minute(atMs, now.getZone());
         return (at.toLocalDate().equals(now.toLocalDate()) ? TODAY : OTHER_DAY).format(at);
+    }
+
+    /** Returns the minute, rounded down so that nobody is late. */
+    public static ZonedDateTime minute(long atMs, ZoneId zone) {
+        return Instant.ofEpochMilli(atMs + TOLERANCE_MS).atZone(zone).truncatedTo(ChronoUnit.MINUTES);
     }
 }

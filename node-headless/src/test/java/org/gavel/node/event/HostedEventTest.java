@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -116,7 +117,7 @@ class HostedEventTest {
         Laptop second = event.add();
         EventSettings before = event.await(EventSettings.read(second.house)).join();
 
-        new EventSettings("Gala", "CHF", "", 0, "", "", ContactRequest.NONE)
+        new EventSettings("Gala", "CHF", "", 0, "", "", ContactRequest.NONE, Locale.ENGLISH, false)
                 .save(second.house, before)
                 .join();
         event.world.run(2_000);

@@ -1,15 +1,18 @@
 package org.gavel.desktop.screens.ledger;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.EventSettings;
-import org.gavel.protocol.ledger.Amount;
+import org.gavel.node.text.language.EventLocales;
+import org.gavel.node.text.language.Languages;
+import org.gavel.protocol.text.AmountFormat;
 import org.gavel.protocol.web.ContactRequest;
 
 /** Changes what applies to the whole event. A refusal leaves the dialog's entries for another try. */
@@ -18,6 +21,7 @@ public final class EventSettingsDialog {
 
     private static final double WIDTH_EM = 42;
     private static final int NOTE_ROWS = 3;
+ private static final long EXAMPLE_CENTS = 1_250_50;
 
     /** The field that has the focus when the dialog opens. */
     public enum Focus {
@@ -41,14 +45,15 @@ public final class EventSettingsDialog {
             note.setText(ReadingOrder.leftToRight("Not all settings were saved. " + refusal));
             note.getStyleClass().addAll("callout", "bad");
         }
-        TextField title = form.field("title", "Title", shown.title());
+        AmountFormat amounts = new AmountFormat(before.locale());
+ TextField title = form.field("title", "Title", shown.title());
         TextField organisation = form.field("organisation", "Club or school, for the bills", shown.organisation());
         form.pairLastTwo();
         TextField currency = form.field("currency", "Currency, until the first bid", shown.currency());
         TextField goal = form.field(
                 "goal",
                 "Goal, for the projector (optional)",
-                shown.goalCents() == 0 ? "" : Amount.number(shown.goalCents(), shown.currency()));
+                shown.goalCents() == 0 ? "" : amounts.number(shown.goalCents(), shown.currency()));
         form.pairLastTwo();
         TextField wifi = form.field("wifi", "Name of the guests' Wi-Fi", shown.wifi());
         ChoiceBox<ContactRequest> contact = form.choice(
@@ -58,6 +63,8 @@ public final class EventSettingsDialog {
                 shown.contact(),
                 EventSettingsDialog::words);
         form.pairLastTwo();
+        ChoiceBox<Locale> locale = languageAndRegion(form, shown);
+        ChoiceBox<Boolean> paddlesOnly = form.choice("winners", "The projector shows the winners'", List.of(false, true), shown.paddlesOnly(), only -> only ? "Paddles only" : "Names, paddles and prices");
         TextArea note = form.area(
                 "payment-note",
                 "How to pay, for bills and phones: bank details or an https link",
@@ -77,13 +84,31 @@ public final class EventSettingsDialog {
                     organisation.getText(),
                     goal.getText().isBlank()
                             ? 0
-                            : new MoneyFormat(currency.getText().strip()).parse(goal.getText()),
+                            : amounts.parse(goal.getText(), currency.getText()),
                     note.getText(),
                     wifi.getText(),
-                    contact.getValue());
+                    contact.getValue(), locale.getValue(), paddlesOnly.getValue());
             wanted.check(before);
             return () -> desk.feeds().withClerkName(() -> save(desk, before, wanted));
         });
+    }
+
+    /** Adds both choices, and returns that of the region, whose value includes the language. */
+    private static ChoiceBox<Locale> languageAndRegion(FormDialog form, EventSettings shown) {
+        String current = shown.locale().getLanguage();
+        ChoiceBox<String> language = form.choice("language", "Language of print and the projector",
+                Stream.concat(Languages.codes().stream(), Stream.of(current)).distinct().toList(), current,
+                code -> EventLocales.name(Locale.forLanguageTag(code)));
+        ChoiceBox<Locale> region = form.choice("region", "Region, for amounts and dates", EventLocales.ofLanguage(current), shown.locale(),
+                locale -> (locale.getCountry().isEmpty() ? "None" : locale.getDisplayCountry(Locale.ENGLISH)) + ": "
+                        + new AmountFormat(locale).display(EXAMPLE_CENTS, shown.currency()));
+        form.pairLastTwo();
+        language.valueProperty().addListener((property, earlier, code) -> {
+            Locale next = EventLocales.closestTo(Locale.forLanguageTag(code + "-" + region.getValue().getCountry()));
+            region.getItems().setAll(EventLocales.ofLanguage(code));
+            region.setValue(next);
+        });
+        return region;
     }
 
     private static void save(Desk desk, EventSettings before, EventSettings wanted) {

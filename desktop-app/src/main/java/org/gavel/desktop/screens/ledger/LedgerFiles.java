@@ -22,11 +22,15 @@ import org.gavel.node.catalogue.results.PaddleCards;
 import org.gavel.node.catalogue.results.Report;
 import org.gavel.node.catalogue.results.ResultsFile;
 import org.gavel.node.catalogue.results.ScanPoster;
+import org.gavel.node.catalogue.results.WifiCode;
 import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.WebDirectory;
 
 /** Saves bills, cards and the poster as pages to print, and the results as a spreadsheet. */
 public final class LedgerFiles {
@@ -73,13 +77,13 @@ public final class LedgerFiles {
     private void paddleCards(Ledger ledger, Path file) {
         Optional<WebLinks> links = desk.phones().get().links();
         List<PaddleCards.Card> cards = PaddleCards.of(ledger);
-        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), title(ledger), cards, links), links);
+        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), words(), title(ledger), cards, links), links);
         if (links.isEmpty()) {
             write.run();
         } else if (desk.readOnly()) {
             writePage(
                     file,
-                    PaddleCards.html(title(ledger), cards),
+                    PaddleCards.html(words(), title(ledger), cards),
                     List.of("the cards have no QR codes, because this app is read-only"));
         } else {
             desk.feeds().withClerkName(write);
@@ -97,9 +101,10 @@ public final class LedgerFiles {
             return;
         }
         Optional<WebLinks> links = desk.phones().get().links();
-        CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
-                .thenApplyAsync(all -> CardPage.ofLots(
-                        title(ledger),
+        WebDirectory directory = desk.phones().get().directory();
+ String title = title(ledger);
+ CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
+                .thenApplyAsync(all -> CardPage.ofLots(directory, title,
                         sales.stream().map(CompletableFuture::join).toList(),
                         links));
         choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards, links), pageFilter());
@@ -131,12 +136,17 @@ public final class LedgerFiles {
                             : "No node serves phones. Start one with --web 8080."));
             return;
         }
+        WifiCodeDialog.ask(desk, phones.directory().event().get(EventField.WIFI), code -> poster(phones, code));
+    }
+
+    private void poster(PhoneStatus phones, Optional<WifiCode> wifiCode) {
+        GuestLanguage words = words();
         WebLinks links = phones.links().get();
         CompletableFuture<CardPage> poster = desk.house()
                 .ledger()
                 .handle((ledger, failure) -> failure == null ? ledger.title() : "")
                 .thenApply(title -> new CardPage(
-                        new ScanPoster(title, "", phones.directory())
+                        new ScanPoster(words, title, "", phones.directory(), wifiCode)
                                 .html(
                                         links.event(),
                                         phones.shortAddress(),
@@ -188,9 +198,13 @@ public final class LedgerFiles {
     }
 
     /** Returns the event's title, or the heading that the bills have without one. */
-    private static String title(Ledger ledger) {
-        return ledger.title().isEmpty() ? BillsPage.fallbackTitle(ledger) : ledger.title();
-    }
+    private String title(Ledger ledger) {
+ return BillsPage.title(words(), ledger);
+}
+
+ private GuestLanguage words() {
+ return GuestLanguage.of(desk.phones().get().directory().event().locale());
+}
 
     private void page(String title, String name, String html) {
         choose(title, name + ".html", file -> writePage(file, html, List.of()), pageFilter());

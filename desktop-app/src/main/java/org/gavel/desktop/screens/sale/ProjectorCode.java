@@ -4,52 +4,61 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import javafx.scene.text.TextAlignment;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.phones.QrView;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.web.EventField;
 
 /** The projector's QR code, with the Wi-Fi, the address and the join code for guests who cannot scan it. */
 final class ProjectorCode extends VBox {
-    private final Label invitation = Labels.untruncated("", "room-invitation");
+    private final Label invitation = Labels.wrapping("", "room-invitation");
     private final QrView code = new QrView();
     private final Label wifi = Labels.of("", "room-address");
     private final Label address = Labels.untruncated("", "room-address");
     private final Label joinCode = Labels.untruncated("", "room-address");
-    private final HBox wifiLine = line("Wi-Fi", wifi);
-    private final HBox joinLine = line("Code", joinCode);
+    private final Label wifiWord = Labels.untruncated("", "room-address", "room-name");
+ private final Label joinWord = Labels.untruncated("", "room-address", "room-name");
+ private final HBox wifiLine = line(wifiWord, wifi);
+    private final HBox joinLine = line(joinWord, joinCode);
 
     ProjectorCode() {
         getStyleClass().addAll("room-card", "room-code");
         setAlignment(Pos.CENTER);
+ invitation.setAlignment(Pos.CENTER);
+ invitation.setTextAlignment(TextAlignment.CENTER);
         setMinSize(USE_PREF_SIZE, 0);
         wifiLine.setPrefWidth(0); // A long name must not widen the card.
         getChildren().addAll(invitation, code, wifiLine, address, joinLine);
     }
 
-    private static HBox line(String name, Label value) {
-        HBox line = new HBox(Labels.untruncated(name, "room-address", "room-name"), value);
+    private static HBox line(Label name, Label value) {
+        HBox line = new HBox(name, value);
         line.getStyleClass().add("room-fact");
         return line;
     }
 
     void setSide(double px) {
         code.setPrefSize(px, px);
+ invitation.setPrefWidth(px);
     }
 
     /** Shows the code that opens this sale, or nothing while no node answers. */
-    void show(PhoneStatus phones, String saleId) {
+    void show(GuestLanguage words, PhoneStatus phones, String saleId) {
+ wifiWord.setText(words.text("projector.wifi"));
+ joinWord.setText(words.text("projector.code"));
         Visibility.show(phones.links().isPresent(), this);
-        phones.links().ifPresent(links -> show(links, saleId, phones.shortAddress()));
+        phones.links().ifPresent(links -> show(words, links, saleId, phones.shortAddress()));
         wifi.setText(ReadingOrder.leftToRight(phones.directory().event().get(EventField.WIFI)));
         Visibility.show(!phones.directory().event().get(EventField.WIFI).isEmpty(), wifiLine);
     }
 
-    private void show(WebLinks links, String saleId, String shortAddress) {
-        invitation.setText(links.isLoopback() ? "This computer only" : "Scan to bid");
+    private void show(GuestLanguage words, WebLinks links, String saleId, String shortAddress) {
+        invitation.setText(words.text(links.isLoopback() ? "projector.thisComputer" : "print.scanToBid"));
         code.show(links.sale(saleId));
         address.setText(shortAddress);
         joinCode.setText(links.joinCode());

@@ -1,5 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.Locale;
+import java.util.function.Function;
 import javafx.css.PseudoClass;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
@@ -17,9 +19,11 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventProfile;
 
 /** Draws the projector view. The font size scales with the height, and the price's digits take a tenth of it. */
 final class ProjectorPane extends VBox {
@@ -49,13 +53,14 @@ final class ProjectorPane extends VBox {
     private static final double CLOSES_SHARE_MAX = 0.24;
 
     private final Pictures pictures;
+ private final Function<Locale, GuestLanguage> languages;
     private final FittedLabel head = new FittedLabel("room-head", 1.5, 30);
     private final Label clock = Labels.untruncated("", "room-clock");
     private final FittedLabel title = new FittedLabel("room-title", 5, 30);
     private final Label price = Labels.untruncated("", "room-price");
-    private final Label paddle = Labels.untruncated("", "room-paddle");
+    private final FittedLabel paddle = new FittedLabel("room-paddle", 1, 40);
     private final Label bidder = Labels.of("", "room-bidder");
-    private final Label call = Labels.of("", "room-call");
+    private final FittedLabel call = new FittedLabel("room-call", 1, 40);
     private final FittedLabel next = new FittedLabel("room-next", 2, 50);
     private final ImageView picture = new ImageView();
     private final StackPane frame = new StackPane(picture);
@@ -66,8 +71,12 @@ final class ProjectorPane extends VBox {
     private final ProjectorCode code = new ProjectorCode();
 
     ProjectorPane(Pictures pictures) {
-        super();
-        this.pictures = pictures;
+        this(pictures, GuestLanguage::of);
+}
+
+ ProjectorPane(Pictures pictures, Function<Locale, GuestLanguage> languages) {
+ this.languages = languages;
+ this.pictures = pictures;
         getStyleClass().addAll("gavel", "room-screen");
         getStylesheets().add(ProjectorPane.class.getResource("projector.css").toExternalForm());
         price.setId(Ids.Sale.ROOM_PRICE);
@@ -110,18 +119,20 @@ final class ProjectorPane extends VBox {
     }
 
     void show(SaleModel sale, PhoneStatus phones, Ledger ledger, EventTotals totals, long nowMs) {
+ EventProfile event = phones.directory().event();
+ GuestLanguage words = languages.apply(event.locale());
         SaleInfo info = sale.info();
-        code.show(sale.isOver() || ledger.isCancelled(info.saleId()) ? PhoneStatus.SEARCHING : phones, info.saleId());
+        code.show(words, sale.isOver() || ledger.isCancelled(info.saleId()) ? PhoneStatus.SEARCHING : phones, info.saleId());
         pseudoClassStateChanged(WITH_CODE, code.isVisible());
         boolean isPrepared = info.phase() == SalePhase.PREPARED;
-        total.show(isPrepared ? EventTotals.UNKNOWN : totals);
+        total.show(words, isPrepared ? EventTotals.UNKNOWN : totals);
         double scale = Math.min(1, getWidth() / Math.max(1, getHeight()) / WIDE_ASPECT);
         table.setScale(scale);
         top.setStyle("-fx-font-size: " + scale + "em;");
         code.setSide(Math.floor((isPrepared ? CODE_SHARE_BEFORE_START : CODE_SHARE)
                 * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
-        ProjectorView view = ProjectorView.of(sale, ledger, nowMs);
+        ProjectorView view = ProjectorView.of(words, event.showsPaddlesOnly(), sale, ledger, nowMs);
         if (!view.page().lines().isEmpty()) {
             boolean hasPhotos = info.lots().stream().anyMatch(lot -> pictures.photo(info, lot) != Photo.NONE);
             table.show(view.page(), lot -> pictures.photo(info, lot), hasPhotos, nowMs);

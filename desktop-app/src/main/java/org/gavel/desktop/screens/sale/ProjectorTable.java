@@ -38,14 +38,15 @@ final class ProjectorTable extends VBox {
 
     private final FittedLabel caption = new FittedLabel("room-caption", 2, 50);
     private final Label bidderHeading = Labels.untruncated("", "room-caption");
-    private final List<LotLine> rows =
+    private final Label priceHeading = Labels.untruncated("", "room-caption");
+ private final List<LotLine> rows =
             Stream.generate(LotLine::new).limit(ProjectorPage.LINES).toList();
     private double scale = 1;
 
     ProjectorTable() {
         getStyleClass().addAll("room-card", "room-table");
         HBox.setHgrow(caption, Priority.ALWAYS);
-        HBox head = new HBox(caption, bidderHeading, priceCell(Labels.untruncated("Price", "room-caption")));
+        HBox head = new HBox(caption, bidderHeading, priceCell(priceHeading));
         head.getStyleClass().addAll("room-row", "room-headings");
         head.setMinHeight(USE_PREF_SIZE);
         getChildren().add(head);
@@ -84,7 +85,8 @@ final class ProjectorTable extends VBox {
     void show(ProjectorPage page, Function<LotInfo, Photo> photos, boolean hasPhotos, long nowMs) {
         caption.setText(page.caption());
         bidderHeading.setText(page.bidderHeading());
-        boolean hasClocks = page.lines().stream().anyMatch(line -> !line.clock().isEmpty());
+        priceHeading.setText(page.priceHeading());
+ boolean hasClocks = page.lines().stream().anyMatch(line -> !line.clock().isEmpty());
         for (int i = 0; i < rows.size(); i++) {
             LotLine row = rows.get(i);
             row.setVisible(i < page.lines().size());

@@ -7,12 +7,14 @@ import javafx.scene.layout.Priority;
 import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.text.language.GuestLanguage;
 
 /** The foot of the projector view: what the event has raised, and how far that is from its goal. */
 final class ProjectorTotal extends HBox {
     private final Label raised = Labels.untruncated("", "room-raised");
-    private final ProgressBar progress = new ProgressBar(0);
-    private final Label goalWord = Labels.untruncated("Goal", "room-quiet");
+    private final Label raisedWord = Labels.untruncated("", "room-word");
+ private final ProgressBar progress = new ProgressBar(0);
+    private final Label goalWord = Labels.untruncated("", "room-quiet");
     private final Label goal = Labels.untruncated("", "room-goal");
 
     ProjectorTotal() {
@@ -21,10 +23,12 @@ final class ProjectorTotal extends HBox {
         progress.getStyleClass().add("goal");
         progress.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(progress, Priority.ALWAYS);
-        getChildren().addAll(raised, Labels.untruncated("raised", "room-word"), progress, goalWord, goal);
+        getChildren().addAll(raised, raisedWord, progress, goalWord, goal);
     }
 
-    void show(EventTotals totals) {
+    void show(GuestLanguage words, EventTotals totals) {
+ raisedWord.setText(words.text("projector.raised"));
+ goalWord.setText(words.text("projector.goal"));
         Visibility.show(!totals.equals(EventTotals.UNKNOWN), this);
         raised.setText(totals.raised());
         progress.setProgress(totals.progress());

@@ -2,9 +2,10 @@ package org.gavel.desktop.screens.sale;
 
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.Comparator;
 import java.util.Objects;
-import org.gavel.node.text.ClosingSentences;
-import org.gavel.node.text.Durations;
+import java.util.Optional;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
@@ -23,8 +24,8 @@ import org.gavel.protocol.ledger.Ledger;
  * @param name that bidder's name, or empty
  * @param clock the remaining time; empty if no clock is running
  * @param call a call such as "Going once" or "Sold"; empty during normal bidding
- * @param next the next lot
- * @param closes the closing time, such as "Closes at 21:30"; or empty
+ * @param next the next lot, or the closing times of lots that close one after another
+ * @param closes what stands before the clock, such as "Closes at 21:30" or "Next lot closes in"; or empty
  * @param page the lots of a silent sale or the winners; otherwise it has no lines
  */
 record ProjectorView(
@@ -39,56 +40,52 @@ record ProjectorView(
         String next,
         String closes,
         ProjectorPage page) {
-    private static final long MINUTE_MS = 60_000;
-    private static final long HOUR_MINUTES = 60;
-
-    /** The clock shows seconds during this many last minutes. */
-    private static final long SECONDS_FROM_MINUTES = 5;
-
-    static ProjectorView of(SaleModel sale, Ledger ledger, long nowMs) {
+    static ProjectorView of(GuestLanguage words, boolean paddlesOnly, SaleModel sale, Ledger ledger, long nowMs) {
         SaleInfo info = sale.info();
         LotRow front = sale.currentLot();
         String event = ledger.title().isEmpty() ? info.title() : ledger.title();
         String saleName = event.equals(info.title()) ? "" : info.title() + " · ";
         if (ledger.isCancelled(info.saleId())) {
-            return message(ledger.title(), "Welcome", "");
+            return message(ledger.title(), words.text("projector.welcome"), "");
         }
         if (sale.isOver()) {
-            ProjectorPage winners = ProjectorPage.ofWinners(info, ledger, saleName, nowMs);
+            ProjectorPage winners = ProjectorPage.ofWinners(words, paddlesOnly, info, ledger, saleName, nowMs);
             return winners.lines().isEmpty()
-                    ? message(event, "Thank you!", "")
-                    : table(event, "", "Thank you!", winners);
+                    ? message(event, words.text("projector.thanks"), "")
+                    : table(event, "", words.text("projector.thanks"), winners);
         }
         if (info.phase() == SalePhase.PREPARED) {
             return message(
                     event,
-                    "Starting soon",
-                    saleName + info.lots().size() + (info.lots().size() == 1 ? " lot" : " lots"));
+                    words.text("projector.soon"),
+                    saleName + words.text("projector.lotCount", "number", info.lots().size()));
         }
         if (info.saleWay() == SaleWay.SILENT) {
-            return table(
-                    event, closes(sale, nowMs), timeLeft(sale, nowMs), ProjectorPage.ofOpenLots(sale, saleName, nowMs));
+            return silent(words, event, sale, ProjectorPage.ofOpenLots(words, sale, saleName, nowMs), nowMs);
         }
         if (front == null) {
-            return message(event, "Starting soon", "");
+            return message(event, words.text("projector.soon"), "");
         }
-        LotInfo lot = front.lot();
+        return ofLot(words, paddlesOnly, sale, front.lot(), nowMs);
+}
+
+ private static ProjectorView ofLot(GuestLanguage words, boolean paddlesOnly, SaleModel sale, LotInfo lot, long nowMs) {
         long leftMs = sale.leftMs(lot, nowMs);
         String next = sale.upcomingLots().isEmpty()
                 ? ""
-                : "Next: " + sale.upcomingLots().get(0).number() + " · "
-                        + sale.upcomingLots().get(0).lot().title();
+                : words.text("projector.next", "lot", sale.upcomingLots().get(0).number() + " · "
+                        + sale.upcomingLots().get(0).lot().title());
         return new ProjectorView(
                 lot,
-                "Lot " + lot.lot(),
+                words.text("lot", "lot", lot.lot()),
                 lot.title(),
-                sale.money().format(lot.priceCents()),
+                words.amounts().display(lot.priceCents(), sale.info().currency()),
                 lot.hasFixedPrice()
-                        ? ProjectorPage.stock(lot.fixedPrice())
-                        : lot.leader() == null ? "" : "Paddle " + lot.paddle(),
-                Objects.requireNonNullElse(lot.leaderName(), "").strip(),
-                leftMs < 0 ? "" : Durations.clock(leftMs),
-                call(info, lot),
+                        ? ProjectorPage.stock(words, lot.fixedPrice())
+                        : lot.leader() == null ? "" : words.text("paddle", "paddle", lot.paddle()),
+                paddlesOnly ? "" : Objects.requireNonNullElse(lot.leaderName(), "").strip(),
+                leftMs < 0 ? "" : new ProjectorClock(words).left(leftMs),
+                call(words, sale.info(), lot),
                 next,
                 "",
                 ProjectorPage.NONE);
@@ -98,14 +95,15 @@ record ProjectorView(
         return new ProjectorView(null, head, title, "", "", "", "", "", next, "", ProjectorPage.NONE);
     }
 
-    private static String call(SaleInfo info, LotInfo lot) {
-        return info.phase() == SalePhase.PAUSED
-                ? "Break"
-                : lot.isSold()
-                        ? "Sold"
-                        : !lot.isOpen()
-                                ? lot.phase() == LotPhase.PASSED ? "Not sold" : "Withdrawn"
-                                : lot.calls() == 1 ? "Going once" : lot.calls() == 2 ? "Going twice" : "";
+    private static String call(GuestLanguage words, SaleInfo info, LotInfo lot) {
+ if (info.phase() == SalePhase.PAUSED) {
+ return words.text("projector.break");
+ } else if (lot.isSold()) {
+ return words.text("state.sold");
+ } else if (!lot.isOpen()) {
+ return words.text(lot.phase() == LotPhase.PASSED ? "state.notSold" : "state.withdrawn");
+ }
+ return lot.calls() == 0 ? "" : words.text(lot.calls() == 1 ? "state.once" : "state.twice");
     }
 
     /** Returns the view of a silent sale, or of the winners, under the event's title. */
@@ -113,33 +111,18 @@ record ProjectorView(
         return new ProjectorView(null, head, "", "", "", "", clock, "", "", closes, page);
     }
 
-    /** Words the closing time by this computer's clock. A break has none, because it holds the lots' clocks up. */
-    private static String closes(SaleModel sale, long nowMs) {
+    /** Counts down to the first close, and says so if other lots close later. A break holds the lots' clocks up. */
+    private static ProjectorView silent(GuestLanguage words, String head, SaleModel sale, ProjectorPage page, long nowMs) {
         SaleInfo info = sale.info();
-        long passedMs = info.lots().stream()
-                .filter(LotInfo::isOpen)
-                .findFirst()
-                .map(lot -> info.leftMs(lot) - sale.leftMs(lot, nowMs))
-                .orElse(0L);
-        return ClosingSentences.of(info.at(info.timeMs() + passedMs), ZonedDateTime.now(ZoneId.systemDefault()))
-                .filter(phrase -> info.phase() == SalePhase.RUNNING)
-                .map(phrase -> Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1))
-                .orElse("");
-    }
-
-    /** Says how long it is until the first of the open lots closes. */
-    private static String timeLeft(SaleModel sale, long nowMs) {
-        long leftMs = sale.info().lots().stream()
-                .filter(LotInfo::isOpen)
-                .mapToLong(lot -> sale.leftMs(lot, nowMs))
-                .min()
-                .orElse(0);
-        long minutes = leftMs / MINUTE_MS;
-        if (sale.info().phase() == SalePhase.PAUSED) {
-            return "Break";
-        } else if (minutes < SECONDS_FROM_MINUTES) {
-            return Durations.clock(Math.max(0, leftMs)) + " left";
+        Optional<LotInfo> first = info.lots().stream().filter(LotInfo::isOpen).min(Comparator.comparingLong(LotInfo::endsAtMs));
+        if (info.phase() == SalePhase.PAUSED || first.isEmpty()) {
+            return table(head, "", info.phase() == SalePhase.PAUSED ? words.text("projector.break") : "", page);
         }
-        return (minutes < HOUR_MINUTES ? "" : minutes / HOUR_MINUTES + " h ") + minutes % HOUR_MINUTES + " min left";
+        ProjectorClock clock = new ProjectorClock(words);
+        long leftMs = sale.leftMs(first.get(), nowMs);
+        String closes = clock.closes(info.at(info.timeMs() + info.leftMs(first.get()) - leftMs), ZonedDateTime.now(ZoneId.systemDefault()));
+        return ProjectorPage.endTogether(info)
+                ? table(head, closes, clock.left(leftMs), page)
+                : new ProjectorView(null, head, "", "", "", "", clock.duration(leftMs), "", closes, words.text("projector.nextCloses"), page);
     }
 }

@@ -100,7 +100,7 @@ class ProjectorCodeTest {
         Label paddle = TestWindow.call(() -> (Label) pane.lookup(".room-paddle"));
         Label name = TestWindow.call(() -> (Label) pane.lookup(".room-bidder"));
         assertThat(List.of(paddle.getText(), name.getText())).containsExactly("Paddle 17", "noa");
-        assertThat(name.getLayoutY()).isGreaterThanOrEqualTo(paddle.getLayoutY() + paddle.getHeight());
+        assertThat(name.localToScene(0, 0).getY()).isGreaterThanOrEqualTo(paddle.localToScene(0, paddle.getHeight()).getY());
     }
 
     private void open(String way, boolean dark, int width, int height) {

@@ -130,7 +130,7 @@ class ProjectorTitleTest {
                 .toList();
     }
 
-    private static boolean isWhole(Label label, ProjectorPane pane) {
+    static boolean isWhole(Label label, ProjectorPane pane) {
         Text shown = (Text) label.lookup(".text");
         Bounds place = shown.localToScene(shown.getLayoutBounds());
         return shown.getText().equals(label.getText()) && pane.getLayoutBounds().contains(place);

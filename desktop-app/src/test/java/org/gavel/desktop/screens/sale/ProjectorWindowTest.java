@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
@@ -18,6 +19,7 @@ import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Ledger;
@@ -26,11 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
 class ProjectorWindowTest {
+ private static final GuestLanguage ENGLISH = GuestLanguage.of(Locale.ENGLISH);
+
     private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
 
     private ProjectorView see(SampleSale lots) {
         sale.update(List.of(), lots.info(), 0);
-        return ProjectorView.of(sale, Ledger.EMPTY, 0);
+        return ProjectorView.of(ENGLISH, false, sale, Ledger.EMPTY, 0);
     }
 
     @Test
@@ -41,7 +45,8 @@ class ProjectorWindowTest {
         assertThat(List.of(
                         open.head(), open.title(), open.price(), open.paddle(), open.name(), open.call(), open.next()))
                 .containsExactly("Lot 1", "Thing 1", "20.00", "Paddle 17", "noa", "", "Next: 2 · Thing 2");
-        assertThat(see(lots.call(1, 1)).call()).isEqualTo("Going once");
+        assertThat(ProjectorView.of(ENGLISH, true, sale, Ledger.EMPTY, 0).name()).isEmpty();
+ assertThat(see(lots.call(1, 1)).call()).isEqualTo("Going once");
         assertThat(see(lots.call(1, 2)).call()).isEqualTo("Going twice");
         assertThat(see(lots.end(1, "sold")).call()).isEqualTo("Sold");
         assertThat(see(lots.open(2).end(2, "passed")).call()).isEqualTo("Not sold");
@@ -54,7 +59,7 @@ class ProjectorWindowTest {
         Stream.iterate(1, i -> i + 1).limit(20).forEach(lots::open);
         ProjectorPage first = see(lots.bid(2, SampleSale.NOA, 2_000)).page();
 
-        assertThat(first.caption()).isEqualTo("Lots 1–6 of 20");
+        assertThat(first.caption()).isEqualTo("Lots · Page 1 of 4");
         assertThat(first.lines().subList(0, 2))
                 .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::prefix, ProjectorPage.Line::price)
                 .containsExactly(tuple("No bids yet", "from", "10.00"), tuple("17", "", "20.00"));
@@ -63,7 +68,7 @@ class ProjectorWindowTest {
     }
 
     private ProjectorPage page(int turns) {
-        return ProjectorView.of(sale, Ledger.EMPTY, turns * ProjectorPage.PAGE_MS)
+        return ProjectorView.of(ENGLISH, false, sale, Ledger.EMPTY, turns * ProjectorPage.PAGE_MS)
                 .page();
     }
 
@@ -79,14 +84,15 @@ class ProjectorWindowTest {
         books.append(books.ledger().changes().title("Fair"), "");
         Ledger corrected = books.append(books.ledger().changes().correct("evening-1", "1", 4, "Mika", 30_00L), "");
 
-        ProjectorView end = ProjectorView.of(sale, corrected, 0);
+        ProjectorView end = ProjectorView.of(ENGLISH, false, sale, corrected, 0);
         assertThat(List.of(end.head(), end.page().caption())).containsExactly("Fair", "An evening · Winners");
         assertThat(end.page().lines())
                 .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
                 .containsExactly(tuple("Mika (4)", "30.00"));
 
-        Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
-        assertThat(ProjectorView.of(sale, cancelled, 0).toString()).doesNotContain("evening", "Thing");
+        assertThat(ProjectorView.of(ENGLISH, true, sale, corrected, 0).page().lines()).extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price).containsExactly(tuple("Paddle 4", ""));
+ Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
+        assertThat(ProjectorView.of(ENGLISH, false, sale, cancelled, 0).toString()).doesNotContain("evening", "Thing");
     }
 
     @Test

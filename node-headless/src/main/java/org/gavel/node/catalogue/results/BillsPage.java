@@ -10,11 +10,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.text.Markup;
-import org.gavel.protocol.ledger.Amount;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
@@ -36,7 +37,8 @@ public final class BillsPage {
             tr,.totals{break-inside:avoid}
             td,th{text-align:left;vertical-align:top;padding:2mm 0 2mm 5mm;border-bottom:.2mm solid #ccc}
             td:first-child,th:first-child{padding-left:0}
-            thead th{border-bottom:.3mm solid #111}
+            thead th{border-bottom:.3mm solid #111;vertical-align:bottom;overflow-wrap:normal}
+            thead .n{white-space:normal}
             .lot{width:12mm;white-space:nowrap}
             .group th{padding-top:5mm;break-after:avoid}
             .n{text-align:right;white-space:nowrap;font-variant-numeric:tabular-nums}
@@ -52,18 +54,26 @@ public final class BillsPage {
             @media screen{section+section{margin-top:16mm;padding-top:16mm;border-top:.2mm dashed #888}}
             """;
 
-    private BillsPage() {}
+    private final GuestLanguage words;
 
-    /** Returns the document, with the organisation and the payment note of the event's profile. */
+ BillsPage(GuestLanguage words) {
+ this.words = words;
+}
+
+    /** Returns the document, with the language, the organisation and the payment note of the event's profile. */
     public static String html(Ledger ledger, EventProfile event, List<Bill> bills, LocalDate day) {
-        String title = ledger.title().isEmpty() ? fallbackTitle(ledger) : ledger.title();
+ return new BillsPage(GuestLanguage.of(event.locale())).document(ledger, event, bills, day);
+}
+
+ String document(Ledger ledger, EventProfile event, List<Bill> bills, LocalDate day) {
+        String title = title(words, ledger);
         String header = "<header><div>" + text("p", "organisation", event.get(EventField.ORGANISATION))
-                + text("h2", "", title) + "</div><p class=\"n quiet\">" + day + "</p></header>\n";
+                + text("h2", "", title) + "</div><p class=\"n quiet\">" + words.date(day) + "</p></header>\n";
         String body = bills.stream()
                 .map(bill -> "<section>" + header + guest(bill.guest()) + lines(ledger, bill) + totals(bill)
                         + payment(event, bill) + notes(ledger, bill) + "</section>\n")
                 .collect(Collectors.joining());
-        return PrintedPage.html("Bills, " + title, STYLE, bills.isEmpty() ? "<p>There are no bills.</p>\n" : body);
+        return PrintedPage.html(words, words.text("print.bill.title", "title", title), STYLE, bills.isEmpty() ? text("p", "", words.text("print.bill.none")) : body);
     }
 
     /** Returns a document that opens the browser's print dialog by itself. */
@@ -71,59 +81,62 @@ public final class BillsPage {
         return html.replace("</head><body>", "</head><body onload=\"print()\">");
     }
 
-    /** Returns a heading for an event without a title: the title of its only sale, if it has just one. */
-    public static String fallbackTitle(Ledger ledger) {
+    /** Returns the event's title. Without one, it is the title of the only sale, if there is just one. */
+ public static String title(GuestLanguage words, Ledger ledger) {
+ if (!ledger.title().isEmpty()) {
+ return ledger.title();
+}
         List<String> titles =
                 ledger.rows().stream().map(ResultRow::saleTitle).distinct().toList();
-        return titles.size() == 1 ? titles.get(0) : "Auction";
+        return titles.size() == 1 ? titles.get(0) : words.text("auction");
     }
 
-    private static String guest(Guest guest) {
+    private String guest(Guest guest) {
         boolean paddleBeside = !guest.name().isEmpty() && !guest.paddles().isEmpty();
-        String paddles = guest.paddles().stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return "<div class=\"guest\"><div><p class=\"label\">Bill for</p>"
-                + text("h1", "", paddleBeside ? guest.allNames() : guest.label()) + "</div>"
+        String paddles = GuestLanguage.paddles(guest);
+        return "<div class=\"guest\"><div>" + PrintedPage.label(words, "print.bill.for")
+                + text("h1", "", paddleBeside ? guest.allNames() : words.guest(guest)) + "</div>"
                 + (paddleBeside
-                        ? "<div class=\"n\"><p class=\"label\">Paddle</p><p class=\"paddle\">" + paddles + "</p></div>"
+                        ? "<div class=\"n\">" + PrintedPage.label(words, "paddleWord") + "<p class=\"paddle\">" + paddles + "</p></div>"
                         : "")
                 + "</div>\n";
     }
 
     /** A column of amounts, with its cell for a lot and for an extra charge. */
-    private record Column(String heading, Function<BillItem, Long> ofLot, Function<Bill.Extra, Long> ofExtra) {}
+    private record Column(String headingKey, Function<BillItem, Long> ofLot, Function<Bill.Extra, Long> ofExtra) {}
 
     private static List<Column> columns(List<BillItem> items) {
         List<Column> columns = new ArrayList<>();
         if (items.stream().anyMatch(item -> item.valueCents() > 0)) {
             columns.add(new Column(
-                    "Stated value", item -> item.valueCents() > 0 ? item.valueCents() : null, extra -> null));
+                    "statedValue", item -> item.valueCents() > 0 ? item.valueCents() : null, extra -> null));
         }
         if (items.stream().anyMatch(item -> item.premiumCents() > 0)) {
-            columns.add(new Column("Price", BillItem::priceCents, extra -> null));
-            columns.add(new Column("Premium", BillItem::premiumCents, extra -> null));
+            columns.add(new Column("price", BillItem::priceCents, extra -> null));
+            columns.add(new Column("print.bill.premium", BillItem::premiumCents, extra -> null));
         }
-        columns.add(new Column("Amount", BillItem::totalCents, Bill.Extra::cents));
+        columns.add(new Column("print.bill.amount", BillItem::totalCents, Bill.Extra::cents));
         return columns;
     }
 
-    private static String lines(Ledger ledger, Bill bill) {
+    private String lines(Ledger ledger, Bill bill) {
         List<BillItem> items = BillItem.of(ledger, bill);
         List<Column> columns = columns(items);
         StringBuilder table =
-                new StringBuilder("<table><thead><tr class=\"label\"><th class=\"lot\">Lot</th><th>Item</th>");
-        columns.forEach(column -> table.append("<th class=\"n\">" + column.heading() + "</th>"));
+                new StringBuilder("<table><thead><tr class=\"label\"><th class=\"lot\">" + words.html("print.bill.lot") + "</th><th>" + words.html("print.bill.item") + "</th>");
+        columns.forEach(column -> table.append("<th class=\"n\">" + words.html(column.headingKey()) + "</th>"));
         table.append("</tr></thead><tbody>\n");
         String lastSale = null;
         for (BillItem item : items) {
             ResultRow row = item.first();
             boolean single = ledger.sale(row.saleId()).single();
             String sale = single ? "" : row.saleId();
-            table.append(sale.equals(lastSale) ? "" : group(single ? "Single auctions" : row.saleTitle(), columns))
+            table.append(sale.equals(lastSale) ? "" : group(single ? words.text("print.bill.singles") : row.saleTitle(), columns))
                     .append(line(
                             bill, item.lot(), item.title(), columns.stream().map(one -> one.ofLot.apply(item))));
             lastSale = sale;
         }
-        table.append(bill.extras().isEmpty() ? "" : group("Extras", columns));
+        table.append(bill.extras().isEmpty() ? "" : group(words.text("bill.extras"), columns));
         for (Bill.Extra extra : bill.extras()) {
             table.append(line(bill, "", extra.title(), columns.stream().map(one -> one.ofExtra.apply(extra))));
         }
@@ -135,21 +148,23 @@ public final class BillsPage {
     }
 
     /** An amount that is null leaves its cell empty. */
-    private static String line(Bill bill, String lot, String title, Stream<Long> amounts) {
+    private String line(Bill bill, String lot, String title, Stream<Long> amounts) {
         return "<tr><td class=\"lot\">" + isolated(lot) + "</td><td>" + isolated(title) + "</td>"
-                + amounts.map(cents -> "<td class=\"n\">" + (cents == null ? "" : Amount.number(cents, bill.currency()))
+                + amounts.map(cents -> "<td class=\"n\">" + (cents == null ? "" : words.amounts().number(cents, bill.currency()))
                                 + "</td>")
                         .collect(Collectors.joining())
                 + "</tr>\n";
     }
 
     /** Says how to pay, while something is due. */
-    private static String payment(EventProfile event, Bill bill) {
-        return event.paymentNote(bill.guest().paddle())
+    private String payment(EventProfile event, Bill bill) {
+        int paddle = bill.guest().paddle();
+ String reference = paddle == 0 ? words.html("yourName") : words.html("paddle", "paddle", paddle);
+ return event.paymentNote(paddle)
                 .filter(note -> !bill.isPaid())
-                .map(note -> "<div class=\"payment\"><p class=\"label\">How to pay</p><p class=\"text\"><bdi>"
+                .map(note -> "<div class=\"payment\">" + PrintedPage.label(words, "bill.howToPay") + "<p class=\"text\"><bdi>"
                         + note.parts().stream().map(BillsPage::part).collect(Collectors.joining())
-                        + "</bdi></p><p>Reference: <b>" + note.reference() + "</b></p></div>\n")
+                        + "</bdi></p><p>" + words.html("bill.reference", "reference", "<b>" + reference + "</b>") + "</p></div>\n")
                 .orElse("");
     }
 
@@ -159,40 +174,48 @@ public final class BillsPage {
         return part.isLink() ? "<a href=\"" + text + "\" rel=\"noreferrer\">" + text + "</a>" : text;
     }
 
-    private static String totals(Bill bill) {
+    private String totals(Bill bill) {
         StringBuilder rows = new StringBuilder("<table class=\"totals\">");
         if (bill.premiumCents() > 0
                 || !bill.extras().isEmpty() && !bill.purchases().isEmpty()) {
-            rows.append(total("", "Lots", bill, bill.priceCents()))
-                    .append(bill.premiumCents() > 0 ? total("", "Buyer's premium", bill, bill.premiumCents()) : "")
-                    .append(bill.extras().isEmpty() ? "" : total("", "Extras", bill, bill.extraCents()));
+            rows.append(total("", words.html("bill.lots"), bill, bill.priceCents()))
+                    .append(bill.premiumCents() > 0 ? total("", words.html("bill.premium"), bill, bill.premiumCents()) : "")
+                    .append(bill.extras().isEmpty() ? "" : total("", words.html("bill.extras"), bill, bill.extraCents()));
         }
         if (!bill.payments().isEmpty()) {
-            rows.append(total("sum", "Total", bill, bill.totalCents()));
+            rows.append(total("sum", words.html("bill.total"), bill, bill.totalCents()));
         }
         for (Bill.Paid paid : bill.payments()) {
             String what =
-                    (paid.cents() < 0 ? "Refunded (" : "Paid (") + paid.method().word() + ")";
+                    words.html(paid.cents() < 0 ? "print.bill.refunded" : "print.bill.paid", "method", words.html(key(paid.method())));
             rows.append(total("", what, bill, -paid.cents()));
         }
         long balanceCents = bill.balanceCents();
-        String due = balanceCents < 0 ? "Refund due" : bill.payments().isEmpty() ? "To pay" : "Left to pay";
-        return rows.append(total("due", due, bill, Math.abs(balanceCents)))
+        String due = balanceCents < 0 ? "bill.refundDue" : bill.payments().isEmpty() ? "bill.toPay" : "bill.leftToPay";
+        return rows.append(total("due", words.html(due), bill, Math.abs(balanceCents)))
                 .append("</table>\n")
                 .toString();
     }
 
-    private static String total(String styleClass, String what, Bill bill, long cents) {
+    private String total(String styleClass, String what, Bill bill, long cents) {
         return "<tr class=\"" + styleClass + "\"><td>" + what + "</td><td class=\"n\">"
-                + Markup.escaped(bill.format(cents)) + "</td></tr>";
+                + Markup.escaped(words.amounts().billed(cents, bill.currency())) + "</td></tr>";
     }
 
-    private static String notes(Ledger ledger, Bill bill) {
-        String paid = bill.balanceCents() == 0 && !bill.payments().isEmpty() ? "Paid in full. Thank you. " : "";
-        String collected = bill.isCollected() ? "All lots on this bill have been collected. " : "";
+    private String notes(Ledger ledger, Bill bill) {
+        String paid = bill.balanceCents() == 0 && !bill.payments().isEmpty() ? words.text("bill.paidInFull") + " " : "";
+        String collected = bill.isCollected() ? words.text("print.bill.collected") + " " : "";
         String others =
-                ledger.bills(bill.guest()).size() > 1 ? "Amounts in another currency are on a separate bill." : "";
+                ledger.bills(bill.guest()).size() > 1 ? words.text("print.bill.otherCurrency") : "";
         return text("p", "note quiet", (paid + collected + others).strip())
-                + text("p", "note", String.join(" ", ledger.gaps()));
+                + text("p", "note", ledger.gaps().isEmpty() ? "" : words.text("print.bill.incomplete"));
+    }
+
+    private static String key(PaymentMethod method) {
+        return switch (method) {
+            case CASH -> "print.bill.cash";
+            case CARD -> "print.bill.card";
+            case OTHER -> "print.bill.other";
+        };
     }
 }

@@ -7,11 +7,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.web.SignIn;
+import org.gavel.protocol.web.WebDirectory;
 
 /**
  * A document of lot cards or paddle cards, with QR codes if a node serves phones. The terminal and the desktop app show
@@ -22,7 +25,7 @@ import org.gavel.protocol.web.SignIn;
  * @param notes clauses for the organiser, which say why codes are missing or what to know about them
  */
 public record CardPage(String html, int cards, int codes, List<String> notes) {
-    private static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
+    public static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
             + "start one with 'gavel-node node --web 8080', and save the cards again";
     /** A note names at most this many paddles. */
     private static final int NAMED_MAX = 10;
@@ -32,18 +35,16 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
     }
 
     /**
-     * Returns a card for each lot, with a code that opens the lot.
+     * Returns a card for each lot, with its photo and a code that opens the lot. It waits for the photos.
      *
      * @param web the links from {@code WebAddresses.links}, which are empty if no web node answers
      */
-    public static CardPage ofLots(String eventTitle, List<SaleInfo> sales, Optional<WebLinks> web) {
+    public static CardPage ofLots(WebDirectory directory, String eventTitle, List<SaleInfo> sales, Optional<WebLinks> web) {
         int cards = sales.stream().mapToInt(sale -> LotCards.lots(sale).size()).sum();
-        return web.map(links -> new CardPage(
-                        LotCards.html(eventTitle, sales, (sale, lot) -> links.lot(sale.saleId(), lot.lot())),
-                        cards,
-                        cards,
-                        List.of(addressNote(links))))
-                .orElseGet(() -> new CardPage(LotCards.html(eventTitle, sales), cards, 0, List.of(NO_WEB_NODE)));
+        CardPhotos photos = new CardPhotos(directory);
+ String html = new LotCards(GuestLanguage.of(directory.event().locale()), web, photos::of).html(eventTitle, sales);
+ String codes = web.map(CardPage::addressNote).orElse(NO_WEB_NODE);
+ return new CardPage(html, cards, web.isPresent() ? cards : 0, Stream.concat(Stream.of(codes), photos.note().stream()).toList());
     }
 
     /**
@@ -53,28 +54,28 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
      * @param web the links from {@code WebAddresses.links}, which are empty if no web node answers
      */
     public static CompletableFuture<CardPage> ofPaddles(
-            AuctionHouse house, String eventTitle, List<PaddleCards.Card> cards, Optional<WebLinks> web) {
+            AuctionHouse house, GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, Optional<WebLinks> web) {
         if (web.isEmpty()) {
-            return CompletableFuture.completedFuture(withoutCodes(eventTitle, cards, NO_WEB_NODE));
+            return CompletableFuture.completedFuture(withoutCodes(words, eventTitle, cards, NO_WEB_NODE));
         }
         return house.addTokens(
                         cards.stream().map(PaddleCards.Card::paddle).distinct().toList())
-                .thenApplyAsync(signIns -> withCodes(eventTitle, cards, signIns, web.get()))
+                .thenApplyAsync(signIns -> withCodes(words, eventTitle, cards, signIns, web.get()))
                 .exceptionally(failure -> {
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                     if (cause instanceof RefusedException) {
-                        return withoutCodes(eventTitle, cards, "the cards have no QR codes: " + cause.getMessage());
+                        return withoutCodes(words, eventTitle, cards, "the cards have no QR codes: " + cause.getMessage());
                     }
                     throw new CompletionException(cause);
                 });
     }
 
-    private static CardPage withoutCodes(String eventTitle, List<PaddleCards.Card> cards, String why) {
-        return new CardPage(PaddleCards.html(eventTitle, cards), cards.size(), 0, List.of(why));
+    private static CardPage withoutCodes(GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
+        return new CardPage(PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why));
     }
 
     private static CardPage withCodes(
-            String eventTitle, List<PaddleCards.Card> cards, List<SignIn> signIns, WebLinks web) {
+            GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, List<SignIn> signIns, WebLinks web) {
         Map<Integer, SignIn> byPaddle = signIns.stream().collect(Collectors.toMap(SignIn::paddle, signIn -> signIn));
         List<Integer> without = cards.stream()
                 .map(PaddleCards.Card::paddle)
@@ -92,7 +93,7 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
                     + (without.stream().distinct().count() > NAMED_MAX ? " and more" : ""));
         }
         return new CardPage(
-                PaddleCards.html(eventTitle, cards, byPaddle, web), cards.size(), cards.size() - without.size(), notes);
+                PaddleCards.html(words, eventTitle, cards, byPaddle, web), cards.size(), cards.size() - without.size(), notes);
     }
 
     /** Says where printed codes lead, and what keeps them working. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.SignIn;
 
@@ -26,7 +27,7 @@ public final class PaddleCards {
             .number.wide{font-size:170pt}
             .name{font-size:20pt;font-weight:600;line-height:1.15;min-height:9mm}
             .blank{width:100mm;margin:0 auto;border-bottom:.3mm solid #888}
-            .stub{flex:none;width:56mm;padding:8mm 4mm;border-left:.4mm dashed #111;font-size:10pt}
+            .stub{flex:none;width:56mm;padding:4mm;border-left:.4mm dashed #111;font-size:10pt}
             .private{font-size:13pt;font-weight:800;letter-spacing:.12em;border:.5mm solid #111;margin-bottom:2mm}
             .short-code{font:700 17pt ui-monospace,Consolas,monospace;white-space:nowrap}
             .stub h2{margin-top:2mm;font-size:13pt;line-height:1.2}
@@ -59,37 +60,37 @@ public final class PaddleCards {
     }
 
     /** Returns the document without sign-in codes. The event's title may be empty. */
-    public static String html(String eventTitle, List<Card> cards) {
-        return html(eventTitle, cards, Map.of(), null);
+    public static String html(GuestLanguage words, String eventTitle, List<Card> cards) {
+        return html(words, eventTitle, cards, Map.of(), null);
     }
 
     /** Returns the document, with a stub on each card whose paddle has a sign-in. */
-    static String html(String eventTitle, List<Card> cards, Map<Integer, SignIn> signIns, WebLinks web) {
+    static String html(GuestLanguage words, String eventTitle, List<Card> cards, Map<Integer, SignIn> signIns, WebLinks web) {
         StringBuilder body = new StringBuilder();
         for (Card card : cards) {
             SignIn signIn = signIns.get(card.paddle());
             body.append(signIn == null ? "<section class=\"card\">" : "<section class=\"card with-stub\">")
-                    .append(face(eventTitle, card))
-                    .append(signIn == null ? "" : stub(signIn, web))
+                    .append(face(words, eventTitle, card))
+                    .append(signIn == null ? "" : stub(words, signIn, web))
                     .append("</section>\n");
         }
-        return PrintedPage.html("Paddle cards", STYLE, body.toString());
+        return PrintedPage.html(words, words.text("print.paddles.title"), STYLE, body.toString());
     }
 
-    private static String face(String eventTitle, Card card) {
-        return "<div class=\"face\">" + text("p", "event quiet", eventTitle.isEmpty() ? "Paddle" : eventTitle)
+    private static String face(GuestLanguage words, String eventTitle, Card card) {
+        return "<div class=\"face\">" + text("p", "event quiet", eventTitle.isEmpty() ? words.text("paddleWord") : eventTitle)
                 + "<p class=\"" + (card.paddle() > LARGE_PADDLE_MAX ? "number wide" : "number") + "\">" + card.paddle()
                 + "</p>" + (card.name().isEmpty() ? "<p class=\"name blank\"></p>" : text("p", "name", card.name()))
                 + "</div>";
     }
 
-    private static String stub(SignIn signIn, WebLinks web) {
-        return "<div class=\"stub\"><div><p class=\"private\">PRIVATE</p>"
-                + "<p>Tear this part off, or fold it inwards, before you hold up the card.</p></div>"
-                + "<div><h2>Scan to bid<br>as paddle " + signIn.paddle() + "</h2>"
+    private static String stub(GuestLanguage words, SignIn signIn, WebLinks web) {
+        return "<div class=\"stub\"><div><p class=\"private\">" + words.html("print.paddles.private") + "</p>"
+                + "<p>" + words.html("print.paddles.tear") + "</p></div>"
+                + "<div><h2>" + words.html("print.paddles.scan", "paddle", signIn.paddle()) + "</h2>"
                 + PrintedPage.code(web.signIn(signIn.token()))
-                + "<p>Or type the paddle and this short code:</p>" + text("p", "short-code", signIn.shortCode())
+                + "<p>" + words.html("print.paddles.type") + "</p>" + text("p", "short-code", signIn.shortCode())
                 + "</div>"
-                + "<p class=\"quiet\">Either code lets anybody bid in your name.</p></div>";
+                + "<p class=\"quiet\">" + words.html("print.paddles.warning") + "</p></div>";
     }
 }

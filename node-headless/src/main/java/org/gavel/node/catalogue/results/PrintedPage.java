@@ -2,13 +2,14 @@ package org.gavel.node.catalogue.results;
 
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.text.Markup;
+import org.gavel.node.text.language.GuestLanguage;
 
 /**
  * The frame of every printable document. It needs no other file, and its content fits an area of 186 by 252 mm, which
  * both A4 and Letter paper offer.
  */
 final class PrintedPage {
-    private static final String START = "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">";
+    private static final String START = "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">";
     private static final String MARK = "<meta name=\"generator\" content=\"Gavel\">";
     /** Bills of earlier versions have no mark, but this title and style. */
     private static final String UNMARKED_TITLE = "<title>Bills, ";
@@ -35,8 +36,7 @@ final class PrintedPage {
     private PrintedPage() {}
 
     /** Returns a document. The title is plain text, and the body is HTML. */
-    static String html(String title, String style, String body) {
-        return START + MARK + "<title>" + Markup.escaped(title) + "</title>\n<style>\n" + STYLE + style
+    static String html(GuestLanguage words, String title, String style, String body) { return START.replace("%s", words.code()) + MARK + "<title>" + Markup.escaped(title) + "</title>\n<style>\n" + STYLE + style
                 + "</style></head><body>\n" + body + "</body></html>\n";
     }
 
@@ -46,6 +46,11 @@ final class PrintedPage {
                 ? ""
                 : "<" + tag + (styleClass.isEmpty() ? "" : " class=\"" + styleClass + "\"") + ">" + isolated(text)
                         + "</" + tag + ">";
+    }
+
+    /** Returns a message as a small heading. */
+    static String label(GuestLanguage words, String key) {
+        return "<p class=\"label\">" + words.html(key) + "</p>";
     }
 
     /** Returns a link as a QR code that fills the width of its element. */
@@ -59,7 +64,7 @@ final class PrintedPage {
     }
 
     static boolean isStartOfPage(String head) {
-        return head.startsWith(START + MARK)
-                || head.startsWith(START + UNMARKED_TITLE) && head.contains(UNMARKED_STYLE);
+        String anyLanguage = head.replaceFirst("lang=\"[a-z]+\"", "lang=\"%s\"");
+ return anyLanguage.startsWith(START + MARK) || anyLanguage.startsWith(START + UNMARKED_TITLE) && head.contains(UNMARKED_STYLE);
     }
 }

@@ -7,11 +7,13 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.EventSettings;
+import org.gavel.node.text.language.EventLocales;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.PaymentNote;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.Worded;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -57,18 +59,30 @@ final class EventSettingsCommand extends BidderCommand {
             description = "what check-in asks for: none, phone, email or either")
     ContactRequest contact;
 
+    @Option(names = "--language", paramLabel = "TAG", description = "the language and region of print and the projector, such as de or fr-CA")
+    String language;
+
+    @Option(names = "--winners", paramLabel = "KIND", description = "what the projector shows of winners: names (with prices) or paddles")
+    Winners winners;
+
+    /** What the projector shows of the winners. */
+    enum Winners implements Worded {
+        NAMES,
+        PADDLES
+    }
+
     @Override
     public int run(AuctionHouse house) {
         EventSettings before = await(EventSettings.read(house));
-        EventSettings wanted = new EventSettings(
+        EventSettings wanted;
+ try { wanted = new EventSettings(
                 Objects.requireNonNullElse(title, before.title()),
                 Objects.requireNonNullElse(currency, before.currency()),
                 Objects.requireNonNullElse(organisation, before.organisation()),
                 Objects.requireNonNullElse(goalCents, before.goalCents()),
                 Objects.requireNonNullElse(paymentNote, before.paymentNote()),
                 Objects.requireNonNullElse(wifi, before.wifi()),
-                Objects.requireNonNullElse(contact, before.contact()));
-        try {
+                Objects.requireNonNullElse(contact, before.contact()), language == null ? before.locale() : EventLocales.parse(language), winners == null ? before.paddlesOnly() : winners == Winners.PADDLES);
             wanted.check(before);
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
@@ -79,7 +93,8 @@ final class EventSettingsCommand extends BidderCommand {
     }
 
     private void show(EventSettings event) {
-        if (json()) {
+        Winners shown = event.paddlesOnly() ? Winners.PADDLES : Winners.NAMES;
+ if (json()) {
             out(GSON.toJson(Json.object(
                     "title", event.title(),
                     "currency", event.currency(),
@@ -87,7 +102,7 @@ final class EventSettingsCommand extends BidderCommand {
                     "goalCents", event.goalCents(),
                     "paymentNote", event.paymentNote(),
                     "wifi", event.wifi(),
-                    "contact", event.contact().word())));
+                    "contact", event.contact().word(), "language", event.locale().toLanguageTag(), "winners", shown.word())));
             return;
         }
         line("Title", event.title());
@@ -97,6 +112,8 @@ final class EventSettingsCommand extends BidderCommand {
         line("Payment note", event.paymentNote().replace("\n", " / "));
         line("Wi-Fi", event.wifi());
         line("Contact details", event.contact().word());
+ line("Language", event.locale().toLanguageTag() + ", " + EventLocales.name(event.locale()));
+ line("Winners on the projector", shown.word());
     }
 
     private void line(String name, String value) {

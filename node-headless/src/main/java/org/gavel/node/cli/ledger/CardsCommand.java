@@ -18,11 +18,13 @@ import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.SystemText;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -78,18 +80,21 @@ public final class CardsCommand extends PersonalCommand {
         List<PaddleCards.Card> cards = paddles == null ? List.of() : paddleCards(ledger);
         files.check(context, lots, ExportFile.Kind.PAGE);
         files.check(context, paddles, ExportFile.Kind.PAGE);
-        Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(await(house.webDirectory())));
+        WebDirectory directory = await(house.webDirectory());
+ Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(directory));
         Set<String> notes = new LinkedHashSet<>();
         if (lots != null) {
-            notes.addAll(save(lots, "lot card", CardPage.ofLots(ledger.title(), sales, web)));
+            notes.addAll(save(lots, "lot card", CardPage.ofLots(directory, ledger.title(), sales, web)));
         }
         if (paddles != null) {
-            notes.addAll(save(paddles, "paddle card", await(CardPage.ofPaddles(house, ledger.title(), cards, web))));
+            GuestLanguage words = GuestLanguage.of(directory.event().locale());
+ notes.addAll(save(paddles, "paddle card", await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
         }
         web.ifPresent(links -> await(PrintedAddress.record(house, links)));
-        if (!noCodes) {
-            notes.forEach(context.lines()::err);
-        }
+        if (noCodes) {
+ notes.remove(CardPage.NO_WEB_NODE);
+}
+ notes.forEach(context.lines()::err);
         return ExitCode.DONE;
     }
 

@@ -3,9 +3,11 @@ package org.gavel.node.cli.ledger;
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.node.catalogue.results.CardPage;
 import org.gavel.node.catalogue.results.ExportFile;
 import org.gavel.node.catalogue.results.ScanPoster;
+import org.gavel.node.catalogue.results.WifiCode;
 import org.gavel.node.cli.command.PersonalCommand;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -17,12 +19,14 @@ import org.gavel.node.client.web.QrCode;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.SystemText;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.node.tools.demo.Ink;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
@@ -63,6 +67,9 @@ public final class WebAddressCommand extends PersonalCommand {
             description = "save a 'Scan to bid' poster as an .html file to print")
     Path poster;
 
+    @Option(names = "--wifi-password", paramLabel = "TEXT", description = "with --save: add a code that joins the event's Wi-Fi; an empty text for an open one")
+    String wifiPassword;
+
     @Mixin
     FileSaver files;
 
@@ -75,12 +82,13 @@ public final class WebAddressCommand extends PersonalCommand {
         WebDirectory directory = await(house.webDirectory());
         List<String> living = living(directory);
         WebLinks links = new WebLinks(living.get(0), directory.joinCode());
-        Target target = target(house);
+        GuestLanguage words = GuestLanguage.of(directory.event().locale());
+ Target target = target(house, words);
         files.check(context, poster, ExportFile.Kind.PAGE);
         SignIn signIn = paddle == null ? null : signIn(house);
         String link = links.link(target.saleId(), target.lot(), signIn == null ? null : signIn.token());
         if (poster != null) {
-            String page = new ScanPoster(await(house.ledger()).title(), target.title(), directory)
+            String page = new ScanPoster(words, await(house.ledger()).title(), target.title(), directory, wifiCode(directory))
                     .html(link, links.url(), living);
             files.save(context, poster, () -> ExportFile.writePage(poster, page));
             await(PrintedAddress.record(house, links));
@@ -96,7 +104,18 @@ public final class WebAddressCommand extends PersonalCommand {
         return ExitCode.DONE;
     }
 
+    private Optional<WifiCode> wifiCode(WebDirectory directory) {
+        try {
+            return Optional.ofNullable(wifiPassword).map(password -> new WifiCode(directory.event().get(EventField.WIFI), password));
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
     private void checkOptions() {
+        if (wifiPassword != null && poster == null) {
+            throw CliException.usage("--wifi-password is for the poster; add --save poster.html");
+        }
         if (paddle != null && poster != null) {
             throw CliException.usage("a poster is public, so it cannot carry the sign-in code of a paddle; "
                     + "'cards --paddles FILE' prints those");
@@ -123,7 +142,7 @@ public final class WebAddressCommand extends PersonalCommand {
         return living;
     }
 
-    private Target target(AuctionHouse house) {
+    private Target target(AuctionHouse house, GuestLanguage words) {
         if (auction == null) {
             return new Target(null, null, "");
         }
@@ -142,7 +161,7 @@ public final class WebAddressCommand extends PersonalCommand {
             throw new RefusedException("there is no lot '" + Tables.plain(parts[1]) + "' in " + sale.saleId()
                     + "; 'sale " + sale.saleId() + "' lists its lots");
         }
-        return new Target(sale.saleId(), lot.lot(), "Lot " + lot.lot() + ": " + lot.title());
+        return new Target(sale.saleId(), lot.lot(), words.text("lot", "lot", lot.lot()) + ": " + lot.title());
     }
 
     private SignIn signIn(AuctionHouse house) {

@@ -3,6 +3,7 @@ package org.gavel.node.client.event;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
@@ -19,7 +20,7 @@ import org.gavel.protocol.wire.ClusterListing;
 
 /**
  * Lists this computer in the event's profile, which gives it its vote, and takes it off the list once it has handed
- * over. On the computer that created the event, it first gives the ring the title and the currency.
+ * over. On the computer that created the event, it first gives the ring the title, the currency and the language.
  *
  * <p>Its owner repeats three steps until the role is that of a desk. It calls {@link #check} and awaits the result,
  * which may be a failure. It then saves the role, the title and the currency, and runs all nodes but the
@@ -41,7 +42,8 @@ public final class Enrolment {
     private ComputerRole role;
     private String title;
     private String currency;
-    private long checks;
+    private Locale locale = Locale.ENGLISH;
+ private long checks;
     private boolean listed;
     private List<Uid> retired = List.of();
 
@@ -92,6 +94,11 @@ public final class Enrolment {
         listed = wasListed;
     }
 
+    /** Sets the language and region that the event gets if this computer creates it. */
+    public void createWith(Locale own) {
+        locale = own;
+    }
+
     public String title() {
         return title;
     }
@@ -131,7 +138,7 @@ public final class Enrolment {
 
     private CompletableFuture<Void> create(AuctionHouse house, Presence presence) {
         return presence.isUp(nodes.get(0))
-                ? describe(house).thenCompose(nothing -> list(house)).thenRun(() -> role = ComputerRole.MEMBER)
+                ? describe(house).thenCompose(nothing -> setLocale(house)).thenCompose(nothing -> list(house)).thenRun(() -> role = ComputerRole.MEMBER)
                 : completedFuture(null);
     }
 
@@ -141,6 +148,10 @@ public final class Enrolment {
                         ? house.record(ledger.changes().title(title), "")
                         : completedFuture(ledger))
                 .thenCompose(ledger -> house.changeEvent(new EventChange.SetField(EventField.CURRENCY, currency)));
+    }
+
+    private CompletableFuture<Void> setLocale(AuctionHouse house) {
+        return locale.equals(Locale.ENGLISH) ? completedFuture(null) : house.changeEvent(new EventChange.SetField(EventField.LANGUAGE, locale.toLanguageTag()));
     }
 
     private CompletableFuture<Void> list(AuctionHouse house) {

@@ -3,6 +3,9 @@ package org.gavel.node.catalogue.results;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -23,6 +26,6 @@ class LotCardsTest {
     private static String cards(LotInfo lot) {
         SaleInfo sale = new SaleInfo(
                 "fair-1", "Fair", "silent", "open", 1, 0, null, 100, "", List.of(), "", List.of(lot), List.of());
-        return LotCards.html("", List.of(sale));
+        return new LotCards(GuestLanguage.of(Locale.ENGLISH), Optional.empty(), (any, one) -> Optional.empty()).html("", List.of(sale));
     }
 }

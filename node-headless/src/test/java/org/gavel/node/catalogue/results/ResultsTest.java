@@ -15,6 +15,7 @@ import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.reader.CellType;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
+import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Bill;
@@ -104,7 +105,7 @@ class ResultsTest {
         }
         for (String page : List.of(
                 BillsPage.html(evening(), EventProfile.NONE, evening().bills(), LocalDate.EPOCH),
-                PaddleCards.html(FORMULA, List.of(new PaddleCards.Card(1, FORMULA))))) {
+                PaddleCards.html(GuestLanguage.of(Locale.GERMAN), FORMULA, List.of(new PaddleCards.Card(1, FORMULA))))) {
             assertThat(page).contains("=HYPERLINK(&quot;x&quot;)&lt;b&gt;").doesNotContain("<b>");
         }
     }
@@ -113,7 +114,7 @@ class ResultsTest {
     void shouldRecogniseItsOwnFilesIncludingThoseOfEarlierVersions() throws IOException {
         ResultsFile.write(folder.resolve("new.csv"), evening(), Locale.US);
         ResultsFile.write(folder.resolve("new.XLSX"), evening(), Locale.US);
-        ExportFile.writePage(folder.resolve("new.html"), PaddleCards.html("", List.of()));
+        ExportFile.writePage(folder.resolve("new.html"), PaddleCards.html(GuestLanguage.of(Locale.GERMAN), "", List.of()));
         Files.writeString(folder.resolve("old.csv"), "\ufeffitem;title;bidder;price;premium;to pay;seller\r\n");
         Files.writeString(
                 folder.resolve("old.html"),
