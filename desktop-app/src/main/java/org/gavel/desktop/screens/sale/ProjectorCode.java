@@ -4,7 +4,6 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import javafx.scene.text.TextAlignment;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.phones.QrView;
 import org.gavel.desktop.ui.Labels;
@@ -16,7 +15,7 @@ import org.gavel.protocol.web.EventField;
 
 /** The projector's QR code, with the Wi-Fi, the address and the join code for guests who cannot scan it. */
 final class ProjectorCode extends VBox {
-    private final Label invitation = Labels.wrapping("", "room-invitation");
+    private final FittedLabel invitation = new FittedLabel("room-invitation", 1, 40);
     private final QrView code = new QrView();
     private final Label wifi = Labels.of("", "room-address");
     private final Label address = Labels.untruncated("", "room-address");
@@ -29,8 +28,7 @@ final class ProjectorCode extends VBox {
     ProjectorCode() {
         getStyleClass().addAll("room-card", "room-code");
         setAlignment(Pos.CENTER);
- invitation.setAlignment(Pos.CENTER);
- invitation.setTextAlignment(TextAlignment.CENTER);
+ invitation.setMinHeight(USE_PREF_SIZE);
         setMinSize(USE_PREF_SIZE, 0);
         wifiLine.setPrefWidth(0); // A long name must not widen the card.
         getChildren().addAll(invitation, code, wifiLine, address, joinLine);
@@ -44,7 +42,7 @@ final class ProjectorCode extends VBox {
 
     void setSide(double px) {
         code.setPrefSize(px, px);
- invitation.setPrefWidth(px);
+ 
     }
 
     /** Shows the code that opens this sale, or nothing while no node answers. */

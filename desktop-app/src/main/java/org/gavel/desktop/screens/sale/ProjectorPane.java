@@ -50,7 +50,7 @@ final class ProjectorPane extends VBox {
     private static final double CODE_WIDTH_FACTOR = 0.7;
 
     /** A closing time with a date wraps at this share of the width, which leaves room for the heading. */
-    private static final double CLOSES_SHARE_MAX = 0.24;
+    private static final double CLOSES_SHARE_MAX = 0.28;
 
     private final Pictures pictures;
  private final Function<Locale, GuestLanguage> languages;

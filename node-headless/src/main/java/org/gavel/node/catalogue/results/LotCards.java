@@ -33,7 +33,7 @@ public final class LotCards {
             .body img{flex:none;max-width:68mm;height:100%;object-fit:contain;object-position:top right}
             h1{font-size:24pt;line-height:1.15;margin-bottom:2mm;-webkit-line-clamp:3}
             h1.long{font-size:15pt}
-            .description{font-size:12pt;-webkit-line-clamp:5}
+            .description{font-size:11pt;-webkit-line-clamp:6}
             footer{display:flex;align-items:flex-end;gap:7mm}
             .facts{flex:1;min-width:0}
             .prices{text-align:right;flex:none}

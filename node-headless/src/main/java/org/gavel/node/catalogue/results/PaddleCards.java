@@ -27,10 +27,11 @@ public final class PaddleCards {
             .number.wide{font-size:170pt}
             .name{font-size:20pt;font-weight:600;line-height:1.15;min-height:9mm}
             .blank{width:100mm;margin:0 auto;border-bottom:.3mm solid #888}
-            .stub{flex:none;width:56mm;padding:4mm;border-left:.4mm dashed #111;font-size:10pt}
+            .stub{flex:none;width:56mm;padding:4mm;border-left:.4mm dashed #111;font-size:9pt}
+            .stub .code{width:42mm;margin:auto}
             .private{font-size:13pt;font-weight:800;letter-spacing:.12em;border:.5mm solid #111;margin-bottom:2mm}
             .short-code{font:700 17pt ui-monospace,Consolas,monospace;white-space:nowrap}
-            .stub h2{margin-top:2mm;font-size:13pt;line-height:1.2}
+            .stub h2{margin-top:2mm;font-size:11pt;line-height:1.2}
             .with-stub .number{font-size:165pt}
             .with-stub .number.wide{font-size:125pt}
             """;
