@@ -28,4 +28,9 @@ public interface DescribedLot {
     default String photo() {
         return text(LotField.PHOTO);
     }
+
+    /** Returns the group under which guests find the lot. */
+    default String category() {
+        return text(LotField.CATEGORY);
+    }
 }

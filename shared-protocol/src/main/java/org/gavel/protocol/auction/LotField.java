@@ -12,7 +12,9 @@ public enum LotField implements Worded {
     /** The donor or seller. */
     SELLER(250, false),
     /** The name of a picture's file. */
-    PHOTO(250, false);
+    PHOTO(250, false),
+    /** The group under which guests find the lot, such as Wine. */
+    CATEGORY(250, false);
 
     private final int charsMax;
     private final boolean multiLine;

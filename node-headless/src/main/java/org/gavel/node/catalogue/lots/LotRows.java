@@ -165,6 +165,7 @@ final class LotRows {
             case DESCRIPTION ->
                 limited(row, Meaning.DESCRIPTION, field, PlainText.lines(findings.text(row, Meaning.DESCRIPTION)));
             case SELLER -> findings.line(row, Meaning.SELLER);
+            case CATEGORY -> "";
             case PHOTO -> hasPictureInCell(row) ? "" : findings.line(row, Meaning.PHOTO);
         };
     }
