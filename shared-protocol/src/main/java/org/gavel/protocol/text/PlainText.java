@@ -20,6 +20,16 @@ public final class PlainText {
         return text.lines().map(PlainText::line).collect(Collectors.joining("\n"));
     }
 
+    /** Cleans a text that a person wrote. A tab becomes a space, and every kind of line break becomes a line feed. */
+    public static String prose(String text) {
+        return lines(text.replaceAll("\\R", "\n").replace('\t', ' '));
+    }
+
+    /** Puts a text that a person wrote on one line, with single spaces between its words. */
+    public static String joined(String text) {
+        return line(text.replaceAll("[\\h\\v]+", " ")).strip();
+    }
+
     private static boolean isControl(int c) {
         return Character.isISOControl(c) || c == 0x2028 || c == 0x2029 || Character.getType(c) == Character.SURROGATE;
     }

@@ -65,7 +65,7 @@ final class StartModel {
 
     /** Returns the item's description, or an empty string. */
     String itemUnderstood() {
-        return item == null ? "" : item.description() == null ? "" : PlainText.line(item.description());
+        return item == null ? "" : item.description() == null ? "" : PlainText.joined(item.description());
     }
 
     String itemComplaint() {

@@ -102,7 +102,7 @@ final class FileTable extends TableView<Row> {
         int index = source.letter().chars().reduce(0, (sum, letter) -> sum * 26 + letter - 'A' + 1) - 1;
         TableColumn<Row, String> column = new TableColumn<>();
         column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(
-                PlainText.line(cell.getValue().cell(index).text())));
+                PlainText.joined(cell.getValue().cell(index).text())));
         column.setCellFactory(any -> new MarkedCell(source.letter()));
         Label header = Labels.of(heading(source), "caption");
         header.setTooltip(new Tooltip(header.getText()));

@@ -163,7 +163,7 @@ final class LotRows {
         return switch (field) {
             case TITLE -> limited(row, Meaning.TITLE, field, title(row));
             case DESCRIPTION ->
-                limited(row, Meaning.DESCRIPTION, field, PlainText.lines(findings.text(row, Meaning.DESCRIPTION)));
+                limited(row, Meaning.DESCRIPTION, field, PlainText.prose(findings.text(row, Meaning.DESCRIPTION)));
             case SELLER -> findings.line(row, Meaning.SELLER);
             case CATEGORY -> "";
             case PHOTO -> hasPictureInCell(row) ? "" : findings.line(row, Meaning.PHOTO);

@@ -74,7 +74,7 @@ record TableHeader(int firstRow, int lastRow, List<String> names, int score) {
     }
 
     static String oneLine(String text) {
-        return PlainText.line(text.replaceAll("[\\s\\h]+", " ")).strip();
+        return PlainText.joined(text);
     }
 
     private static int score(Row row, Vocabulary vocabulary, Collection<String> named, int knownMin) {

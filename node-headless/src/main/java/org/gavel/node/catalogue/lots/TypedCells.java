@@ -17,7 +17,7 @@ public final class TypedCells {
     }
 
     public static String lines(String typed) {
-        return PlainText.lines(typed.replace("\r\n", "\n").replace('\t', ' ')).strip();
+        return PlainText.prose(typed).strip();
     }
 
     /** Returns an amount such as 12,50, +5 or '$5 each', or 0 for words such as 'no reserve'. */
