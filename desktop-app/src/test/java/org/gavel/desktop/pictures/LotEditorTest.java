@@ -32,6 +32,7 @@ class LotEditorTest {
             startWithoutAList();
             addTwoLotsAfterAMistake();
             changeALotThatSomebodyElseHasChanged();
+            giveTheLotACategory();
             removeTheSelectedLot();
             renameALotThatHasABid();
             makeTheHighBidderTheSeller();
@@ -86,6 +87,15 @@ class LotEditorTest {
         awaitClosed();
 
         assertThat(sale().listed("2")).isEqualTo(lot("2", "Tall vase", 0, 40_00));
+    }
+
+    private void giveTheLotACategory() {
+        studio.press(Ids.Sale.LOT_EDIT);
+        type("category", "Home");
+        studio.press(Ids.yes(EDITOR));
+        awaitClosed();
+
+        studio.awaitText("#" + Ids.Sale.PAGE, "Category: Home");
     }
 
     private void removeTheSelectedLot() {

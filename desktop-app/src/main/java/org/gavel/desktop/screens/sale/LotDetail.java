@@ -17,7 +17,10 @@ import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.text.PlainText;
 
 /** The detail panel of a lot or a single auction: its status, the bid control and its bids. */
 public final class LotDetail extends VBox {
@@ -34,6 +37,9 @@ public final class LotDetail extends VBox {
 
     @FXML
     private VBox body;
+
+    @FXML
+    private Label category;
 
     @FXML
     private BidHistory history;
@@ -65,7 +71,7 @@ public final class LotDetail extends VBox {
         summary = new ItemSummary(idPrefix);
         form = bids.newForm();
         body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
-        Visibility.show(false, chart, star);
+        Visibility.show(false, chart, star, category);
         Labels.allowShortening(caption);
         enlarge.setOnAction(event -> PhotoDialog.open(desk, about.title(), about.photo()));
         summary.setOnPhotoClicked(enlarge::fire);
@@ -108,6 +114,9 @@ public final class LotDetail extends VBox {
     void showLot(SaleModel sale, LotRow row, ItemView item) {
         bids.choose(sale, row.number(), row.name(), LotViews.standing(sale, row));
         show(sale, row.number(), item, row.lot().bids() > 0 ? row.lot().priceCents() : -1, sale.money());
+        String group = row.lot().texts().get(LotField.CATEGORY);
+        category.setText(ReadingOrder.leftToRight("Category: " + PlainText.line(group)));
+        Visibility.show(!group.isEmpty(), category);
         boolean fixed = row.lot().hasFixedPrice();
         showNotes(fixed ? LotViews.buyers(sale, row.lot().fixedPrice()) : null);
         int permille = fixed ? 0 : sale.info().premiumPermille();

@@ -76,7 +76,8 @@ final class LotViews {
         LotInfo lot = row.lot();
         String state = clock.leftMs() >= 0 ? Durations.clock(clock.leftMs()) : isWaiting(lot) ? "" : lot.state();
         String style = lot.isOpen() ? "open" : clock.section() == ItemView.Section.UPCOMING ? "to-come" : "over";
-        return new ItemView.Listing(row.mine(), row.starred(), "", isSoldOut(lot) ? "sold out" : state, style, "");
+        String category = Objects.requireNonNullElse(lot.category(), "");
+        return new ItemView.Listing(row.mine(), row.starred(), "", isSoldOut(lot) ? "sold out" : state, style, category);
     }
 
     private static boolean isSoldOut(LotInfo lot) {

@@ -156,6 +156,7 @@ public final class SaleForm extends VBox {
                 .add("number");
         addAmounts("Value", Lot::valueCents);
         ImportPreview.addColumn(lots, "Seller", 160, lot -> Objects.requireNonNullElse(lot.seller(), ""));
+        ImportPreview.addColumn(lots, "Category", 120, lot -> Objects.requireNonNullElse(lot.category(), ""));
     }
 
     private void addAmounts(String name, Function<Lot, Long> cents) {

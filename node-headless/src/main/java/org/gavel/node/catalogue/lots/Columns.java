@@ -55,6 +55,10 @@ final class Columns {
 
     private static final Pattern GERMAN_FIXED_PRICE = Pattern.compile(".*(?:fest|fix)preis.*");
 
+    /** Matches the joined words of a header that names a category and nothing else. */
+    private static final Pattern CATEGORY = Pattern.compile(
+            "(?:item|lot|auction|product|artikel|los)?(?:categor(?:y|ies?|ias?)|kategori(?:en?)?|rubrik)(?:name)?");
+
     private record Column(int index, String header, Vocabulary.Match match, Content content) {
         int score(Meaning meaning) {
             return match.score(meaning) == 0 ? 0 : match.score(meaning) - content.penalty(meaning);
@@ -124,6 +128,7 @@ final class Columns {
                 completeLots();
                 settleUnusedPrices();
                 settleValue();
+                settleCategory();
             } else {
                 completeGuests();
             }
@@ -472,6 +477,22 @@ final class Columns {
                 .filter(column -> column.match().value() && column.content().hasNumber())
                 .min(Comparator.comparing(column -> !column.match().whole()))
                 .ifPresent(column -> assigned.putIfAbsent(Meaning.VALUE, column));
+    }
+
+    /** A category takes only a column that is left over, so that it never changes a title or a price. */
+    private void settleCategory() {
+        free().stream()
+                .filter(column -> column.says(CATEGORY) && keepsItsHeader(column))
+                .findFirst()
+                .ifPresent(column -> assigned.putIfAbsent(Meaning.CATEGORY, column));
+    }
+
+    /** Returns false if a second table uses the column for something else, such as private notes. */
+    private boolean keepsItsHeader(Column column) {
+        return rows.stream()
+                .flatMap(row -> TableHeader.within(row, kind.vocabulary()).stream())
+                .map(repeated -> repeated.name(column.index()))
+                .allMatch(name -> name.isEmpty() || TableHeader.isSame(name, column.header()));
     }
 
     /** 'Price' is the start price only if no unknown word qualifies it and no other amounts could be. */

@@ -112,6 +112,13 @@ final class Findings {
         return true;
     }
 
+    /** Returns whether {@link #text} would find no mistake in a cell. */
+    static boolean isReadable(Row.Cell cell) {
+        return !List.of(Row.Kind.PICTURE, Row.Kind.ERROR, Row.Kind.NO_RESULT).contains(cell.kind())
+                && !ERROR_VALUE.matcher(cell.text()).matches()
+                && cell.text().indexOf(DAMAGED) < 0;
+    }
+
     /** Returns a cell's text, and records a mistake if the cell is unusable or damaged. */
     String text(Row row, Meaning meaning) {
         String text = Normalizer.normalize(columns.in(row, meaning).text(), Normalizer.Form.NFC)

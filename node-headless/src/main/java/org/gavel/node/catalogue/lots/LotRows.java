@@ -33,6 +33,7 @@ final class LotRows {
     private final List<Lot> lots = new ArrayList<>();
     private final List<String> quantities = new ArrayList<>();
     private final List<String> unreadValues = new ArrayList<>();
+    private final List<String> unreadCategoryRows = new ArrayList<>();
     private final List<String> headingRows = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
     /** The first currency symbol in the amounts, or null. */
@@ -165,9 +166,21 @@ final class LotRows {
             case DESCRIPTION ->
                 limited(row, Meaning.DESCRIPTION, field, PlainText.prose(findings.text(row, Meaning.DESCRIPTION)));
             case SELLER -> findings.line(row, Meaning.SELLER);
-            case CATEGORY -> "";
+            case CATEGORY -> category(row);
             case PHOTO -> hasPictureInCell(row) ? "" : findings.line(row, Meaning.PHOTO);
         };
+    }
+
+    /** An unusable category is only noted, because the lot sells without one. */
+    private String category(Row row) {
+        if (Findings.isReadable(columns.in(row, Meaning.CATEGORY))) {
+            String category = findings.line(row, Meaning.CATEGORY);
+            if (category.length() <= LotField.CATEGORY.charsMax()) {
+                return category;
+            }
+        }
+        unreadCategoryRows.add(String.valueOf(row.number()));
+        return "";
     }
 
     private String title(Row row) {
@@ -296,6 +309,11 @@ final class LotRows {
         if (!unreadValues.isEmpty()) {
             notes.add("bills will show no value, because it is not an amount: lot "
                     + Findings.listed(unreadValues, ", "));
+        }
+        if (!unreadCategoryRows.isEmpty()) {
+            notes.add("the category was left out in " + (unreadCategoryRows.size() == 1 ? "row " : "rows ")
+                    + Findings.listed(unreadCategoryRows, ", ") + "; type a plain text of up to "
+                    + LotField.CATEGORY.charsMax() + " characters");
         }
         List<Lot> below = lots.stream()
                 .filter(lot -> lot.reserveCents() != null

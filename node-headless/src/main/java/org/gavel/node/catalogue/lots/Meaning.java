@@ -17,6 +17,7 @@ public enum Meaning {
     QUANTITY,
     FIXED_PRICE,
     VALUE,
+    CATEGORY,
     PADDLE,
     NAME,
     FIRST_NAME,
@@ -39,6 +40,7 @@ public enum Meaning {
             QUANTITY,
             VALUE,
             SELLER,
+            CATEGORY,
             PHOTO,
             IGNORE);
 
@@ -52,7 +54,7 @@ public enum Meaning {
 
     /** Returns true for a text that a lot may lack and that can say anything. */
     boolean isFreeText() {
-        return this == DESCRIPTION || this == SELLER;
+        return this == DESCRIPTION || this == SELLER || this == CATEGORY;
     }
 
     /** Returns true for a way to reach a guest, of which a list may have several columns. */

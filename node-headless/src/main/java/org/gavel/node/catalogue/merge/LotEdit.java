@@ -110,7 +110,7 @@ public final class LotEdit {
             case TITLE -> (String) value.apply(LotPart.TITLE);
             case DESCRIPTION -> (String) value.apply(LotPart.DESCRIPTION);
             case SELLER -> (String) value.apply(LotPart.SELLER);
-            case CATEGORY -> base == null ? null : base.category();
+            case CATEGORY -> (String) value.apply(LotPart.CATEGORY);
             case PHOTO -> base == null ? null : base.photo();
         });
         check(texts);

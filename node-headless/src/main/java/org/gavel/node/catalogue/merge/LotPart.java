@@ -10,6 +10,7 @@ public enum LotPart {
     TITLE("Title", SaleLot::title),
     DESCRIPTION("Description", SaleLot::description),
     SELLER("Seller", SaleLot::seller),
+    CATEGORY("Category", SaleLot::category),
     START_PRICE("Start price", SaleLot::startPriceCents),
     INCREMENT("Increment", SaleLot::incrementCents),
     RESERVE("Reserve", SaleLot::reserveCents),
@@ -46,7 +47,7 @@ public enum LotPart {
     Object parse(String typed, String currency) {
         try {
             return switch (this) {
-                case TITLE, SELLER -> TypedCells.line(typed);
+                case TITLE, SELLER, CATEGORY -> TypedCells.line(typed);
                 case DESCRIPTION -> TypedCells.lines(typed);
                 case QUANTITY -> TypedCells.quantity(typed);
                 case START_PRICE, INCREMENT, RESERVE, BUY_NOW, FIXED_PRICE, VALUE -> TypedCells.cents(typed, currency);

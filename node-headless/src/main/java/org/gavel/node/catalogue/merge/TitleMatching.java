@@ -19,6 +19,7 @@ import org.gavel.protocol.client.LotInfo;
 final class TitleMatching {
     /** The closest matches come first, so that lots with equal titles find their own rows in any order. */
     private static final List<Function<DescribedLot, Object>> KEYS = List.of(
+            lot -> List.of(identity(lot), lot.texts().get(LotField.CATEGORY)),
             TitleMatching::identity,
             lot -> identity(lot).with(LotField.TITLE, Titles.key(lot.title())),
             lot -> List.of(lot.title(), lot.texts().get(LotField.SELLER)),
@@ -27,9 +28,9 @@ final class TitleMatching {
 
     private TitleMatching() {}
 
-    /** Returns the texts that tell lots apart. The name of a photo's file says nothing about the thing. */
+    /** Returns the texts that tell lots apart. A thing stays the same with another photo or category. */
     private static LotTexts identity(DescribedLot lot) {
-        return lot.texts().with(LotField.PHOTO, null).withoutEmpty();
+        return lot.texts().with(LotField.PHOTO, null).with(LotField.CATEGORY, null).withoutEmpty();
     }
 
     static List<SaleLot> numbered(List<SaleLot> rows, List<LotInfo> lots) {

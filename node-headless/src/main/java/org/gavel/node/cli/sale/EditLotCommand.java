@@ -55,6 +55,9 @@ public final class EditLotCommand extends BidderCommand {
     @Option(names = "--seller", paramLabel = "NAME", description = "the donor or seller")
     String seller;
 
+    @Option(names = "--category", paramLabel = "TEXT", description = "the group under which guests find the lot")
+    String category;
+
     @Option(
             names = "--start-price",
             paramLabel = "AMOUNT",
@@ -135,6 +138,7 @@ public final class EditLotCommand extends BidderCommand {
                 case TITLE -> title;
                 case DESCRIPTION -> description;
                 case SELLER -> seller;
+                case CATEGORY -> category;
                 case START_PRICE -> startPrice;
                 case INCREMENT -> increment;
                 case RESERVE -> reserve;

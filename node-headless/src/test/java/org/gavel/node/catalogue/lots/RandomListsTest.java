@@ -92,7 +92,8 @@ class RandomListsTest {
             maybe(lot -> amount(), "Price", "Estimate");
             boolean buyNow = maybe(Lot::buyNowCents, "Buy now", "Buy It Now Price", "Guaranteed bid", "Sofortkauf");
             maybe(lot -> amount(), "Winning bid", "Last year's price");
-            maybe(lot -> pick("Toys", "Food"), "Category", "Item type", "Winner name", "Notes");
+            boolean categories = maybe(Lot::category, "Category", "Kategorie");
+            maybe(lot -> pick("Toys", "Food"), "Item type", "Winner name", "Notes");
             maybe(lot -> String.valueOf(1 + random.nextInt(3)), "Qty", "Table #", "Paddle number");
             Collections.shuffle(columns, random);
 
@@ -117,6 +118,7 @@ class RandomListsTest {
                 Long step = stepped ? pick(50L, 500L, null) : null;
                 Long reserve = reserved ? pick(amount(), null) : null;
                 texts = texts.with(LotField.SELLER, sellers ? pick("Class 4", "Bäckerei am Markt", null) : null);
+                texts = texts.with(LotField.CATEGORY, categories ? pick("Toys", "Food", null) : null);
                 Lot lot = new Lot(
                         (numbered ? prefix : "") + n,
                         texts,
