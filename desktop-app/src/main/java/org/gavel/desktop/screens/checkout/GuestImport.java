@@ -102,13 +102,21 @@ final class GuestImport {
         try {
             List<Change> entries = list.namings(ledger);
             List<GuestList.Guest> contacts = list.withContacts();
-            Preview numbered = list.unnumbered().isEmpty() ? null : preview(list.numbered(ledger), ledger, known);
+            Preview numbered = list.unnumbered().isEmpty() ? null : numbered(list, ledger, known);
             String text = entries.isEmpty() && contacts.isEmpty() && numbered == null
                     ? "All these guests are known already."
                     : summary(list, list.renames(ledger, known));
             return new Preview(
                     list.reading(), entries, contacts, list.guests().isEmpty() ? NO_PADDLES : text, numbered);
         } catch (LedgerException e) {
+            return new Preview(list.reading(), LedgerModel.sentence(e));
+        }
+    }
+
+    private static Preview numbered(GuestList list, Ledger ledger, GuestContacts known) {
+        try {
+            return preview(list.numbered(ledger, known), ledger, known);
+        } catch (IllegalArgumentException e) {
             return new Preview(list.reading(), LedgerModel.sentence(e));
         }
     }

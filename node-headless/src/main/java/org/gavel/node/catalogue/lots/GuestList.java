@@ -8,8 +8,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -51,22 +49,27 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
     /**
      * Returns this list with a paddle for every guest. A guest whose name already has a paddle of the room keeps it, so
      * that importing a list again changes nothing. The others get the lowest free paddles, in the list's order.
+     *
+     * @throws IllegalArgumentException with a message for the user if guests of one name cannot be told apart
      */
-    public GuestList numbered(Ledger ledger) {
+    public GuestList numbered(Ledger ledger, GuestContacts contacts) {
         Set<Integer> taken = guests.stream().map(Guest::paddle).collect(Collectors.toCollection(HashSet::new));
-        Map<String, Queue<Integer>> held = new HashMap<>();
+        Map<String, List<Integer>> held = new HashMap<>();
         ledger.unmerged().guests().stream()
                 .filter(known -> !known.reference().isClient() && !taken.contains(known.paddle()))
-                .forEach(known -> held.computeIfAbsent(Names.key(known.name()), any -> new PriorityQueue<>())
+                .forEach(known -> held.computeIfAbsent(Names.key(known.name()), any -> new ArrayList<>())
                         .add(known.paddle()));
         ledger.guests().forEach(known -> taken.addAll(known.paddles()));
         Iterator<Integer> free = Stream.iterate(1, paddle -> paddle + 1)
                 .filter(paddle -> !taken.contains(paddle))
                 .iterator();
+        Map<Guest, Integer> kept = new HashMap<>();
+        unnumbered.stream()
+                .collect(Collectors.groupingBy(guest -> Names.key(guest.name())))
+                .forEach((name, rows) -> kept.putAll(NamesakeMatching.of(rows, held.getOrDefault(name, List.of()), contacts)));
         List<Guest> all = new ArrayList<>(guests);
         for (Guest guest : unnumbered) {
-            Queue<Integer> own = held.get(Names.key(guest.name()));
-            int paddle = own == null || own.isEmpty() ? free.next() : own.remove();
+            int paddle = kept.containsKey(guest) ? kept.get(guest) : free.next();
             all.add(new Guest(paddle, guest.name(), guest.row(), guest.contact()));
         }
         all.sort(Comparator.comparingInt(Guest::row));

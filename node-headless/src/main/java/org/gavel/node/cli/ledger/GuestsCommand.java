@@ -262,7 +262,11 @@ public final class GuestsCommand extends EntryCommand {
     /** A list that has some paddles is imported as it is, because its other rows may be guests who are not coming. */
     private GuestList withPaddles(AuctionHouse house, GuestList guests) {
         if (numberGuests || guests.guests().isEmpty() && wantsNumbers(guests)) {
-            return guests.numbered(await(house.ledger()));
+            try {
+                return guests.numbered(await(house.ledger()), await(house.visibleContacts()));
+            } catch (IllegalArgumentException e) {
+                throw CliException.usage(PlainText.line(e.getMessage()));
+            }
         }
         if (guests.guests().isEmpty()) {
             throw CliException.usage(SystemText.name(file) + " has no paddles; add --number-guests to give each guest"

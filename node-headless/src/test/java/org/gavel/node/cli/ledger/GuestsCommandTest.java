@@ -234,4 +234,30 @@ class GuestsCommandTest {
                 .contains("named paddle 2 as Cy Roth")
                 .doesNotContain("skipped");
     }
+
+    @Test
+    void shouldMatchNamesakesByTheirDetailsInAnyOrder() throws IOException {
+        importKims(0, "a@example.org,", "b@example.org,5550100", ",");
+        importKims(0, ",", "c@example.org,555 0100", "A@example.org,5550199");
+
+        assertThat(house.contacts().join().byPaddle())
+                .isEqualTo(Map.of(
+                        1, new GuestContact("5550199", "A@example.org"),
+                        2, new GuestContact("555 0100", "c@example.org")));
+    }
+
+    @Test
+    void shouldGiveANewNamesakeANewPaddleAndAskIfTheDetailsDoNotTell() throws IOException {
+        importKims(0, "a@example.org,");
+        importKims(0, "b@example.org,", "a@example.org,");
+
+        assertThat(importKims(2, "c@example.org,", "d@example.org,")).contains("Kim Lee", "rows 2, 3", "paddles 1, 2");
+        assertThat(house.contacts().join().byPaddle())
+                .isEqualTo(Map.of(1, GuestContact.parse("a@example.org"), 2, GuestContact.parse("b@example.org")));
+    }
+
+    private String importKims(int exitCode, String... details) throws IOException {
+        Files.writeString(folder.resolve("kims.csv"), "Name,Email,Phone\nKim Lee," + String.join("\nKim Lee,", details));
+        return terminal.run(exitCode, "guests --import @kims.csv --number-guests");
+    }
 }
