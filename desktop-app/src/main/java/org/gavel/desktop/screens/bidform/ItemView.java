@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.SearchRule;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.text.LotNumbers;
 
@@ -147,9 +148,7 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
         return words.stream()
                 .allMatch(word -> key.toLowerCase(Locale.ROOT).startsWith(word)
                         || LotNumbers.isAlike(key, word)
-                        || String.join(" ", about.title(), about.description(), listing.keywords())
-                                .toLowerCase(Locale.ROOT)
-                                .contains(word));
+                        || SearchRule.finds(word, String.join(" ", about.title(), about.description(), listing.keywords())));
     }
 
     String titleWithStock() {

@@ -3,8 +3,8 @@ package org.gavel.desktop.screens.checkout;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.OptionalInt;
+import org.gavel.desktop.model.SearchRule;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 
@@ -19,7 +19,7 @@ final class GuestSearch {
         if (typed.isBlank()) {
             return List.of();
         }
-        List<String> words = Arrays.asList(fold(typed.strip()).split("\\s+"));
+        List<String> words = Arrays.asList(Normalizer.normalize(typed, Normalizer.Form.NFKC).strip().split("\\s+"));
         List<Guest> candidates = words.stream()
                 .flatMapToInt(word -> paddle(word).stream())
                 .mapToObj(ledger::guests)
@@ -39,12 +39,6 @@ final class GuestSearch {
         OptionalInt paddle = paddle(word);
         return paddle.isPresent()
                 ? guest.paddles().contains(paddle.getAsInt())
-                : fold(guest.allNames()).contains(word);
-    }
-
-    private static String fold(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFKD)
-                .replaceAll("\\p{M}", "")
-                .toLowerCase(Locale.ROOT);
+                : SearchRule.finds(word, guest.allNames());
     }
 }
