@@ -1,15 +1,29 @@
 package org.gavel.desktop.model;
 
-import org.gavel.protocol.text.Money;
+import java.util.Locale;
+import org.gavel.protocol.text.AmountNotation;
 
 /**
- * Writes and reads the amounts of one auction, by the rules of {@link Money}.
+ * Writes and reads the amounts of one auction, in the format of the open event. A process has one main window, which
+ * alone sets that format.
  *
  * @param currency a symbol or code, such as € or CHF; empty if the auction names none
  */
 public record MoneyFormat(String currency) {
     /** The format for amounts whose currency is not known. */
     public static final MoneyFormat PLAIN = new MoneyFormat("");
+
+    private static volatile AmountNotation notation = AmountNotation.of(Locale.ENGLISH);
+
+    /** Makes all amounts of the app follow this language and region. */
+    public static void use(Locale locale) {
+        notation = AmountNotation.of(locale);
+    }
+
+    /** Returns the present notation. Whoever keeps formatted amounts must write them again when it differs. */
+    public static AmountNotation notation() {
+        return notation;
+    }
 
     /** Returns the format for an auction of one item. A sale has its own, which its board line carries. */
     public static MoneyFormat of(ClusterView view, String auctionId) {
@@ -24,7 +38,7 @@ public record MoneyFormat(String currency) {
 
     /** Returns a text such as €1,250, or a dash for a negative amount, which stands for an unknown one. */
     public String format(long cents) {
-        return cents < 0 ? "–" : Money.display(cents, currency);
+        return cents < 0 ? "–" : notation.display(cents, currency);
     }
 
     /**
@@ -33,6 +47,6 @@ public record MoneyFormat(String currency) {
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
     public long parse(String text) {
-        return Money.parse(text, currency);
+        return notation.parse(text, currency);
     }
 }

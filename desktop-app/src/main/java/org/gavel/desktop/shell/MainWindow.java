@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -22,6 +23,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.PhoneWatcher;
 import org.gavel.desktop.model.Tick;
@@ -185,6 +187,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
             pump.close();
             closeScreens();
             connection.close();
+            MoneyFormat.use(Locale.ENGLISH);
         }
     }
 
@@ -204,6 +207,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         }
         phones.set(phoneWatcher.update(!tick.view().nodes().isEmpty(), tick.view().nowMs()));
         connection.watchEvent(tick.view(), phones.get().directory());
+        MoneyFormat.use(event().map(EventStatus::profile).orElse(phones.get().directory().event()).locale());
         lookBack.record(tick);
         showTitle();
         dispatch(tick);

@@ -13,6 +13,7 @@ import org.gavel.node.catalogue.merge.LotPart;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.AmountNotation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -78,7 +79,7 @@ class LotEditorTest {
         assertThat(typed("reserve")).isEqualTo("30.00");
         SaleInfo before = sale();
         Map<LotPart, String> other = Map.of(LotPart.TITLE, "Blue vase", LotPart.RESERVE, "40");
-        studio.answer(new LotEdit("2", before.listed("2"), other, "")
+        studio.answer(new LotEdit("2", before.listed("2"), other, "", AmountNotation.TERMINAL)
                 .send(studio.app().house(), before));
 
         studio.press(Ids.yes(EDITOR));

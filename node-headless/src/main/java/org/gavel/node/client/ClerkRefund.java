@@ -3,8 +3,8 @@ package org.gavel.node.client;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Undone;
-import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.AmountNotation;
 
 /** Tells a clerk of the refund that is due after a purchase was taken back, in the terminal and the app. */
 public final class ClerkRefund {
@@ -14,16 +14,16 @@ public final class ClerkRefund {
     private ClerkRefund() {}
 
     /** Returns a sentence for each refund that is due to the guest whose purchase was undone. */
-    public static CompletableFuture<List<String>> after(AuctionHouse house, Undone undone) {
+    public static CompletableFuture<List<String>> after(AuctionHouse house, Undone undone, AmountNotation notation) {
         return undone == null || undone.kind() != Undone.Kind.PURCHASE
                 ? CompletableFuture.completedFuture(List.of())
-                : house.ledger().thenApply(ledger -> refunds(ledger, undone.paddle()));
+                : house.ledger().thenApply(ledger -> refunds(ledger, undone.paddle(), notation));
     }
 
-    private static List<String> refunds(Ledger ledger, int paddle) {
+    private static List<String> refunds(Ledger ledger, int paddle, AmountNotation notation) {
         return ledger.refundsDue().stream()
                 .filter(bill -> bill.guest().paddles().contains(paddle))
-                .map(Bill::refundSentence)
+                .map(bill -> bill.refundSentence(notation))
                 .toList();
     }
 }

@@ -27,7 +27,7 @@ import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -60,14 +60,14 @@ public record Comparison(List<String> missing, Set<String> seen) {
     }
 
     /** Compares the logs with the event. The result is empty if the event is paused or does not answer. */
-    public static Optional<Comparison> make(EventFolder folder) throws InterruptedException {
+    public static Optional<Comparison> make(EventFolder folder, AmountNotation notation) throws InterruptedException {
         try (GavelClient client = EventClients.open(folder)) {
             if (!Waiting.on(client.status()).quorums().writable()) {
                 return Optional.empty();
             }
             Set<String> seen = new TreeSet<>(setAsideNames(folder));
             Difference difference = new Difference(unusedLogs(folder), Waiting.on(client.eventSnapshot()));
-            Map<String, String> sentences = describe(difference, Waiting.on(client.ledger()));
+            Map<String, String> sentences = describe(difference, Waiting.on(client.ledger()), notation);
             seen.addAll(sentences.keySet());
             sentences.keySet().removeAll(dealtWith(folder));
             Comparison comparison = new Comparison(List.copyOf(sentences.values()), seen);
@@ -141,18 +141,18 @@ public record Comparison(List<String> missing, Set<String> seen) {
     }
 
     /** Returns the sentences by their keys. */
-    static Map<String, String> describe(Difference difference, Ledger event) {
+    static Map<String, String> describe(Difference difference, Ledger event, AmountNotation notation) {
         Map<String, String> sentences = new LinkedHashMap<>();
-        difference.bids().forEach(bid -> sentences.put(key(bid.toString()), PlainText.line(describe(bid))));
+        difference.bids().forEach(bid -> sentences.put(key(bid.toString()), PlainText.line(describe(bid, notation))));
         Set<LedgerEntry> matched = new HashSet<>();
         Map<List<LedgerEntry>, Ledger> ledgers = new IdentityHashMap<>();
         for (Difference.Entry missing : difference.entries()) {
             Ledger ledger = ledgers.computeIfAbsent(
                     missing.ledger(), entries -> Ledger.of(event.sales(), entries, event.checkedIn()));
             LedgerEntry entry = missing.entry();
-            String change = ledger.describeWithTitles(entry.change());
+            String change = ledger.describeWithTitles(entry.change(), notation);
             boolean isRepeated = difference.laterEntries(missing).stream()
-                    .filter(later -> event.describeWithTitles(later.change()).equals(change))
+                    .filter(later -> event.describeWithTitles(later.change(), notation).equals(change))
                     .anyMatch(matched::add);
             sentences.put(
                     key(entry.toString()),
@@ -165,8 +165,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    private static String describe(Difference.Bid bid) {
-        String amount = Money.display(bid.cents(), bid.currency());
+    private static String describe(Difference.Bid bid, AmountNotation notation) {
+        String amount = notation.display(bid.cents(), bid.currency());
         String what =
                 switch (bid.kind()) {
                     case BID -> "bid " + amount;

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,6 +42,7 @@ public final class ClerkInput {
     private final SaleInfo sale;
     private final long askingCents;
     private final ToLongFunction<String> amounts;
+    private final LongFunction<String> money;
     private String doubt = "";
     private List<SaleWord> further = List.of();
 
@@ -57,10 +59,11 @@ public final class ClerkInput {
         }
     }
 
-    private ClerkInput(SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
+    private ClerkInput(SaleInfo sale, long askingCents, ToLongFunction<String> amounts, LongFunction<String> money) {
         this.sale = sale;
         this.askingCents = askingCents;
         this.amounts = amounts;
+        this.money = money;
     }
 
     /**
@@ -71,7 +74,7 @@ public final class ClerkInput {
      */
     public static Reading read(String typed, SaleInfo sale) {
         LotInfo current = sale.inFront();
-        return read(typed, sale, current != null && current.isOpen() ? current.minimumCents() : -1, Money::parse);
+        return read(typed, sale, current != null && current.isOpen() ? current.minimumCents() : -1, Money::parse, Money::format);
     }
 
     /**
@@ -79,9 +82,10 @@ public final class ClerkInput {
      *
      * @param askingCents the current lot's asking price as the clerk saw it, or -1 if no lot is open
      * @param amounts reads an amount as cents, or throws an {@link IllegalArgumentException}
+     * @param money writes an amount
      */
-    public static Reading read(String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts) {
-        ClerkInput input = new ClerkInput(sale, askingCents, amounts);
+    public static Reading read(String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts, LongFunction<String> money) {
+        ClerkInput input = new ClerkInput(sale, askingCents, amounts, money);
         String text = typed.strip();
         // The app needs a slash before a word, because a first letter is one of its keys.
         SaleWord command = text.startsWith("#")
@@ -156,7 +160,7 @@ public final class ClerkInput {
         SaleWord bid = bid(sale.front(), askingCents, text);
         if (sale.typedLot(firstWord(text)) != null
                 && SEVERAL_NUMBERS.matcher(afterFirstWord(text)).matches()) {
-            doubt = "This is a bid of " + Money.format(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot "
+            doubt = "This is a bid of " + money.apply(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot "
                     + bid.lot() + "; for lot " + firstWord(text) + ", write '#" + text + "'.";
         }
         return bid;
@@ -212,7 +216,7 @@ public final class ClerkInput {
 
     /** A text that starts like a number counts too, so that a mistyped amount is refused and names nobody. */
     private boolean isAmount(String text) {
-        if (text.matches("(" + Pattern.quote(sale.currency()) + ")?[\\p{Sc}\\s.,+-]*\\d.*")) {
+        if (text.matches("(" + Pattern.quote(sale.currency()) + ")?[\\p{Sc}\\h.,+-]*\\d.*")) {
             return true;
         }
         try {
@@ -466,7 +470,7 @@ public final class ClerkInput {
         if (lot.buyNowCents() == null) {
             throw new IllegalArgumentException("lot " + lot.lot() + " cannot be bought now"
                     + (lot.isOpen()
-                            ? "; enter a bid of at least " + Money.format(lot.minimumCents())
+                            ? "; enter a bid of at least " + money.apply(lot.minimumCents())
                             : "; it is " + lot.state()));
         }
         return lot.buyNowCents();

@@ -11,6 +11,7 @@ import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,7 @@ class ComparisonTest {
             throws IOException, MalformedException {
         Difference difference = new Difference(
                 Comparison.unusedLogs(folder), event.answer(event.client("").eventSnapshot()));
-        return Comparison.describe(difference, event.answer(event.client("").ledger()))
+        return Comparison.describe(difference, event.answer(event.client("").ledger()), AmountNotation.TERMINAL)
                 .values();
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 
@@ -40,12 +41,17 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
      * @param reserveCents the reserve, or 0
      */
     public static Optional<String> buyNowComplaint(long buyNowCents, long startPriceCents, long reserveCents) {
+        return buyNowComplaint(buyNowCents, startPriceCents, reserveCents, Money::format);
+    }
+
+    /** Returns the same complaint, with its amounts written by {@code money}. */
+    public static Optional<String> buyNowComplaint(long buyNowCents, long startPriceCents, long reserveCents, LongFunction<String> money) {
         long leastCents = Math.max(startPriceCents, reserveCents);
         if (buyNowCents >= leastCents) {
             return Optional.empty();
         }
-        return Optional.of("the buy-now price of " + Money.format(buyNowCents) + " is below the "
-                + (reserveCents > startPriceCents ? "reserve" : "start price") + " of " + Money.format(leastCents)
+        return Optional.of("the buy-now price of " + money.apply(buyNowCents) + " is below the "
+                + (reserveCents > startPriceCents ? "reserve" : "start price") + " of " + money.apply(leastCents)
                 + "; raise it or leave it out");
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.protocol.ledger;
 
 import java.util.List;
+import org.gavel.protocol.text.AmountNotation;
 
 /** What one guest bought, was charged and paid in one currency. */
 public record Bill(Guest guest, String currency, List<ResultRow> purchases, List<Extra> extras, List<Paid> payments) {
@@ -59,6 +60,11 @@ public record Bill(Guest guest, String currency, List<ResultRow> purchases, List
 
     /** Says what is to be given back, if more was paid than is due. */
     public String refundSentence() {
-        return "A refund of " + format(-balanceCents()) + " is due to " + guest.label() + ".";
+        return refundSentence(AmountNotation.TERMINAL);
+    }
+
+    /** Says what is to be given back, with the amount in this notation. */
+    public String refundSentence(AmountNotation notation) {
+        return "A refund of " + notation.billed(-balanceCents(), currency) + " is due to " + guest.label() + ".";
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.protocol.ledger.LedgerException.Kind;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.wire.JsonFields;
 
 /**
@@ -197,6 +198,11 @@ public final class Changes {
      * may be null, as for {@link #charge}.
      */
     public Change pay(Guest guest, PaymentMethod method, long cents, String currency) {
+        return pay(guest, method, cents, currency, AmountNotation.TERMINAL);
+    }
+
+    /** Settles a part of a bill, and writes the amount of a refusal in this notation. */
+    public Change pay(Guest guest, PaymentMethod method, long cents, String currency, AmountNotation notation) {
         String chosen = currency(guest, currency);
         long refundCents = -Amount.sum(bills(guest, chosen), Bill::balanceCents);
         Amount amount = new Amount(refundCents > 0 ? -Math.abs(cents) : cents, chosen);
@@ -204,7 +210,7 @@ public final class Changes {
         if (refundCents > 0 && Math.abs(cents) > refundCents) {
             throw new LedgerException(
                     Kind.INVALID,
-                    guest.label() + " is due a refund of only " + Amount.format(refundCents, chosen)
+                    guest.label() + " is due a refund of only " + notation.billed(refundCents, chosen)
                             + "; refund that much or less, or add a charge first if the guest wants to pay more");
         }
         return payment;

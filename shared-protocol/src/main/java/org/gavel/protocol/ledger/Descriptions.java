@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.gavel.protocol.text.AmountNotation;
 
 /** Describes entries for people. */
-record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String> titleOf, References references) {
+record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String> titleOf, References references, AmountNotation notation) {
     /** Says how a description refers to sales and lots. */
     enum References {
         IDS,
@@ -23,9 +24,9 @@ record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String>
         } else if (change instanceof Change.Naming it) {
             return naming(it.names());
         } else if (change instanceof Change.Charge it) {
-            return "charged " + label(it.guest()) + " " + it.amount().text() + " for " + it.title();
+            return "charged " + label(it.guest()) + " " + notation.billed(it.amount().cents(), it.amount().currency()) + " for " + it.title();
         } else if (change instanceof Change.Payment it) {
-            return label(it.guest()) + " " + Ledger.join(it.amounts(), Descriptions::paid) + " ("
+            return label(it.guest()) + " " + Ledger.join(it.amounts(), this::paid) + " ("
                     + it.method().word() + ")";
         } else if (change instanceof Change.Collection it) {
             return label(it.guest()) + " collected " + titles(it.lots());
@@ -47,9 +48,9 @@ record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String>
         return addresses.stream().map(titleOf).distinct().collect(Collectors.joining(", "));
     }
 
-    private static String paid(Amount amount) {
+    private String paid(Amount amount) {
         return (amount.cents() < 0 ? "was refunded " : "paid ")
-                + Amount.format(Math.abs(amount.cents()), amount.currency());
+                + notation.billed(Math.abs(amount.cents()), amount.currency());
     }
 
     private static String naming(List<Change.NewName> names) {
@@ -67,7 +68,7 @@ record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String>
     }
 
     private String price(Hammer hammer, long cents) {
-        return Amount.format(
+        return notation.billed(
                 cents, sale(hammer.saleId()).map(SaleResult::currency).orElse(""));
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.LotNumbers;
 import org.gavel.protocol.text.Names;
 
@@ -292,12 +293,21 @@ public final class Ledger {
 
     /** Describes what an entry changes, in one line. It names sales and lots by the IDs that commands take. */
     public String describe(Change change) {
-        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.IDS).of(change);
+        return describe(change, AmountNotation.TERMINAL);
+    }
+
+    private String describe(Change change, AmountNotation notation) {
+        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.IDS, notation).of(change);
     }
 
     /** Describes an entry like {@link #describe}, but names sales and lots by their titles. */
     public String describeWithTitles(Change change) {
-        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.TITLES).of(change);
+        return describeWithTitles(change, AmountNotation.TERMINAL);
+    }
+
+    /** Describes an entry by titles, with its amounts in this notation. */
+    public String describeWithTitles(Change change, AmountNotation notation) {
+        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.TITLES, notation).of(change);
     }
 
     /** Returns a row for every lot of the sales that are billed. */
@@ -523,6 +533,11 @@ public final class Ledger {
 
     /** Returns sentences about what the organiser should check before guests pay. */
     public List<String> warnings() {
+        return warnings(AmountNotation.TERMINAL);
+    }
+
+    /** Returns the warnings with their amounts in this notation. */
+    public List<String> warnings(AmountNotation notation) {
         List<String> warnings = new ArrayList<>(gaps);
         for (int paddle : billing.guests.sharedPaddles()) {
             warnings.add("Paddle " + paddle + " belongs to " + guests(paddle).size() + " guests, who are billed "
@@ -537,7 +552,7 @@ public final class Ledger {
                                 bill.currency().isEmpty() && bills(bill.guest()).size() > 1)
                         .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
                                 + bill.guest().label() + "."));
-        refundsDue().forEach(bill -> warnings.add(bill.refundSentence()));
+        refundsDue().forEach(bill -> warnings.add(bill.refundSentence(notation)));
         // A reversed correction, or a void before a second sale, also gives a lot to another guest.
         entries.stream()
                 .filter(entry ->
@@ -545,7 +560,7 @@ public final class Ledger {
                 .flatMap(entry -> BilledLot.namedBy(entry.change()).stream())
                 .distinct()
                 .forEach(address -> billing.misplacement(address).ifPresent(warnings::add));
-        warnOfRehearsals(warnings);
+        warnOfRehearsals(warnings, notation);
         return List.copyOf(warnings);
     }
 
@@ -557,7 +572,7 @@ public final class Ledger {
                 .orElse("NAME");
     }
 
-    private void warnOfRehearsals(List<String> warnings) {
+    private void warnOfRehearsals(List<String> warnings, AmountNotation notation) {
         int lastExclusion = billing.excludedBy.values().stream().reduce(0, Math::max);
         for (LedgerEntry entry : entries) {
             if (entry.number() >= lastExclusion) {
@@ -567,7 +582,7 @@ public final class Ledger {
                     .map(Bidder::saleId)
                     .filter(saleId -> entry.number() < billing.excludedBy.getOrDefault(saleId, 0))
                     .filter(saleId -> !isReversed(entry.number()))
-                    .ifPresent(saleId -> warnings.add("Entry " + entry.number() + " (" + describe(entry.change())
+                    .ifPresent(saleId -> warnings.add("Entry " + entry.number() + " (" + describe(entry.change(), notation)
                             + ") still counts, although " + saleId
                             + " is left out. Reverse it if it was part of a rehearsal."));
         }

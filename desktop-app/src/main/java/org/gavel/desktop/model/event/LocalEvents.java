@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.StrayCopies;
@@ -124,7 +125,7 @@ public final class LocalEvents implements EventAccess {
 
     @Override
     public Optional<Comparison> compare(String name) throws InterruptedException {
-        return Comparison.make(events.saved().find(name));
+        return Comparison.make(events.saved().find(name), MoneyFormat.notation());
     }
 
     @Override

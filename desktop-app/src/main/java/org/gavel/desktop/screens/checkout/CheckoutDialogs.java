@@ -231,14 +231,14 @@ final class CheckoutDialogs {
     }
 
     private static String describe(Ledger ledger, LedgerEntry entry) {
-        return (ledger.isReversed(entry.number()) ? "(reversed) " : "") + ledger.describeWithTitles(entry.change());
+        return (ledger.isReversed(entry.number()) ? "(reversed) " : "") + ledger.describeWithTitles(entry.change(), MoneyFormat.notation());
     }
 
     private void reverse(Ledger ledger, LedgerEntry entry) {
         FormDialog form = new FormDialog(
                 "checkout-reverse",
                 "Reverse entry " + entry.number() + "?",
-                "The entry “" + ledger.describeWithTitles(entry.change())
+                "The entry “" + ledger.describeWithTitles(entry.change(), MoneyFormat.notation())
                         + "” stops counting, and stays in the history."
                         + ledger.reversalAdvice(entry.number())
                                 .map(advice -> " " + advice)

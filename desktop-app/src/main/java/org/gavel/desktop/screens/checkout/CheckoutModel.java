@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.ledger.Amount;
@@ -171,7 +172,7 @@ final class CheckoutModel {
     }
 
     List<String> warnings() {
-        return ledger().warnings();
+        return ledger().warnings(MoneyFormat.notation());
     }
 
     /** Returns the bill of the guest at the counter, or null. */
@@ -384,7 +385,7 @@ final class CheckoutModel {
                 ? "took back “"
                         + ledger().describeWithTitles(ledger().entries()
                                 .get(reversal.number() - 1)
-                                .change()) + "”"
-                : ledger().describeWithTitles(change);
+                                .change(), MoneyFormat.notation()) + "”"
+                : ledger().describeWithTitles(change, MoneyFormat.notation());
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.ledger.Amount;
@@ -16,6 +17,7 @@ import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.text.AmountNotation;
 
 /** Keeps the list of unpaid guests and the event's totals, by counting again only the guests whose bills change. */
 final class OpenBalances {
@@ -31,9 +33,15 @@ final class OpenBalances {
     private final Map<PaymentMethod, Total> takings = new EnumMap<>(PaymentMethod.class);
     private int unpaidGuests;
     private Ledger counted = Ledger.EMPTY;
+    private AmountNotation notation = MoneyFormat.notation();
     private Summary summary = summarise();
 
     Summary in(Ledger ledger) {
+        if (!notation.equals(MoneyFormat.notation())) {
+            notation = MoneyFormat.notation();
+            rows.replaceAll((guest, old) -> GuestRow.of(guest, counted.bills(guest)));
+            summary = summarise();
+        }
         if (ledger != counted) {
             Optional<List<Guest>> changed = ledger.guestsChangedSince(counted);
             changed.map(this::asCounted).orElseGet(counted::guests).forEach(guest -> count(guest, -1));

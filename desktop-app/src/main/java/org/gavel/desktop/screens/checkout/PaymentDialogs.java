@@ -68,7 +68,7 @@ final class PaymentDialogs {
             throw new IllegalArgumentException(
                     "only " + balance(bill) + "; if the guest gives more, first add the rest as an extra line");
         }
-        return ledger.changes().pay(bill.guest(), method, cents, bill.currency());
+        return ledger.changes().pay(bill.guest(), method, cents, bill.currency(), MoneyFormat.notation());
     }
 
     /** Marks the lots as collected, after a question if they are not paid for. */

@@ -13,6 +13,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.AmountNotation;
 
 /** Keeps a recent copy of the event's ledger while a view polls it, and records entries. It uses no control. */
 public final class LedgerModel {
@@ -23,6 +24,7 @@ public final class LedgerModel {
     private final Executor ui;
     private final Runnable onChange;
     private Ledger ledger = Ledger.EMPTY;
+    private AmountNotation notation = MoneyFormat.notation();
     private boolean loaded;
     private String trouble = "";
     /** The failure that the trouble describes, or null. */
@@ -34,7 +36,7 @@ public final class LedgerModel {
     /** Counts the changes of cluster, so that a late answer from the previous one is dropped. */
     private int generation;
 
-    /** @param onChange called on {@code ui} when the ledger or the trouble has changed */
+    /** @param onChange called on {@code ui} when the ledger, the trouble or the format of amounts has changed */
     public LedgerModel(Supplier<AuctionHouse> house, Executor ui, Runnable onChange) {
         this.house = house;
         this.ui = ui;
@@ -62,6 +64,10 @@ public final class LedgerModel {
 
     /** Reads the ledger if that is due and no read is in flight. */
     public void poll(long nowMs) {
+        if (!notation.equals(MoneyFormat.notation())) {
+            notation = MoneyFormat.notation();
+            onChange.run();
+        }
         if (reading != null || nowMs < dueMs) {
             return;
         }

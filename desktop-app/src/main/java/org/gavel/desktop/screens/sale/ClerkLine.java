@@ -44,7 +44,7 @@ final class ClerkLine {
      */
     static ClerkInput.Reading read(String typed, SaleModel sale, long askingCents) {
         try {
-            return ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse);
+            return ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse, sale.money()::format);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(LedgerModel.sentence(e.getMessage()), e);
         }

@@ -22,6 +22,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
@@ -438,7 +439,7 @@ final class ClerkPane extends HBox implements SaleTab {
             result.outcome()
                     .undone()
                     .ifPresent(undone -> desk.notifyFailure(
-                            ClerkRefund.after(desk.house(), undone)
+                            ClerkRefund.after(desk.house(), undone, MoneyFormat.notation())
                                     .thenAcceptAsync(notes -> notes.forEach(this::warnOfRefund), desk.ui()),
                             ClerkRefund.UNCHECKED));
             return result;

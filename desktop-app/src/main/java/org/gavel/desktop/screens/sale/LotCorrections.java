@@ -12,7 +12,6 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
@@ -37,7 +36,7 @@ final class LotCorrections {
         form.show(desk, "Correct it", () -> {
             FormDialog.require(buyer, price);
             Change change = correction(source.ledger(), row, buyer.getText(), price.getText());
-            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change), recording(change, reason));
+            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()), recording(change, reason));
         });
     }
 
@@ -64,9 +63,9 @@ final class LotCorrections {
 
     private static String priceText(ResultRow row) {
         if (row.isSold()) {
-            return Amount.number(row.priceCents(), row.currency());
+            return MoneyFormat.notation().number(row.priceCents(), row.currency());
         }
-        return row.hammer() == null ? "" : Amount.number(row.hammer().priceCents(), row.currency());
+        return row.hammer() == null ? "" : MoneyFormat.notation().number(row.hammer().priceCents(), row.currency());
     }
 
     /**
@@ -95,7 +94,7 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Void the sale", () -> {
             Change change = source.ledger().changes().voidSale(row.saleId(), row.lot());
-            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change), recording(change, reason));
+            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()), recording(change, reason));
         });
     }
 
@@ -108,7 +107,7 @@ final class LotCorrections {
         form.show(desk, "Sell to the runner-up", () -> {
             Change change = source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot());
             return () -> confirm(
-                    CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot), recording(change, reason));
+                    CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot, MoneyFormat.notation()), recording(change, reason));
         });
     }
 
@@ -150,7 +149,7 @@ final class LotCorrections {
             CompletableFuture<Ledger> written =
                     source.record(change, reason.getText().strip());
             written.thenAccept(ledger ->
-                    desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describeWithTitles(change)))));
+                    desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describeWithTitles(change, MoneyFormat.notation())))));
             desk.notifyFailure(written, NOT_CONFIRMED);
         });
     }

@@ -80,7 +80,7 @@ final class LotEditor {
         for (LotPart part : LotPart.values()) {
             TextInputControl field = (TextInputControl) content.lookup(
                     "#" + ID + "-" + part.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-            field.setText(part.text(lot, currency));
+            field.setText(part.text(lot, currency, MoneyFormat.notation()));
             fields.put(part, field);
         }
         if (sale.saleWay() == SaleWay.LIVE) {
@@ -159,7 +159,7 @@ final class LotEditor {
         fields.forEach((part, field) -> typed.put(part, field.getText()));
         LotEdit edit;
         try {
-            edit = new LotEdit(number.getText(), seen, typed, currency);
+            edit = new LotEdit(number.getText(), seen, typed, currency, MoneyFormat.notation());
         } catch (IllegalArgumentException e) {
             refuse(LedgerModel.sentence(e.getMessage()));
             return;
@@ -204,7 +204,7 @@ final class LotEditor {
         }
         fields.forEach((part, field) -> {
             if (!edit.changes(part)) {
-                field.setText(part.text(seen, currency));
+                field.setText(part.text(seen, currency, MoneyFormat.notation()));
             }
         });
         refuse(sentence + " Save again to replace that with your change.");
@@ -213,7 +213,7 @@ final class LotEditor {
     private void saved(SaleLot lot, Runnable afterwards) {
         seen = lot;
         number.setDisable(true);
-        fields.forEach((part, field) -> field.setText(part.text(lot, currency)));
+        fields.forEach((part, field) -> field.setText(part.text(lot, currency, MoneyFormat.notation())));
         onSaved.accept(lot.number());
         await(photo.save(lot.number()), "The lot was saved, but not its photo. ", done -> {
             if (!closed) {

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
@@ -35,7 +36,7 @@ final class PaperBidsDialog {
         TextArea typed = form.area("lines", "One line for each: lot, paddle and amount, such as 12 17 130", text, ROWS);
         Label preview = form.note("preview");
         form.show(desk, "Record the winning bids", () -> {
-            PaperBids bids = PaperBids.read(typed.getText(), source.ledger(), sale.get());
+            PaperBids bids = PaperBids.read(typed.getText(), source.ledger(), sale.get(), MoneyFormat.notation());
             preview.setText(bids.lines().stream()
                     .filter(line -> line.effect() != PaperBids.Effect.MISTAKE)
                     .map(line -> ReadingOrder.leftToRight(
@@ -69,7 +70,7 @@ final class PaperBidsDialog {
         SaleInfo info = sale.get();
         AuctionHouse house = desk.house();
         house.ledger()
-                .thenApply(ledger -> PaperBids.read(text, ledger, info).changes())
+                .thenApply(ledger -> PaperBids.read(text, ledger, info, MoneyFormat.notation()).changes())
                 .thenCompose(
                         changes -> house.recordAll(changes, PaperBids.REASON).thenApply(ledger -> changes.size()))
                 .whenCompleteAsync(

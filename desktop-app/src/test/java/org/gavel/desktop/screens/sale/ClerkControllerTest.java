@@ -162,7 +162,7 @@ class ClerkControllerTest {
     void shouldAskWhereAHashMayHaveBeenForgotten() {
         clerk.type("3 1 250");
         assertThat(sent).isEmpty();
-        assertThat(clerk.question().orElseThrow().text()).contains("1250.00 by paddle 3 on lot 1", "'#3 1 250'");
+        assertThat(clerk.question().orElseThrow().text()).contains("1,250.00 by paddle 3 on lot 1", "'#3 1 250'");
         clerk.type("y");
         assertThat(sent).containsExactly(SaleWord.bid("1", 125_000, 3));
     }

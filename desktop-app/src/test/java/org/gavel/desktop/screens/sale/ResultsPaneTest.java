@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
@@ -82,7 +83,7 @@ class ResultsPaneTest {
 
     private List<String> doubts(String buyer, String price) {
         Ledger ledger = cluster.ledger();
-        return CorrectionDoubts.before(ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price));
+        return CorrectionDoubts.before(ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price), MoneyFormat.notation());
     }
 
     private Change correction(String buyer, String price) {

@@ -2,7 +2,7 @@ package org.gavel.node.catalogue.lots;
 
 import java.util.Objects;
 import org.gavel.node.catalogue.lots.table.Row;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -21,9 +21,9 @@ public final class TypedCells {
     }
 
     /** Returns an amount such as 12,50, +5 or '$5 each', or 0 for words such as 'no reserve'. */
-    public static long cents(String typed, String currency) {
+    public static long cents(String typed, String currency, AmountNotation notation) {
         Row.Cell cell = new Row.Cell(line(typed).replaceFirst("^\\+(?=.)", ""), null);
-        return Prices.isEmpty(cell) ? 0 : Money.parse(Prices.withoutUnit(cell).text(), currency);
+        return Prices.isEmpty(cell) ? 0 : notation.parse(Prices.withoutUnit(cell).text(), currency);
     }
 
     /** Returns a quantity, or 0 if there is no limit. */

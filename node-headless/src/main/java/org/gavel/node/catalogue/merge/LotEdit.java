@@ -14,10 +14,12 @@ import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.LotValidation;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.AmountNotation;
 
 /**
  * A person's change of one lot, or a new lot. Only the parts that the person has changed are applied to the lot as it
@@ -28,19 +30,21 @@ public final class LotEdit {
     private final String number;
     private final SaleLot seen;
     private final String currency;
+    private final AmountNotation notation;
     private final Map<LotPart, Object> changes = new EnumMap<>(LotPart.class);
 
     /**
      * @param seen the lot that the person started from, or null for a new one
      * @throws IllegalArgumentException if something was mistyped, or no sale would accept such a lot
      */
-    public LotEdit(String number, SaleLot seen, Map<LotPart, String> typed, String currency) {
+    public LotEdit(String number, SaleLot seen, Map<LotPart, String> typed, String currency, AmountNotation notation) {
         this.number = seen == null ? number.strip() : seen.number();
         this.seen = seen;
         this.currency = currency;
+        this.notation = notation;
         for (LotPart part : LotPart.values()) {
-            if (typed.containsKey(part) && !typed.get(part).equals(part.text(seen, currency))) {
-                changes.put(part, part.parse(typed.get(part), currency));
+            if (typed.containsKey(part) && !typed.get(part).equals(part.text(seen, currency, notation))) {
+                changes.put(part, part.parse(typed.get(part), currency, notation));
             }
         }
         changes.entrySet()
@@ -81,7 +85,7 @@ public final class LotEdit {
 
     private String otherChange(LotPart part, SaleLot present) {
         String name = part.label().toLowerCase(Locale.ROOT);
-        String text = part.text(present, currency);
+        String text = part.text(present, currency, notation);
         return text.isEmpty() ? "removed the " + name : "changed the " + name + " to '" + text + "'";
     }
 
@@ -124,10 +128,17 @@ public final class LotEdit {
                 (Long) value.apply(LotPart.FIXED_PRICE),
                 ((Long) value.apply(LotPart.QUANTITY)).intValue(),
                 (Long) value.apply(LotPart.VALUE));
-        LotValidation.complaint(lot).ifPresent(complaint -> {
+        buyNowComplaint(lot).or(() -> LotValidation.complaint(lot)).ifPresent(complaint -> {
             throw new IllegalArgumentException(complaint);
         });
         return lot;
+    }
+
+    /** The sale checks the same, but writes the amounts for the terminal. */
+    private Optional<String> buyNowComplaint(SaleLot lot) {
+        return PriceRules.buyNowComplaint(lot.buyNowCents(), lot.startPriceCents(), lot.reserveCents(), cents -> notation.number(cents, ""))
+                .filter(complaint -> lot.buyNowCents() > 0)
+                .map(complaint -> "lot " + lot.number() + ": " + complaint);
     }
 
     /** The sale checks the same, but does not say which text is wrong. */

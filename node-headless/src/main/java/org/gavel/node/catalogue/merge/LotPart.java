@@ -3,7 +3,7 @@ package org.gavel.node.catalogue.merge;
 import java.util.function.Function;
 import org.gavel.node.catalogue.lots.TypedCells;
 import org.gavel.protocol.auction.SaleLot;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.AmountNotation;
 
 /** What a person can type about a lot. A value is a string, or a long in which 0 stands for none. */
 public enum LotPart {
@@ -32,25 +32,25 @@ public enum LotPart {
     }
 
     /** Returns this part of a lot as a person would type it. It is empty if the lot is null. */
-    public String text(SaleLot lot, String currency) {
+    public String text(SaleLot lot, String currency, AmountNotation notation) {
         if (of(lot) instanceof Long number) {
-            return number == 0 ? "" : this == QUANTITY ? number.toString() : Money.billedNumber(number, currency);
+            return number == 0 ? "" : this == QUANTITY ? number.toString() : notation.number(number, currency);
         }
         return of(lot).toString();
     }
 
     /** Returns this part of a lot, or the value for none if the lot is null. */
     Object of(SaleLot lot) {
-        return lot == null ? parse("", "") : value.apply(lot);
+        return lot == null ? parse("", "", AmountNotation.TERMINAL) : value.apply(lot);
     }
 
-    Object parse(String typed, String currency) {
+    Object parse(String typed, String currency, AmountNotation notation) {
         try {
             return switch (this) {
                 case TITLE, SELLER, CATEGORY -> TypedCells.line(typed);
                 case DESCRIPTION -> TypedCells.lines(typed);
                 case QUANTITY -> TypedCells.quantity(typed);
-                case START_PRICE, INCREMENT, RESERVE, BUY_NOW, FIXED_PRICE, VALUE -> TypedCells.cents(typed, currency);
+                case START_PRICE, INCREMENT, RESERVE, BUY_NOW, FIXED_PRICE, VALUE -> TypedCells.cents(typed, currency, notation);
             };
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(label + ": " + e.getMessage(), e);

@@ -16,6 +16,7 @@ import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
@@ -75,7 +76,7 @@ abstract class EventCommand implements Callable<Integer> {
                 Stream.concat(Stream.of(first, second), Stream.of(more)).toArray(String[]::new));
         LocalChecks.problems(folder).forEach(context.lines()::err);
         if (folder.hasOldCopies()) {
-            advise(folder, Comparison.make(folder)).forEach(context.lines()::err);
+            advise(folder, Comparison.make(folder, AmountNotation.TERMINAL)).forEach(context.lines()::err);
         } else if (folder.notices().contains(LocalChecks.OLD_COPIES)) {
             context.lines()
                     .err("In a minute, 'gavel-node event status " + event.name()

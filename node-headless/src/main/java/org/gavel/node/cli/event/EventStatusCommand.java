@@ -19,6 +19,7 @@ import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -35,7 +36,7 @@ final class EventStatusCommand extends SavedEventCommand {
         Protection protection = health.protection();
         Optional<Comparison> comparison = Optional.empty();
         if (Comparison.isDue(folder)) {
-            comparison = protection.isBiddingPaused() ? comparison : Comparison.make(folder);
+            comparison = protection.isBiddingPaused() ? comparison : Comparison.make(folder, AmountNotation.TERMINAL);
             if (folder.hasOldCopies()
                     || comparison.filter(found -> !found.missing().isEmpty()).isPresent()) {
                 problems.addAll(advise(folder, comparison));

@@ -10,6 +10,7 @@ import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -98,7 +99,7 @@ abstract class SavedEventCommand extends EventCommand {
     static final class Dismiss extends SavedEventCommand {
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
-            Comparison shown = Comparison.make(folder)
+            Comparison shown = Comparison.make(folder, AmountNotation.TERMINAL)
                     .orElseThrow(() -> new EventException(
                             EventException.Kind.UNREACHABLE,
                             "The event is paused or does not answer. Try again once it is running."));

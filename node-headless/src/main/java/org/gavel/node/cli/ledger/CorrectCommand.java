@@ -21,6 +21,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -109,7 +110,7 @@ public final class CorrectCommand extends EntryCommand {
     private Ledger enterPaperBids(AuctionHouse house, Ledger ledger) {
         String sheets = readPaper();
         SaleInfo sale = await(house.sale(ledger.sale(address).saleId()));
-        PaperBids bids = PaperBids.read(sheets, ledger, sale);
+        PaperBids bids = PaperBids.read(sheets, ledger, sale, AmountNotation.TERMINAL);
         if (!bids.with(PaperBids.Effect.MISTAKE).isEmpty()) {
             bids.with(PaperBids.Effect.MISTAKE).forEach(line -> notice(line.sentence()));
             throw CliException.usage("nothing was recorded; correct " + SystemText.name(paper) + " and try again");
@@ -119,7 +120,7 @@ public final class CorrectCommand extends EntryCommand {
         reason = reason.isBlank() ? PaperBids.REASON : reason;
         Ledger after = await(house.ledger());
         // Another desk may have entered a higher bid while the question was open.
-        for (Change change : PaperBids.read(sheets, after, sale).changes()) {
+        for (Change change : PaperBids.read(sheets, after, sale, AmountNotation.TERMINAL).changes()) {
             after = recordAndShow(house, change);
         }
         return after;
@@ -150,13 +151,13 @@ public final class CorrectCommand extends EntryCommand {
             LotInfo lot = await(house.sale(row.saleId())
                     .thenApply(info -> info.lot(row.lot()))
                     .exceptionally(failure -> null));
-            confirm(CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot));
+            confirm(CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot, AmountNotation.TERMINAL));
             return sale;
         }
         Change correction = voided
                 ? ledger.changes().voidSale(row.saleId(), row.lot())
                 : ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
-        confirm(CorrectionDoubts.before(ledger, row, correction));
+        confirm(CorrectionDoubts.before(ledger, row, correction, AmountNotation.TERMINAL));
         return correction;
     }
 

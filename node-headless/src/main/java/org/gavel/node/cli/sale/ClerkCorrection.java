@@ -6,6 +6,7 @@ import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.Money;
 
 /**
@@ -62,7 +63,7 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
     }
 
     List<String> doubtsIn(Ledger ledger) {
-        return CorrectionDoubts.before(ledger, ledger.row(saleId, lot), changeIn(ledger));
+        return CorrectionDoubts.before(ledger, ledger.row(saleId, lot), changeIn(ledger), AmountNotation.TERMINAL);
     }
 
     Change changeIn(Ledger ledger) {

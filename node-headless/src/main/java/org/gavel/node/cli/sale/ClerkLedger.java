@@ -20,6 +20,7 @@ import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.AmountNotation;
 
 /** Connects a clerk to the event's ledger, which knows the guests of other sales and takes late corrections. */
 final class ClerkLedger {
@@ -98,7 +99,7 @@ final class ClerkLedger {
     /** Returns the sentences about a refund that an undo has made due. */
     List<String> refundsAfter(Undone undone) {
         List<String> unchecked = List.of(ClerkRefund.UNCHECKED);
-        return await(ClerkRefund.after(house, undone)
+        return await(ClerkRefund.after(house, undone, AmountNotation.TERMINAL)
                 .exceptionally(failure -> unchecked)
                 .completeOnTimeout(unchecked, 2 * LOOKUP_MS_MAX, TimeUnit.MILLISECONDS));
     }

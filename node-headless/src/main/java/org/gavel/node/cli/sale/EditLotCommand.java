@@ -20,6 +20,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
@@ -168,7 +169,7 @@ public final class EditLotCommand extends BidderCommand {
         }
         LotEdit edit;
         try {
-            edit = new LotEdit(chosen, before, typed, sale.currency());
+            edit = new LotEdit(chosen, before, typed, sale.currency(), AmountNotation.TERMINAL);
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, PlainText.line(e.getMessage()), e);
         }

@@ -3,11 +3,11 @@ package org.gavel.node.client.prompts;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.Names;
 
 /**
@@ -24,7 +24,7 @@ public final class CorrectionDoubts {
     private CorrectionDoubts() {}
 
     /** Returns the doubts about a correction or a void of this row. */
-    public static List<String> before(Ledger ledger, ResultRow row, Change change) {
+    public static List<String> before(Ledger ledger, ResultRow row, Change change, AmountNotation notation) {
         if (!(change instanceof Change.Correction correction)) {
             return change instanceof Change.Voiding ? aboutTakingAway(ledger, row) : List.of();
         }
@@ -39,9 +39,9 @@ public final class CorrectionDoubts {
         long hammerCents = row.hammer() == null ? 0 : row.hammer().priceCents();
         long presentCents = row.isSold() ? row.priceCents() : hammerCents;
         if (priceCents != null && presentCents > 0 && priceCents >= EXTRA_ZERO * presentCents) {
-            doubts.add(Amount.format(priceCents, row.currency()) + " is at least ten times the "
+            doubts.add(notation.billed(priceCents, row.currency()) + " is at least ten times the "
                     + (row.isSold() ? "present" : "hammer") + " price of "
-                    + Amount.format(presentCents, row.currency()) + ".");
+                    + notation.billed(presentCents, row.currency()) + ".");
         }
         return List.copyOf(doubts);
     }
@@ -76,12 +76,12 @@ public final class CorrectionDoubts {
      *
      * @param lot the lot as its sale shows it, or null if that is not available
      */
-    public static List<String> beforeRunnerUp(Ledger ledger, ResultRow row, Change change, LotInfo lot) {
-        List<String> doubts = new ArrayList<>(before(ledger, row, change));
+    public static List<String> beforeRunnerUp(Ledger ledger, ResultRow row, Change change, LotInfo lot, AmountNotation notation) {
+        List<String> doubts = new ArrayList<>(before(ledger, row, change, notation));
         if (row.runnerUp() == null || lot == null || lot.reserveMet() == null) {
             return doubts;
         }
-        doubts.add("The runner-up's bid of " + Amount.format(row.runnerUpCents(), row.currency())
+        doubts.add("The runner-up's bid of " + notation.billed(row.runnerUpCents(), row.currency())
                 + (lot.reserveMet()
                         ? " may be below this lot's reserve, which is in your list of lots."
                         : " is below this lot's reserve."));

@@ -11,12 +11,11 @@ import java.util.regex.Pattern;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.AmountNotation;
 
 /**
  * Compares the bids on paper sheets that were collected after the close with a sale's results. Each line has a lot, a
@@ -52,9 +51,9 @@ public record PaperBids(List<Line> lines) {
     public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change) {}
 
     private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, Change change) {
-        String words(Ledger ledger) {
+        String words(Ledger ledger, AmountNotation notation) {
             List<Guest> holders = ledger.guests(paddle);
-            return "lot " + row.lot() + " " + row.title() + ": " + Amount.format(cents, row.currency()) + " by "
+            return "lot " + row.lot() + " " + row.title() + ": " + notation.billed(cents, row.currency()) + " by "
                     + (holders.size() == 1 ? holders.get(0).label() : "paddle " + paddle);
         }
     }
@@ -64,7 +63,7 @@ public record PaperBids(List<Line> lines) {
     }
 
     /** Reads the sheets. A first line without a digit is taken for a heading. */
-    public static PaperBids read(String text, Ledger ledger, SaleInfo sale) {
+    public static PaperBids read(String text, Ledger ledger, SaleInfo sale, AmountNotation notation) {
         List<String> typed = text.lines().map(String::strip).toList();
         if (typed.size() > LINES_MAX) {
             return new PaperBids(List.of(mistake(LINES_MAX + 1, "enter at most " + LINES_MAX + " lines at a time")));
@@ -75,7 +74,7 @@ public record PaperBids(List<Line> lines) {
             String line = typed.get(number - 1);
             try {
                 if (!line.matches("[\\s,;]*") && (number > 1 || line.matches(".*\\d.*"))) {
-                    offers.add(offer(number, line, ledger, sale));
+                    offers.add(offer(number, line, ledger, sale, notation));
                 }
             } catch (IllegalArgumentException e) {
                 lines.add(mistake(number, e.getMessage()));
@@ -83,7 +82,7 @@ public record PaperBids(List<Line> lines) {
         }
         Map<String, Offer> best = new HashMap<>();
         offers.forEach(offer -> best.merge(offer.row.lot(), offer, (old, next) -> next.cents > old.cents ? next : old));
-        offers.forEach(offer -> lines.add(judge(offer, best.get(offer.row.lot()), ledger, sale)));
+        offers.forEach(offer -> lines.add(judge(offer, best.get(offer.row.lot()), ledger, sale, notation)));
         lines.sort(Comparator.comparingInt(Line::number));
         return new PaperBids(lines);
     }
@@ -92,7 +91,7 @@ public record PaperBids(List<Line> lines) {
         return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, List.of(), null);
     }
 
-    private static Offer offer(int number, String line, Ledger ledger, SaleInfo sale) {
+    private static Offer offer(int number, String line, Ledger ledger, SaleInfo sale, AmountNotation notation) {
         Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
             throw new IllegalArgumentException("give the lot, the paddle and the amount, such as '12 17 130'");
@@ -122,7 +121,7 @@ public record PaperBids(List<Line> lines) {
         if (!isQuoted && (TWO_AMOUNTS.matcher(amount).find() || parts.group(3).contains(",") && amount.contains(","))) {
             throw new IllegalArgumentException("'" + amount + "' may be two amounts; give one, such as 1250 or 12.50");
         }
-        long cents = Money.parse(amount, row.currency());
+        long cents = notation.parse(amount, row.currency());
         return new Offer(
                 number,
                 row,
@@ -132,22 +131,22 @@ public record PaperBids(List<Line> lines) {
                 ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents));
     }
 
-    private static Line judge(Offer offer, Offer best, Ledger ledger, SaleInfo sale) {
+    private static Line judge(Offer offer, Offer best, Ledger ledger, SaleInfo sale, AmountNotation notation) {
         ResultRow row = offer.row;
         String loss = "";
         if (row.isSold() && row.priceCents() >= offer.cents) {
-            loss = "does not beat " + Amount.format(row.priceCents(), row.currency()) + " by "
+            loss = "does not beat " + notation.billed(row.priceCents(), row.currency()) + " by "
                     + row.buyer().label();
         } else if (best != offer) {
             loss = "does not beat line " + best.number;
         } else if (!row.isSold() && offer.lot.priceCents() > offer.cents) {
             loss = "is below " + (offer.lot.bids() == 0 ? "the start price" : "the highest bid") + " of "
-                    + Amount.format(offer.lot.priceCents(), row.currency());
+                    + notation.billed(offer.lot.priceCents(), row.currency());
         }
         if (!loss.isEmpty()) {
-            return new Line(offer.number, Effect.LOSES, offer.words(ledger) + " " + loss, List.of(), null);
+            return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, List.of(), null);
         }
-        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.change));
+        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.change, notation));
         aboutTheWinner(offer, ledger, sale).ifPresent(doubts::add);
         if (!row.isSold()
                 && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
@@ -161,7 +160,7 @@ public record PaperBids(List<Line> lines) {
             doubts.add(row.buyer().label() + " has already been to the checkout.");
         }
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
-        return new Line(offer.number, Effect.WINS, offer.words(ledger) + " wins" + instead, doubts, offer.change);
+        return new Line(offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, offer.change);
     }
 
     /**

@@ -15,6 +15,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.text.AmountNotation;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +68,7 @@ class LotEditTest {
     }
 
     private static LotEdit edit(SaleLot seen, Map<LotPart, String> typed) {
-        return new LotEdit("1", seen, typed, "€");
+        return new LotEdit("1", seen, typed, "€", AmountNotation.TERMINAL);
     }
 
     private SaleLot save(AuctionHouse house, LotEdit edit) {
@@ -120,7 +121,7 @@ class LotEditTest {
                 "2",
                 null,
                 Map.of(LotPart.TITLE, "Ticket", LotPart.FIXED_PRICE, "€5 each", LotPart.QUANTITY, "40"),
-                "€");
+                "€", AmountNotation.TERMINAL);
 
         assertThat(save(ben, tickets)).isEqualTo(save(ben, tickets));
         assertThat(read(clara).listed()).extracting(SaleLot::quantity).containsExactly(0, 40);
