@@ -85,4 +85,13 @@ class MergePlanTest {
         assertThat(shown.covers(plan(jam, lot("1", "Bicycle", null, "open", 1))))
                 .isFalse();
     }
+
+    @Test
+    void shouldChangeTheCategoryOfALotWithABidWithoutAQuestion() {
+        Lot row = new Lot("1", LotTexts.of("Jam", null).with(LotField.CATEGORY, "Food"), null, null, null, 2, null);
+        MergePlan plan = plan(row, lot("1", "Jam", null, "open", 1));
+
+        assertThat(plan.lines()).anyMatch(line -> line.contains("the category becomes 'Food'"));
+        assertThat(plan.risk(Money::format)).isEmpty();
+    }
 }
