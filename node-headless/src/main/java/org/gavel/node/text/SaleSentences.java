@@ -2,6 +2,8 @@ package org.gavel.node.text;
 
 import java.util.Map;
 import java.util.function.LongFunction;
+import org.gavel.protocol.auction.Reason;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.Outcome;
@@ -15,6 +17,13 @@ import org.gavel.protocol.identity.Uid;
  * @param guests the names by paddle, for bidders who have none in the sale
  */
 public record SaleSentences(LongFunction<String> money, Map<Integer, String> guests) {
+    /** Says why a sale of many lots rejected a command. Its code for having ended is worded for a single item. */
+    public static String rejection(Reason reason, LongFunction<String> money) {
+        return reason.code().equals(ReasonCode.CLOSED_UNSOLD.code())
+                ? "this sale has ended, and takes no more bids or commands"
+                : reason.sentence(money);
+    }
+
     /**
      * Describes an accepted outcome. Returns an empty string if it is no step of a sale, or a bid, which each front end
      * shows in its own form.

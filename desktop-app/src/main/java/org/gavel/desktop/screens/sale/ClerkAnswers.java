@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
+import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
@@ -39,7 +40,7 @@ final class ClerkAnswers {
             return "It is too late to undo lot " + row.number() + ". Correct or void it under Results, or type #"
                     + row.number() + " reoffer to put it up again.";
         }
-        return result.reason() == null ? "Rejected" : result.outcome().why().sentence(sale.money()::format);
+        return result.reason() == null ? "Rejected" : SaleSentences.rejection(result.outcome().why(), sale.money()::format);
     }
 
     private static String effect(SaleModel sale, SaleWord command, BidResult result) {

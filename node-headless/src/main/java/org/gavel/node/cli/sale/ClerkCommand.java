@@ -43,6 +43,7 @@ import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -275,7 +276,7 @@ public final class ClerkCommand extends BidderCommand {
             if (!doubt.isEmpty()) {
                 context.lines().err(Tables.plain(doubt));
             }
-            return say(house, command);
+            return say(house, info, command);
         }
         if (command.paddle() != 0) {
             ledger.lookUp(command.paddle(), info);
@@ -287,7 +288,7 @@ public final class ClerkCommand extends BidderCommand {
             ledger.forget(command.paddle());
             return refuse(DECLINED);
         }
-        return say(house, question.map(ClerkQuestion::confirmed).orElse(command));
+        return say(house, info, question.map(ClerkQuestion::confirmed).orElse(command));
     }
 
     private boolean isConfirmed(String question) {
@@ -306,14 +307,25 @@ public final class ClerkCommand extends BidderCommand {
         return answer != null && answer.strip().matches("(?i)y|yes");
     }
 
-    private boolean say(AuctionHouse house, SaleWord command) {
-        BidResult result = await(house.say(sale, command));
+    private boolean say(AuctionHouse house, SaleInfo info, SaleWord command) {
+        BidResult result;
+        try {
+            result = ClosingLots.say(house, info, command);
+        } catch (RefusedException e) {
+            if (reportIfEndedAlready(house, command)) {
+                return true;
+            }
+            throw e;
+        }
+        if (!result.accepted() && reportIfEndedAlready(house, command)) {
+            return true;
+        }
         SaleInfo now = await(house.sale(sale));
         if (!result.accepted()) {
             LotInfo lot = lotOf(command, now);
             boolean oneOfMany = command.action() == SaleAction.BUY_NOW && lot != null && lot.hasFixedPrice();
             refuse((oneOfMany ? "paddle " + command.paddle() + ": " : "")
-                    + (result.reason() == null ? "the command was refused" : result.reason()));
+                    + (result.reason() == null ? "the command was refused" : SaleSentences.rejection(result.outcome().why(), Money::format)));
             lateRemedy(command, now).ifPresent(this::refuse);
         } else if (command.action() == SaleAction.PADDLE) {
             ledger.settleName(now, command).forEach(note -> context.lines().err(Tables.plain(note)));
@@ -328,6 +340,24 @@ public final class ClerkCommand extends BidderCommand {
         ledger.refundsAfter(result.outcome().undone().orElse(null))
                 .forEach(note -> context.lines().err(Tables.plain(note)));
         return result.accepted();
+    }
+
+    /** A timed or silent sale ends by itself after its last lot, and then {@code end} has what it asked for. */
+    private boolean reportIfEndedAlready(AuctionHouse house, SaleWord command) {
+        if (command.action() != SaleAction.END) {
+            return false;
+        }
+        SaleInfo now = await(house.sale(sale));
+        if (now.phase() != SalePhase.FINISHED) {
+            return false;
+        }
+        if (json()) {
+            long soldCents = now.lots().stream().mapToLong(LotInfo::soldCents).sum();
+            out(Json.object("type", "closed", "result", "accepted", "priceCents", soldCents).toString());
+        } else {
+            print(currentLot(now));
+        }
+        return true;
     }
 
     private static LotInfo lotOf(SaleWord command, SaleInfo sale) {

@@ -122,4 +122,25 @@ class ClerkCardTest {
         assertThat(script(0, "accept 1", "yes"))
                 .contains("for 91.37? (yes/no)", "lot 1 Sofa, 91.37 by ben (501): sold");
     }
+
+    @Test
+    void shouldEndASaleWhoseLotsAreStillClosing() throws IOException {
+        terminal = new Terminal(5, folder);
+        Files.writeString(folder.resolve("lots.csv"), "title,start price,reserve\n" + "Kite,8,20\n".repeat(150));
+        terminal.run("sell @lots.csv --name eve --as clara --way silent --each 1h");
+
+        assertThat(script(4, "close 3", "end")).contains("lot 1 is open");
+        assertThat(script(0, "#1 17 30", "#2 17 9", "close 2", "accept 2", "close all", "end"))
+                .contains("eve-1 is finished, 2 of 150");
+    }
+
+    @Test
+    void shouldAcceptTheEndOfASaleThatHasEndedByItself() throws IOException {
+        sell("--way silent --each 1h");
+
+        assertThat(script(0, "#1 17 130", "close all", "end", "end")).contains("eve-1 is finished");
+        assertThat(terminal.run("clerk eve-1 end --as clara --json"))
+                .contains("\"type\":\"closed\"", "\"result\":\"accepted\"", "\"priceCents\":13000");
+        assertThat(script(4, "pause")).containsPattern("has ended|is over").doesNotContain("without a sale");
+    }
 }
