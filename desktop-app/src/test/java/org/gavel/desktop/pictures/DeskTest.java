@@ -201,24 +201,6 @@ class DeskTest {
                 .isEqualTo(5_000_00);
     }
 
-    @Test
-    void shouldShowAndReadAmountsInTheFormatOfTheEventAsSoonAsItChanges() {
-        serve("4");
-        String screen = "#" + Ids.screen(ScreenId.CHECKOUT);
-        studio.awaitText(screen, "Due: €75");
-
-        studio.answer(house.changeEvent(new EventChange.SetField(EventField.LANGUAGE, "de-DE")));
-        studio.awaitText(screen, "Due: 75\u00a0€");
-        studio.passUntil("no amount is English", () -> studio.texts(screen).stream().noneMatch(text -> text.matches("(?s).*€\\d.*")));
-
-        robot.push(KeyCode.F12);
-        studio.type("checkout-part-amount", "1,250");
-        studio.awaitText("#checkout-part", "can mean");
-        studio.type("checkout-part-amount", "12,50");
-        robot.push(KeyCode.ENTER);
-        awaitOutcome("Recorded: Ada (4) paid 12,50\u00a0€ (cash).");
-    }
-
     private void setCurrencyAndSave(String currency) {
         TestWindow.run(() -> ((TextField) studio.app().scene().lookup("#event-settings-currency")).setText(currency));
         studio.press(Ids.yes(EventSettingsDialog.ID));

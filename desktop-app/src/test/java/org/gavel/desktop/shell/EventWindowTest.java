@@ -31,6 +31,7 @@ import org.gavel.desktop.screens.overview.OverviewScreen;
 import org.gavel.desktop.testing.CssWarnings;
 import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -48,6 +49,8 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.wire.ClusterListing;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -592,5 +595,28 @@ class EventWindowTest {
         press(Ids.yes("checkout-name"));
         awaitText("#guests-table", "Mika Lind");
         assertThat(event.books.ledger().guests()).extracting(Guest::name).containsExactlyInAnyOrder("Ada", "Mika Lind");
+    }
+
+    @Test
+    void shouldShowAndReadAmountsInTheFormatOfTheEventAsSoonAsItChanges() {
+        FakeLedger books = event.books;
+        books.append(books.ledger().changes().name(4, "Ada"), "");
+        books.append(books.ledger().changes().charge(books.ledger().guest("4"), "Table", 1_500_00, "€"), "");
+        String screen = "#" + Ids.screen(ScreenId.CHECKOUT);
+        openEvent();
+        open(ScreenId.CHECKOUT);
+        awaitPart(screen, "Due: €1,500");
+        type("checkout-search", "4");
+
+        event.change(new EventChange.SetField(EventField.LANGUAGE, "de-DE"));
+        awaitPart(screen, "Due: 1.500\u00a0€");
+        await("no amount is English", () -> texts(screen).stream().noneMatch(text -> text.contains("1,500")));
+
+        press("checkout-part-key");
+        type("checkout-part-amount", "1,250");
+        awaitPart("#checkout-part", "can mean");
+        type("checkout-part-amount", "1.250");
+        press(Ids.yes("checkout-part"));
+        awaitPart(screen, "Ada (4) paid 1.250,00\u00a0€ (cash)");
     }
 }
