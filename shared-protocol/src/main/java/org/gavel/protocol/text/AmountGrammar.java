@@ -56,7 +56,7 @@ final class AmountGrammar {
         if (parts.group("decimals") == null
                 && AMBIGUOUS.matcher(number).matches()
                 && ambiguousMarks.contains(parts.group("mark"))) {
-            throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + ambiguity(number));
+            throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + ambiguity(number, ambiguousMarks.charAt(0)));
         }
         String whole = parts.group("whole") == null ? "" : parts.group("whole").replaceAll("\\D", "");
         String decimals = parts.group("decimals") == null ? "" : parts.group("decimals");
@@ -92,11 +92,12 @@ final class AmountGrammar {
         return cents;
     }
 
-    private static String ambiguity(String number) {
+    /** Names both readings, with a decimal point that the reader cannot take for a mark of thousands. */
+ private static String ambiguity(String number, char point) {
         Matcher parts = AMBIGUOUS.matcher(number);
         parts.matches();
         String thousands = parts.group(1) + parts.group(2);
-        String small = parts.group(1) + "." + parts.group(2);
+        String small = parts.group(1) + point + parts.group(2);
         return " can mean " + thousands + " or " + small + "; type " + thousands + " or "
                 + small.substring(0, small.length() - 1);
     }

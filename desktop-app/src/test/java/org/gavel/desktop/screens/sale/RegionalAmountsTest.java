@@ -44,7 +44,7 @@ class RegionalAmountsTest {
     void shouldRefuseEnglishThousandsAtAGermanEvent() {
         MoneyFormat.use(Locale.GERMANY);
 
-        assertThatThrownBy(() -> ClerkLine.read("17 1,250", sale, 100)).hasMessageContaining("can mean");
+        assertThatThrownBy(() -> ClerkLine.read("17 1,250", sale, 100)).hasMessageContaining("type 1250 or 1,25");
         assertThatThrownBy(() -> TypedCells.cents("1,250", "€", MoneyFormat.notation())).hasMessageContaining("can mean");
     }
 }
