@@ -45,7 +45,7 @@ public final class EventSettingsDialog {
             note.setText(ReadingOrder.leftToRight("Not all settings were saved. " + refusal));
             note.getStyleClass().addAll("callout", "bad");
         }
-        AmountFormat amounts = new AmountFormat(before.locale());
+        String shownGoal = shown.goalCents() == 0 ? "" : new AmountFormat(shown.locale()).number(shown.goalCents(), shown.currency());
  TextField title = form.field("title", "Title", shown.title());
         TextField organisation = form.field("organisation", "Club or school, for the bills", shown.organisation());
         form.pairLastTwo();
@@ -53,7 +53,7 @@ public final class EventSettingsDialog {
         TextField goal = form.field(
                 "goal",
                 "Goal, for the projector (optional)",
-                shown.goalCents() == 0 ? "" : amounts.number(shown.goalCents(), shown.currency()));
+                shownGoal);
         form.pairLastTwo();
         TextField wifi = form.field("wifi", "Name of the guests' Wi-Fi", shown.wifi());
         ChoiceBox<ContactRequest> contact = form.choice(
@@ -84,7 +84,7 @@ public final class EventSettingsDialog {
                     organisation.getText(),
                     goal.getText().isBlank()
                             ? 0
-                            : amounts.parse(goal.getText(), currency.getText()),
+                            : goal.getText().equals(shownGoal) ? shown.goalCents() : new AmountFormat(locale.getValue()).parse(goal.getText(), currency.getText()),
                     note.getText(),
                     wifi.getText(),
                     contact.getValue(), locale.getValue(), paddlesOnly.getValue());

@@ -52,38 +52,35 @@ public final class LedgerFiles {
         if (bills.isEmpty()) {
             desk.notify(Notice.warning("No bills", "Nothing has been sold or charged yet."));
         } else {
-            desk.notifyFailure(
-                    desk.house()
-                            .webDirectory()
-                            .thenAcceptAsync(
-                                    directory -> page(
-                                            "Save the bills",
-                                            name,
-                                            BillsPage.html(ledger, directory.event(), bills, LocalDate.now())),
-                                    desk.ui()),
-                    NOT_SAVED);
-        }
-    }
+            withDirectory(directory -> page("Save the bills", name, BillsPage.html(ledger, directory.event(), bills, LocalDate.now())));
+ }
+ }
+
+ /** Reads the event's settings first, because the window may not know them yet. */
+ private void withDirectory(Consumer<WebDirectory> then) {
+ desk.notifyFailure(desk.house().webDirectory().thenAcceptAsync(then, desk.ui()), NOT_SAVED);
+ }
 
     public void paddleCards(Ledger ledger) {
         if (ledger.guests().stream().allMatch(guest -> guest.paddles().isEmpty())) {
             desk.notify(Notice.warning("No paddles", "Import a guest list first, or name a paddle."));
         } else {
             // Each card adds a token to the cluster, so the file is chosen first.
-            choose("Save the paddle cards", "paddle-cards.html", file -> paddleCards(ledger, file), pageFilter());
+            choose("Save the paddle cards", "paddle-cards.html", file -> withDirectory(directory -> paddleCards(words(directory), ledger, file)), pageFilter());
         }
     }
 
-    private void paddleCards(Ledger ledger, Path file) {
+    private void paddleCards(GuestLanguage words, Ledger ledger, Path file) {
+ String title = BillsPage.title(words, ledger);
         Optional<WebLinks> links = desk.phones().get().links();
         List<PaddleCards.Card> cards = PaddleCards.of(ledger);
-        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), words(), title(ledger), cards, links), links);
+        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), words, title, cards, links), links);
         if (links.isEmpty()) {
             write.run();
         } else if (desk.readOnly()) {
             writePage(
                     file,
-                    PaddleCards.html(words(), title(ledger), cards),
+                    PaddleCards.html(words, title, cards),
                     List.of("the cards have no QR codes, because this app is read-only"));
         } else {
             desk.feeds().withClerkName(write);
@@ -101,10 +98,9 @@ public final class LedgerFiles {
             return;
         }
         Optional<WebLinks> links = desk.phones().get().links();
-        WebDirectory directory = desk.phones().get().directory();
- String title = title(ledger);
+        
  CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
-                .thenApplyAsync(all -> CardPage.ofLots(directory, title,
+                .thenCombineAsync(desk.house().webDirectory(), (all, directory) -> CardPage.ofLots(directory, BillsPage.title(words(directory), ledger),
                         sales.stream().map(CompletableFuture::join).toList(),
                         links));
         choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards, links), pageFilter());
@@ -140,7 +136,7 @@ public final class LedgerFiles {
     }
 
     private void poster(PhoneStatus phones, Optional<WifiCode> wifiCode) {
-        GuestLanguage words = words();
+        GuestLanguage words = words(phones.directory());
         WebLinks links = phones.links().get();
         CompletableFuture<CardPage> poster = desk.house()
                 .ledger()
@@ -197,13 +193,8 @@ public final class LedgerFiles {
         }
     }
 
-    /** Returns the event's title, or the heading that the bills have without one. */
-    private String title(Ledger ledger) {
- return BillsPage.title(words(), ledger);
-}
-
- private GuestLanguage words() {
- return GuestLanguage.of(desk.phones().get().directory().event().locale());
+    private static GuestLanguage words(WebDirectory directory) {
+ return GuestLanguage.of(directory.event().locale());
 }
 
     private void page(String title, String name, String html) {

@@ -132,7 +132,9 @@ final class ProjectorPane extends VBox {
         code.setSide(Math.floor((isPrepared ? CODE_SHARE_BEFORE_START : CODE_SHARE)
                 * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
-        ProjectorView view = ProjectorView.of(words, event.showsPaddlesOnly(), sale, ledger, nowMs);
+        // Until the settings have been read, it is unknown whether the room may see names.
+ boolean paddlesOnly = event.showsPaddlesOnly() || phones.equals(PhoneStatus.SEARCHING);
+ ProjectorView view = ProjectorView.of(words, paddlesOnly, sale, ledger, nowMs);
         if (!view.page().lines().isEmpty()) {
             boolean hasPhotos = info.lots().stream().anyMatch(lot -> pictures.photo(info, lot) != Photo.NONE);
             table.show(view.page(), lot -> pictures.photo(info, lot), hasPhotos, nowMs);

@@ -29,7 +29,7 @@ class EventTotalsTest {
                 books.append(books.ledger().changes().charge(books.ledger().guest("Ada"), "Donation", 25_00, "€"), "");
 
         assertThat(EventTotals.of(ledger, List.of(silent.info()), EVENT.with(EventChange.SetField.goal(270_00))))
-                .isEqualTo(new EventTotals("€135 and 20.00", "€270", 0.5, "20.00", "€25", "2"));
+                .isEqualTo(new EventTotals("€135 + 20.00", "€270", 0.5, "20.00", "€25", "2"));
         assertThat(EventTotals.of(Ledger.EMPTY, List.of(), EVENT))
                 .isEqualTo(new EventTotals("€0", "", 0, "€0", "€0", "0"));
     }

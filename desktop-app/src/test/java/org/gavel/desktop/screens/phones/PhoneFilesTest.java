@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import javafx.scene.control.Button;
+import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.testing.FakeDesk;
@@ -23,8 +24,10 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.SignIn;
+import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +50,8 @@ class PhoneFilesTest {
     private final AuctionHouse house =
             FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> switch (method.getName()) {
                 case "ledger" -> completedFuture(ledger);
-                case "sale" ->
+                case "webDirectory" -> completedFuture(WebDirectory.EMPTY);
+ case "sale" ->
                     completedFuture(
                             SampleSale.waiting("silent", 2, SampleSale.ME).info());
                 case "addTokens" -> {
@@ -154,5 +158,21 @@ class PhoneFilesTest {
         assertThat(staff.awaitNotice().warning()).isEqualTo(!writable);
         assertThat(TestWindow.call(() -> event.directory().event().get(EventField.PRINTED_URL)))
                 .isEqualTo(writable ? FakeEvent.URL : "");
+    }
+
+    @Test
+    void shouldOfferACodeForANamedWifi() {
+        FakeEvent event = new FakeEvent();
+        event.house().changeEvent(new EventChange.SetField(EventField.WIFI, "Hall")).join();
+        app.read(event.directory());
+
+        TestWindow.run(() -> {
+            new LedgerFiles(app.desk()).poster();
+            app.find("wifi-code-password", TextField.class).setText("12345678");
+            app.find(Ids.yes("wifi-code"), Button.class).fire();
+        });
+
+        assertThat(app.awaitNotice().warning()).isFalse();
+        assertThat(folder.resolve("poster.html")).content().contains(codeOf("WIFI:T:WPA;S:Hall;P:12345678;;"));
     }
 }

@@ -94,7 +94,7 @@ public final class Enrolment {
         listed = wasListed;
     }
 
-    /** Sets the language and region that the event gets if this computer creates it. */
+    /** Sets the language and region that the event gets if it is new. A restored one keeps its own. */
     public void createWith(Locale own) {
         locale = own;
     }
@@ -138,14 +138,14 @@ public final class Enrolment {
 
     private CompletableFuture<Void> create(AuctionHouse house, Presence presence) {
         return presence.isUp(nodes.get(0))
-                ? describe(house).thenCompose(nothing -> setLocale(house)).thenCompose(nothing -> list(house)).thenRun(() -> role = ComputerRole.MEMBER)
+                ? describe(house).thenCompose(nothing -> list(house)).thenRun(() -> role = ComputerRole.MEMBER)
                 : completedFuture(null);
     }
 
     private CompletableFuture<Void> describe(AuctionHouse house) {
         return house.ledger()
                 .thenCompose(ledger -> ledger.title().isEmpty()
-                        ? house.record(ledger.changes().title(title), "")
+                        ? setLocale(house).thenCompose(nothing -> house.record(ledger.changes().title(title), ""))
                         : completedFuture(ledger))
                 .thenCompose(ledger -> house.changeEvent(new EventChange.SetField(EventField.CURRENCY, currency)));
     }
