@@ -60,6 +60,7 @@ class DesktopArchitectureTest {
         Map.entry("catalogue.results", List.of("screens.ledger")),
         Map.entry("runtime.launcher", List.of("", "feed", "launch", "shell", "screens.cluster")),
         Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
+        Map.entry("text.language", List.of("screens.sale", "screens.ledger")),
         Map.entry("tools.recording", List.of("model", "model.replay")),
         Map.entry("verification.simulation", List.of("feed", "screens.learn..")),
         Map.entry("server", List.of("screens.learn.lesson")),
