@@ -39,6 +39,14 @@
         <exclusion><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-manager</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope>
+      <exclusions>
+        <!-- The tests use only the script in this jar. -->
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.formdev</groupId><artifactId>flatlaf-fonts-inter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>

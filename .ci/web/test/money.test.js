@@ -2,6 +2,9 @@ import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
 import test from "node:test";
 import { formatMoney, parseMoney } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/money.js";
+import { speak } from "./catalogue.js";
+
+test.beforeEach(() => speak("en"));
 
 // The Java class Money passes the same examples.
 const table = "../../../shared-protocol/src/test/resources/org/gavel/protocol/text/amounts.json";
@@ -19,11 +22,25 @@ test("text that may mean another amount is refused", () => {
   for (const text of examples.refused) assert.ok(parseMoney(text).error, text);
 });
 
-test("amounts are written as in the desktop app, and read back to the cent", () => {
-  for (const [currency, cents, text, decimals] of examples.displayed) {
-    const written = formatMoney(cents, { currency, decimals });
-    assert.equal(written, text.replace(" ", "\u00a0"));
-    assert.deepEqual(parseMoney(written, currency), { cents, ambiguous: false }, text);
+test("amounts that the terminal shows are read to the cent", () => {
+  for (const [currency, cents, text] of examples.displayed)
+    assert.deepEqual(parseMoney(text, currency), { cents, ambiguous: false }, text);
+});
+
+test("only the region's own mark for thousands is beyond doubt", () => {
+  for (const [tag, ...doubts] of [
+    ["de", false, true],
+    ["es-MX", true, false],
+    ["de-CH", true, true],
+    ["fr", true, true],
+  ]) {
+    speak(tag);
+    assert.deepEqual(
+      ["1.250", "1,250"].map((text) => parseMoney(text).ambiguous),
+      doubts,
+      tag,
+    );
+    assert.match(formatMoney(125000, { currency: "CHF", isPlain: true }), /^\D*1250\D*$/);
   }
 });
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
+import { catalogue } from "./catalogue.js";
 
 const PAGE = new URL("../../../node-headless/src/main/resources/org/gavel/node/web/page/", import.meta.url);
 
@@ -11,7 +12,7 @@ const PAGE = new URL("../../../node-headless/src/main/resources/org/gavel/node/w
  */
 function messageWith(CSS) {
   const script = readFileSync(new URL("index.html", PAGE), "utf8").match(/<script defer src=".*\/(.+?)"/)[1];
-  const loading = { textContent: "Loading" };
+  const loading = { textContent: "Loading", getAttribute: () => catalogue("en")["page.oldBrowser"] };
   const document = { getElementById: (id) => (id === "loading" ? loading : null) };
   runInNewContext(readFileSync(new URL(script, PAGE), "utf8"), { window: { CSS }, CSS, document });
   return loading.textContent;

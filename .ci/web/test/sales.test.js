@@ -1,12 +1,19 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { filterLots, searchFor } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lot-filter.js";
+import {
+  categoriesOf,
+  filterLots,
+  searchFor,
+} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lot-filter.js";
 import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
 import {
   answerMessage,
   risks,
   standingMessage,
 } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/wording.js";
+import { speak } from "./catalogue.js";
+
+speak("en");
 
 const SALE = { saleId: "s", way: "silent", state: "running", currency: "€", seq: 1, timeMs: 0, clockRunning: true };
 const LOT = { lot: "1", state: "open", priceCents: 5000, minimumCents: 5500, confirmAboveCents: 55000, bids: 1 };
@@ -18,6 +25,50 @@ function salesOf(lots, now = () => 0) {
   sales.setMe({ paddle: 23, lots: [{ saleId: "s", lot: "1", maximumCents: 8000 }] });
   return sales;
 }
+
+test("a lot is found by its number in any language, and by words without their special letters", () => {
+  const sales = salesOf([
+    { lot: "12" },
+    { lot: "112", title: "Käse", seller: "Yılmaz" },
+    { lot: "A7", title: "İznik", seller: "Mueller" },
+  ]);
+  const queries = {
+    12: ["Los 12", "Nr. 12", "Nr.12", "Los Nr. 012", "n°12", "kavel 12"],
+    112: ["kaese", "kase", "KÄSE", "Yilmaz", "YILMAZ"],
+    A7: ["Los A7", "iznik", "Müller"],
+  };
+  for (const [number, all] of Object.entries(queries)) {
+    for (const query of all)
+      assert.deepEqual(
+        sales.lots.filter(searchFor(query)).map(({ lot }) => lot),
+        [number],
+        query,
+      );
+  }
+});
+
+test("lots are filtered by category and by having no bid, and sorted by price and by closing time", () => {
+  const sales = salesOf([
+    { lot: "1", category: "wine", priceCents: 200 },
+    { lot: "2", category: "Öl", priceCents: 300, endsAtMs: 9000, bids: 0 },
+    { lot: "3", category: "Wine", priceCents: 100, endsAtMs: 5000, bids: 0, fixedPrice: {} },
+  ]);
+  const list = (choices, filter = "all") =>
+    filterLots(sales, sales.lots, searchFor(""), choices)
+      [filter].current.map(({ lot }) => lot)
+      .join("");
+  assert.deepEqual(categoriesOf(sales.lots), ["Öl", "Wine"]);
+  assert.deepEqual([list({ category: "Wine" }), list({}, "unbid")], ["13", "2"]);
+  assert.deepEqual(
+    ["close", "cheapest", "dearest"].map((order) => list({ order })),
+    ["321", "312", "213"],
+  );
+});
+
+test("a server's own sentence never reaches the guest", () => {
+  const { text } = answerMessage(BID, { code: "of-a-later-version", detail: "English", reason: "English" });
+  assert.equal(text, "That was not possible. Please ask at the desk.");
+});
 
 test("a change keeps the lot's text and drops an offer that has ended", () => {
   const sales = salesOf([{ picture: "p", buyNowCents: 9000 }]);

@@ -2,20 +2,11 @@ import assert from "node:assert/strict";
 import test from "node:test";
 import { EventParser } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/event-parser.js";
 import { formatLink, parseLink } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/router.js";
-import { formatDuration, parseJson } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/text.js";
+import { parseJson } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/text.js";
 
 test("users' text cannot reorder its surroundings", () => {
   const parsed = parseJson(JSON.stringify({ name: "Bo\u202e05", title: "\u2069שלום", seller: null }));
   assert.deepEqual(parsed, { name: "Bo05", title: "\u2068שלום\u2069" });
-});
-
-test("a countdown rounds up, and leaves out seconds from an hour on", () => {
-  assert.deepEqual([1, 108_000, 3_660_000, 3 * 86_400_000].map(formatDuration), [
-    "0:01",
-    "1:48",
-    "1 h 1 min",
-    "3 days",
-  ]);
 });
 
 test("a link keeps any lot number", () => {

@@ -7,12 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
+import org.gavel.node.text.language.Languages;
 import org.gavel.node.web.http.Body;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.Reply;
@@ -37,6 +39,8 @@ final class PageFiles {
             Pattern.compile("(?<![\\w./-])/?([\\w./-]+\\.(?:" + String.join("|", TYPES.keySet()) + "))\\b");
 
     private final Map<String, Body> bodies = new HashMap<>();
+    private final Map<String, Body> indexes = new HashMap<>();
+    private final Map<String, Body> catalogues = new HashMap<>();
     private final String version;
 
     PageFiles() {
@@ -47,10 +51,15 @@ final class PageFiles {
             checksum.update(name.getBytes(StandardCharsets.UTF_8));
             checksum.update(bytes);
         });
+        for (String code : Languages.codes()) {
+            byte[] catalogue = PageLanguages.catalogue(code);
+            checksum.update(catalogue);
+            catalogues.put(code + ".json", new Body(catalogue));
+        }
         version = HexFormat.of().toHexDigits((int) checksum.getValue());
-        files.computeIfPresent(INDEX, (name, bytes) -> new String(bytes, StandardCharsets.UTF_8)
-                .replace("{{version}}", version)
-                .getBytes(StandardCharsets.UTF_8));
+        String index = new String(files.get(INDEX), StandardCharsets.UTF_8).replace("{{version}}", version);
+        Languages.codes().forEach(code -> indexes.put(code, new Body(PageLanguages.index(index, code))));
+        files.put(INDEX, PageLanguages.index(index, "en"));
         files.forEach((name, bytes) -> bodies.put(name, new Body(bytes)));
     }
 
@@ -84,8 +93,9 @@ final class PageFiles {
         return bodies.keySet();
     }
 
-    Reply index() {
-        return file(INDEX).cacheFor(INDEX_SECONDS);
+    /** Returns the index for a browser with this {@code Accept-Language} header, which may be null. */
+    Reply index(String accepted, Locale event) {
+        return Reply.of(200, TYPES.get("html"), indexes.get(PageLanguages.choose(accepted, event))).cacheFor(INDEX_SECONDS);
     }
 
     /** A cached index from before an upgrade asks for another version. It gets the present files, but not to keep. */
@@ -94,6 +104,9 @@ final class PageFiles {
     }
 
     private Reply file(String name) {
+        if (catalogues.containsKey(name)) {
+            return Reply.json(200, catalogues.get(name));
+        }
         Body body = bodies.get(name);
         if (body == null) {
             throw new Problem(404, "not-found", "The page has no such file. Load the page again.");

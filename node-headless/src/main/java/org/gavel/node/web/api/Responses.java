@@ -28,7 +28,9 @@ final class Responses {
                 "contact",
                 welcome.contact().word(),
                 "checkInClosed",
-                welcome.checkInClosed());
+                welcome.checkInClosed(),
+                "language",
+                welcome.locale().toLanguageTag());
     }
 
     /** Returns the fields of a sale that a beat repeats. */

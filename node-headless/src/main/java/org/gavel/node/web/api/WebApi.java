@@ -65,7 +65,7 @@ public final class WebApi {
     /** Returns the routes. The supplier lists the IDs of the pictures that this node stores. */
     public List<HttpRoute> routes(Supplier<Set<String>> pictureIds) {
         return List.of(
-                new HttpRoute("GET", "/", call -> completedFuture(page.index())),
+                new HttpRoute("GET", "/", call -> completedFuture(index(call))),
                 new HttpRoute(
                         "GET",
                         "/assets/{version}/{file...}",
@@ -91,6 +91,10 @@ public final class WebApi {
     private Reply pictures(Call call, Supplier<Set<String>> ids) {
         credentials.checkJoinCode(call, null);
         return Reply.json(200, Json.object("pictures", Json.array(ids.get(), Function.identity())));
+    }
+
+    private Reply index(Call call) {
+        return page.index(call.header("Accept-Language"), model.event().welcome().locale());
     }
 
     private Reply event() {

@@ -256,7 +256,8 @@ final class ClusterFollower {
         EventView.Welcome welcome = new EventView.Welcome(
                 ledger == null ? "" : ledger.title(),
                 directory.event().contactRequest(),
-                directory.event().isCheckInClosed());
+                directory.event().isCheckInClosed(),
+                directory.event().locale());
         boolean connected = silence != null;
         if (announced == directory
                 && event.welcome().equals(welcome)

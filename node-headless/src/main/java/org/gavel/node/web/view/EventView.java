@@ -1,6 +1,7 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.gavel.protocol.web.ContactRequest;
 
@@ -29,8 +30,9 @@ public record EventView(
      * What an arriving guest sees and has to give.
      *
      * @param title the event's title, or an empty string
+     * @param locale the event's language and region
      */
-    public record Welcome(String title, ContactRequest contact, boolean checkInClosed) {
-        public static final Welcome PLAIN = new Welcome("", ContactRequest.NONE, false);
+    public record Welcome(String title, ContactRequest contact, boolean checkInClosed, Locale locale) {
+        public static final Welcome PLAIN = new Welcome("", ContactRequest.NONE, false, Locale.ENGLISH);
     }
 }

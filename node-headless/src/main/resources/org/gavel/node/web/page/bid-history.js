@@ -1,8 +1,8 @@
 import { byId, element, setText } from "./dom.js";
 import { bidsPath, sleep } from "./http.js";
+import { locale, t } from "./locale.js";
 import { formatMoney } from "./money.js";
 import { isSold, isSoldToHighBidder } from "./sales.js";
-import { count } from "./text.js";
 import { bidderName } from "./wording.js";
 
 const FIRST_ROWS = 3;
@@ -13,6 +13,8 @@ const PAUSE_MS = 1500;
 export class BidHistory {
   /** @type {PastBid[]} */
   #bids = [];
+  /** How many bids are older than those that the server has. */
+  #unlisted = 0;
   #key = "";
   #loaded = "";
   #drawn = "";
@@ -34,6 +36,7 @@ export class BidHistory {
     if (lot.key !== this.#key) {
       this.#key = lot.key;
       this.#bids = [];
+      this.#unlisted = 0;
       this.#loaded = "";
       this.#showsAll = this.#isLoading = false;
     }
@@ -48,21 +51,29 @@ export class BidHistory {
     );
     const bids = lot.bids ? [high, ...earlier] : [];
     const shown = this.#showsAll ? bids : bids.slice(0, FIRST_ROWS);
-    const more = this.#showsAll ? "Show fewer bids" : `Show ${count(bids.length - FIRST_ROWS, "earlier bid")}`;
+    const more = this.#showsAll ? t("history.fewer") : t("history.more", { count: bids.length - FIRST_ROWS });
     setText(byId("history-more"), bids.length > FIRST_ROWS && more);
-    setText(byId("history-empty"), !lot.bids && !lot.fixedPrice && lot.state === "open" && "No bids yet.");
+    setText(byId("history-empty"), !lot.bids && !lot.fixedPrice && lot.state === "open" && t("history.empty"));
+    const count = bids.length && shown.length === bids.length ? this.#unlisted : 0;
+    setText(byId("history-unlisted"), count > 0 && t("history.unlisted", { count }));
 
     const paddle = this.#page.session.guest?.paddle;
     const isBuyer = isSoldToHighBidder(lot) && this.#page.sales.standing(lot) !== "cancelled";
     const isReassigned = isSold(lot) && !isSoldToHighBidder(lot);
-    const badge = isBuyer ? "Buyer" : !isReassigned && "High bidder";
-    const drawn = JSON.stringify([shown, paddle, lot.key, badge]);
+    const badge = isBuyer ? t("history.buyer") : !isReassigned && t("history.high");
+    const drawn = JSON.stringify([shown, paddle, lot.key, badge, locale.words]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
     const rows = shown.map((bid, index) => {
       const isOwn = paddle && bid.paddle === paddle;
-      const who = element("span", "who", element(isOwn ? "strong" : "span", "", isOwn ? "You" : bidderName(bid)), " ");
-      if (bid.paddle && (isOwn || bid.name)) who.append(element("span", "muted small", `Paddle ${bid.paddle}`), " ");
+      const who = element(
+        "span",
+        "who",
+        element(isOwn ? "strong" : "span", "", isOwn ? t("history.you") : bidderName(bid)),
+        " ",
+      );
+      if (bid.paddle && (isOwn || bid.name))
+        who.append(element("span", "muted small", t("paddle", { paddle: bid.paddle })), " ");
       if (!index && badge) who.append(element("span", "badge plain", badge));
       return element(
         "li",
@@ -85,6 +96,7 @@ export class BidHistory {
     const { status, body } = await servers.request(bidsPath({ ...lot.sale, lot: lot.lot }), session.credentials);
     if (lot.key === this.#key && status === 200) {
       this.#bids = body.bids;
+      this.#unlisted = body.total - body.bids.length;
       this.#loaded = version;
     }
     await sleep(PAUSE_MS);

@@ -1,10 +1,12 @@
 import { buyNow, buyOne, buySeveral, chooseAmount, confirmAndPlace } from "./bidding.js";
 import { byId, setAttribute, setText, show } from "./dom.js";
+import { t } from "./locale.js";
 import { formatMoney } from "./money.js";
 import { isStale } from "./outbox.js";
 import { linkTo } from "./router.js";
 import { isOver, isSoldOut } from "./sales.js";
-import { lotName, saleNote } from "./wording.js";
+import { isolate } from "./text.js";
+import { saleNote } from "./wording.js";
 
 /** Nobody reads a new amount and stops a finger in less time. */
 const REACTION_MS = 700;
@@ -24,13 +26,7 @@ export class BidPanel {
       bid: (lot) => {
         if (lot.fixedPrice) return buyOne(page, lot);
         const hasMoved = Math.min(page.touch.pressedAtMs, performance.now()) - this.#changedAtMs < REACTION_MS;
-        return confirmAndPlace(
-          page,
-          lot,
-          "amountCents",
-          lot.minimumCents,
-          hasMoved ? "The price has just changed." : "",
-        );
+        return confirmAndPlace(page, lot, "amountCents", lot.minimumCents, hasMoved ? t("bid.priceChanged") : "");
       },
       "bid-other": (lot) => (lot.fixedPrice ? buySeveral(page, lot) : chooseAmount(page, lot, "amountCents")),
       "bid-maximum": (lot) => chooseAmount(page, lot, "maximumCents"),
@@ -59,15 +55,15 @@ export class BidPanel {
     const pending = outbox.pendingOn(lot);
     const labels = lot.fixedPrice ? purchaseLabels(lot) : bidLabels(sales, lot);
     const closed = isSoldOut(lot)
-      ? "This lot is sold out."
+      ? t("item.soldOut")
       : isOver(lot)
         ? lot.fixedPrice
-          ? "This lot is no longer on sale."
-          : "Bidding on this lot has ended."
-        : saleNote(sale) || (!isOpen && "This lot is not open yet.");
+          ? t("item.offSale")
+          : t("item.ended")
+        : saleNote(sale) || (!isOpen && t("item.waiting"));
     setText(byId("panel-note"), closed);
     show(byId("bid-buttons"), canBid);
-    if (pending) labels.bid = isStale(pending) ? "Not confirmed" : "Sending…";
+    if (pending) labels.bid = isStale(pending) ? t("pending.stale") : t("pending.sending");
     for (const id in labels) setText(byId(id), labels[id]);
     setAttribute(byId("bid"), "class", pending ? "large busy" : sales.isHighBidder(lot) ? "large" : "large primary");
     for (const button of byId("bid-buttons").querySelectorAll("button")) {
@@ -78,8 +74,8 @@ export class BidPanel {
     const next = !isOpen && sale.way !== "silent" && [...sale.lots.values()].find((one) => one.state === "open");
     const goesOn = next && next !== lot;
     const action = goesOn
-      ? `${lotName(next)} is open: ${next.title}`
-      : !session.guest && !isOver(lot) && !isSoldOut(lot) && `Check in to ${lot.fixedPrice ? "buy" : "bid"}`;
+      ? t("item.next", { lot: isolate(next.lot), title: next.title })
+      : !session.guest && !isOver(lot) && !isSoldOut(lot) && t(lot.fixedPrice ? "checkIn.toBuy" : "checkIn.toBid");
     setText(byId("panel-action"), action);
     byId("panel-action").onclick = () => router.go(goesOn ? linkTo(next) : { ...linkTo(lot), view: "check-in" });
     show(byId("panel"), closed || canBid || action);
@@ -94,13 +90,13 @@ export class BidPanel {
 function bidLabels(sales, lot) {
   const money = (/** @type {number} */ cents) => formatMoney(cents, lot.sale);
   const maximum = sales.maximumCents(lot);
-  const shortfall = sales.standing(lot) === "reserve" ? ", below the reserve" : "";
+  const own = sales.standing(lot) === "reserve" ? "maximum.ownBelow" : "maximum.own";
   return {
-    "bid-minimum": maximum ? `Your maximum is ${money(maximum)}${shortfall}` : `Min bid ${money(lot.minimumCents)}`,
-    "bid-other": "Other amount",
-    bid: `Bid ${money(lot.minimumCents)}`,
-    "bid-maximum": lot.sale.takesMaximums && (maximum ? "Change maximum" : "Set a maximum"),
-    "bid-buy": !!lot.buyNowCents && `Buy now ${money(lot.buyNowCents)}`,
+    "bid-minimum": t(maximum ? own : "bid.minimum", { amount: money(maximum || lot.minimumCents) }),
+    "bid-other": t("bid.other"),
+    bid: t("bid.place", { amount: money(lot.minimumCents) }),
+    "bid-maximum": lot.sale.takesMaximums && (maximum ? t("maximum.change") : t("maximum.set")),
+    "bid-buy": !!lot.buyNowCents && t("buy.now", { price: money(lot.buyNowCents) }),
   };
 }
 
@@ -111,9 +107,9 @@ function bidLabels(sales, lot) {
 function purchaseLabels(lot) {
   const price = formatMoney(lot.priceCents, lot.sale);
   return {
-    "bid-minimum": `${price} each`,
-    "bid-other": lot.fixedPrice?.left !== 1 && "Buy several",
-    bid: `Buy one for ${price}`,
+    "bid-minimum": t("buy.each", { price }),
+    "bid-other": lot.fixedPrice?.left !== 1 && t("buy.several"),
+    bid: t("buy.one", { price }),
     "bid-maximum": false,
     "bid-buy": false,
   };

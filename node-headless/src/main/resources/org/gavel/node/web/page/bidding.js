@@ -1,4 +1,5 @@
 // Leads a guest from a button to a bid, with the questions in between.
+import { formatPercent, sentences, t } from "./locale.js";
 import { formatMoney, parseMoney } from "./money.js";
 import { risks } from "./wording.js";
 
@@ -12,13 +13,15 @@ const UNITS_MAX = 100;
  * @param {BidKind} kind
  * @param {number} cents
  * @param {string} doubt a further reason to ask
+ * @param {MoneyStyle} style
  */
-export async function confirmAndPlace({ sales, dialog, outbox }, lot, kind, cents, doubt) {
+export async function confirmAndPlace({ sales, dialog, outbox }, lot, kind, cents, doubt, style = lot.sale) {
   const isBid = kind === "amountCents";
   const isLowering = !isBid && cents <= sales.maximumCents(lot);
-  const text = [doubt, ...(isLowering ? [] : risks(lot, cents, isBid && sales.isHighBidder(lot)))].join(" ").trim();
-  const yes = label(lot, kind, cents);
-  if (text && !(await dialog.ask({ title: yes + "?", text, yes }))) return false;
+  const text = sentences(doubt, ...(isLowering ? [] : risks(lot, cents, isBid && sales.isHighBidder(lot), style)));
+  const title = t(isBid ? "bid.question" : "maximum.question", { amount: formatMoney(cents, style) });
+  const yes = label(kind, cents, style);
+  if (text && !(await dialog.ask({ title, text, yes }))) return false;
   outbox.place(lot, kind, cents);
   return true;
 }
@@ -36,32 +39,28 @@ export async function chooseAmount(page, opened, kind) {
   const lot = () => sales.find(sale.saleId, opened.lot) ?? opened;
   const least = () => (!isBid && sales.isHighBidder(lot()) ? lot().priceCents : lot().minimumCents);
   const maximum = sales.maximumCents(opened);
+  const styleOf = (isPlain = false) => ({ currency: sale.currency, decimals: sale.decimals, isPlain });
   const check = (/** @type {string} */ text) => {
-    const { cents, error } = parseMoney(text, sale.currency);
+    const { cents, ambiguous, error } = parseMoney(text, sale.currency);
     if (error) return { error };
     return cents < least()
-      ? { error: `Enter at least ${formatMoney(least(), sale)}.` }
-      : { yes: label(opened, kind, cents) };
+      ? { error: t("amount.tooSmall", { amount: formatMoney(least(), sale) }) }
+      : { yes: label(kind, cents, styleOf(ambiguous)) };
   };
-  const about = maximum
-    ? `Your maximum is ${formatMoney(maximum, sale)}. You can raise it, or lower it as far as the current bid.`
-    : "Gavel bids for you, only as much as needed, even while your phone is locked. Other bidders do not see your maximum.";
-  const reserve =
-    opened.reserveMet === false
-      ? " If your maximum is below the reserve, the organiser may sell to you at your full maximum."
-      : "";
+  const about = maximum ? t("maximum.changeText", { amount: formatMoney(maximum, sale) }) : t("maximum.text");
+  const reserve = opened.reserveMet === false && t("maximum.reserveText");
   for (let typed = ""; ;) {
     const question = {
-      title: `${isBid ? "Bid on" : "Maximum for"} ${opened.title}`,
-      text: isBid ? "You bid exactly this amount. A bid is binding." : about + reserve,
-      yes: isBid ? "Bid" : "Set maximum",
-      field: { label: `${isBid ? "Your bid" : "Your maximum"} (at least ${formatMoney(least(), sale)})`, check },
+      title: t(isBid ? "bid.title" : "maximum.title", { title: opened.title }),
+      text: isBid ? t("bid.text") : sentences(about, reserve),
+      yes: isBid ? t("bid.action") : t("maximum.action"),
+      field: { label: t(isBid ? "bid.field" : "maximum.field", { amount: formatMoney(least(), sale) }), check },
     };
     if (!(await dialog.ask(question, typed))) return;
     typed = dialog.text;
     const { cents, ambiguous } = parseMoney(typed, sale.currency);
-    const doubt = ambiguous ? `You typed ${typed.trim()}, which is read as ${cents / 100}, without decimals.` : "";
-    if (await confirmAndPlace(page, lot(), kind, cents, doubt)) return;
+    const doubt = ambiguous ? t("amount.ambiguous", { amount: formatMoney(cents, styleOf(true)) }) : "";
+    if (await confirmAndPlace(page, lot(), kind, cents, doubt, styleOf(ambiguous))) return;
   }
 }
 
@@ -72,8 +71,8 @@ export async function chooseAmount(page, opened, kind) {
 export async function buyNow({ dialog, outbox }, lot) {
   const cents = lot.buyNowCents ?? 0;
   const price = formatMoney(cents, lot.sale);
-  const text = `This ends the bidding at once. ${terms(lot, price)}`;
-  if (await dialog.ask({ title: `Buy ${lot.title} now?`, text, yes: `Buy for ${price}` })) {
+  const text = sentences(t("buy.nowText"), payment(lot, price), t("buy.binding"));
+  if (await dialog.ask({ title: t("buy.nowTitle", { title: lot.title }), text, yes: t("buy.for", { price }) })) {
     outbox.place(lot, "buyNowCents", cents);
   }
 }
@@ -85,8 +84,8 @@ export async function buyNow({ dialog, outbox }, lot) {
  */
 export async function buyOne({ sales, dialog, outbox }, lot) {
   const price = formatMoney(lot.priceCents, lot.sale);
-  const text = alreadyBought(sales.units(lot)) + terms(lot, price);
-  if (await dialog.ask({ title: `Buy ${lot.title}?`, text, yes: `Buy for ${price}` })) {
+  const text = sentences(alreadyBought(sales.units(lot)), payment(lot, price), t("buy.binding"));
+  if (await dialog.ask({ title: t("buy.title", { title: lot.title }), text, yes: t("buy.for", { price }) })) {
     outbox.place(lot, "buyNowCents", lot.priceCents, 1);
   }
 }
@@ -101,35 +100,33 @@ export async function buySeveral({ sales, dialog, outbox }, lot) {
   const read = (/** @type {string} */ typed) => Number(typed.normalize("NFKC").match(/^\s*(\d+)\s*$/)?.[1]);
   const check = (/** @type {string} */ typed) =>
     read(typed) >= 1 && read(typed) <= most
-      ? { yes: `Buy ${read(typed)} for ${formatMoney(read(typed) * lot.priceCents, lot.sale)}` }
-      : { error: `Enter a whole number from 1 to ${most}.` };
-  const text = alreadyBought(sales.units(lot)) + terms(lot, `${formatMoney(lot.priceCents, lot.sale)} each`);
-  const field = { label: `How many (1 to ${most})`, check };
-  if (await dialog.ask({ title: `Buy ${lot.title}?`, text, yes: "Buy", field })) {
+      ? { yes: t("buy.number", { number: read(typed), price: formatMoney(read(typed) * lot.priceCents, lot.sale) }) }
+      : { error: t("buy.invalid", { most }) };
+  const price = formatMoney(lot.priceCents, lot.sale);
+  const text = sentences(alreadyBought(sales.units(lot)), t("buy.payEach", { price }), t("buy.binding"));
+  const field = { label: t("buy.field", { most }), check };
+  if (await dialog.ask({ title: t("buy.title", { title: lot.title }), text, yes: t("buy.action"), field })) {
     outbox.place(lot, "buyNowCents", lot.priceCents, read(dialog.text));
   }
 }
 
 /** @param {number} units */
-const alreadyBought = (units) => (units ? `You already have ${units}. ` : "");
+const alreadyBought = (units) => (units ? t("buy.already", { number: units }) : "");
 
 /**
  * @param {Lot} lot
  * @param {string} price
  */
-function terms(lot, price) {
-  const premium =
-    !lot.fixedPrice && lot.sale.premiumPermille
-      ? `, plus the buyer’s premium of ${lot.sale.premiumPermille / 10}%`
-      : "";
-  return `You pay ${price}${premium}. A purchase is binding.`;
+function payment(lot, price) {
+  const premium = !lot.fixedPrice && lot.sale.premiumPermille;
+  return premium ? t("buy.payPremium", { price, percent: formatPercent(premium) }) : t("buy.pay", { price });
 }
 
 /**
- * @param {Lot} lot
  * @param {BidKind} kind
  * @param {number} cents
+ * @param {MoneyStyle} style
  */
-function label(lot, kind, cents) {
-  return `${kind === "amountCents" ? "Bid" : "Set maximum to"} ${formatMoney(cents, lot.sale)}`;
+function label(kind, cents, style) {
+  return t(kind === "amountCents" ? "bid.place" : "maximum.place", { amount: formatMoney(cents, style) });
 }

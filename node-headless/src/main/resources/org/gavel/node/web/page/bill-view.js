@@ -1,9 +1,10 @@
 import { byId, element, setChildren, setText, show } from "./dom.js";
+import { formatList, formatPercent, locale, t } from "./locale.js";
 import { LotRows } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
 import { isOver } from "./sales.js";
-import { count, isolate } from "./text.js";
+import { isolate } from "./text.js";
 import { lotName, times } from "./wording.js";
 
 /** The desk may renew the short code while the bill is open. */
@@ -25,8 +26,8 @@ export class BillView {
     this.#page = page;
     this.#rows = new LotRows(page);
     byId("sign-out").onclick = async () => {
-      const text = "Your bids and your bill stay. To use this paddle again, you need its short code or its card.";
-      if (await page.dialog.ask({ title: "Sign out?", text, yes: "Sign out" })) {
+      const text = t("signOut.text");
+      if (await page.dialog.ask({ title: t("signOut.title"), text, yes: t("signOut.action") })) {
         page.session.setGuest(undefined);
         page.router.go({}, true);
       }
@@ -40,12 +41,12 @@ export class BillView {
     const bills = me?.bills ?? [];
     const isFinal = [...sales.byId.values()].every((sale) => sale.state === "finished");
     const open = sales.lots.filter((lot) => !isOver(lot) && !lot.fixedPrice && sales.standing(lot));
-    const unknown = "Your bill cannot be read at the moment. It will appear here by itself.";
-    const note = bills.length ? "Show this page at the desk to pay and collect." : "You have not won anything yet.";
+    const unknown = t("bill.unknown");
+    const note = bills.length ? t("bill.show") : t("bill.empty");
     const isSettled = bills.length > 0 && bills.every((bill) => bill.balanceCents === 0);
     setText(byId("bill-paddle"), String(session.guest?.paddle));
     setText(byId("bill-name"), session.guest?.name);
-    setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : isSettled ? "Nothing is left to pay." : note);
+    setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : isSettled ? t("bill.settled") : note);
     show(byId("bill-forgetful"), !session.isDurable);
     show(byId("payment"), me?.paymentNote && bills.some((bill) => bill.balanceCents > 0));
     this.#renderShortCode(hasMoved);
@@ -54,17 +55,17 @@ export class BillView {
       byId("bill-open-lots"),
       open.map((lot) => this.#rows.render(lot)),
     );
-    const drawn = JSON.stringify([bills, isFinal, me?.paymentNote]);
+    const drawn = JSON.stringify([bills, isFinal, me?.paymentNote, locale.words]);
     if (drawn !== this.#drawn) {
       this.#drawn = drawn;
       this.#pictures = [];
       byId("payment-note").replaceChildren(...(me?.paymentNote?.parts ?? []).map(createNotePart));
-      setText(byId("payment-reference"), me?.paymentNote?.reference);
+      setText(byId("payment-reference"), t("bill.reference", { reference: t("paddle", { paddle: me?.paddle }) }));
       byId("bill-due").replaceChildren(...bills.map((bill) => createDue(bill, isFinal)));
       byId("bills").replaceChildren(...bills.map((bill) => this.#createBill(bill, isFinal)));
     }
     for (const [picture, id] of this.#pictures) picture.render(servers.current, id);
-    return "My bill";
+    return t("bill.title");
   }
 
   /** @param {boolean} hasMoved */
@@ -76,12 +77,7 @@ export class BillView {
       session.loadShortCode();
     }
     setText(byId("short-code"), code);
-    setText(
-      byId("short-code-note"),
-      code
-        ? `With this code, you can sign in as paddle ${session.guest?.paddle} again, on any phone. Take a screenshot, and keep it to yourself.`
-        : "Your short code will appear here by itself.",
-    );
+    setText(byId("short-code-note"), code ? t("bill.code", { paddle: session.guest?.paddle }) : t("bill.noCode"));
   }
 
   /**
@@ -101,7 +97,7 @@ export class BillView {
           : element(
               "span",
               "muted small",
-              purchase.listedLot ? `No. ${isolate(numbers.join(", "))}` : lotName(purchase),
+              purchase.listedLot ? t("bill.numbers", { numbers: formatList(numbers.map(isolate)) }) : lotName(purchase),
             );
       const name = element("span", "lines", element("span", "title", times(units, purchase.title)), " ", number);
       return element(
@@ -116,20 +112,23 @@ export class BillView {
     const sums = element("dl", "sums");
     const add = (name = "", cents = 0, className = "") =>
       sums.append(element("div", "line " + className, element("dt", "", name), element("dd", "", money(cents))));
-    if (rows.length && bill.priceCents !== bill.totalCents) add("Subtotal", bill.priceCents);
+    if (rows.length && bill.priceCents !== bill.totalCents) add(t("bill.subtotal"), bill.priceCents);
     if (bill.premiumCents)
-      add(`Buyer’s premium${rate && rates.size === 1 ? ` (${rate / 10}%)` : ""}`, bill.premiumCents);
+      add(
+        rate && rates.size === 1 ? t("bill.premiumRate", { percent: formatPercent(rate) }) : t("bill.premium"),
+        bill.premiumCents,
+      );
     for (const extra of bill.extras) add(extra.title, extra.amountCents);
-    add(isFinal ? "Total" : "Total so far", bill.totalCents, bill.paidCents ? "" : "total");
+    add(isFinal ? t("bill.total") : t("bill.totalSoFar"), bill.totalCents, bill.paidCents ? "" : "total");
     if (bill.paidCents) {
-      add("Paid", bill.paidCents);
-      add(bill.balanceCents < 0 ? "To be refunded" : "Left to pay", Math.abs(bill.balanceCents), "total");
+      add(t("bill.paid"), bill.paidCents);
+      add(bill.balanceCents < 0 ? t("bill.refundDue") : t("bill.leftToPay"), Math.abs(bill.balanceCents), "total");
     }
     const hasUnits = bill.purchases.some((purchase) => purchase.listedLot);
     const heading = element(
       "h2",
       "",
-      rows.length && !hasUnits ? `You won ${count(rows.length, "lot")}` : "Your account",
+      rows.length && !hasUnits ? t("bill.won", { count: rows.length }) : t("bill.account"),
     );
     return element("section", "", heading, element("ul", "rows", ...rows), sums);
   }
@@ -141,8 +140,8 @@ export class BillView {
  * @param {boolean} isFinal
  */
 function createDue(bill, isFinal) {
-  const owed = bill.paidCents ? "Left to pay" : isFinal ? "To pay" : "To pay so far";
-  const label = element("span", "muted", bill.balanceCents < 0 ? "To be refunded" : owed);
+  const owed = bill.paidCents ? t("bill.leftToPay") : isFinal ? t("bill.toPay") : t("bill.toPaySoFar");
+  const label = element("span", "muted", bill.balanceCents < 0 ? t("bill.refundDue") : owed);
   return element("p", "", label, " ", element("strong", "", formatMoney(Math.abs(bill.balanceCents), bill, true)));
 }
 

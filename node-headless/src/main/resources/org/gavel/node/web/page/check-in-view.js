@@ -1,15 +1,16 @@
 import { byId, inputById, setAttribute, setText, show } from "./dom.js";
 import { isUnanswered } from "./http.js";
+import { t } from "./locale.js";
 import { searchForPaddle } from "./sign-in.js";
 import { SignInForm } from "./sign-in-form.js";
 import { isolate } from "./text.js";
-import { NOT_ANSWERING, sentence } from "./wording.js";
+import { refusal } from "./wording.js";
 
-/** @type {Record<string, {noun: string, kind: string, keys: string} | undefined>} What the organiser can ask for. */
+/** @type {Record<string, {label: string, kind: string, keys: string} | undefined>} What the organiser can ask for. */
 const CONTACTS = {
-  phone: { noun: "phone number", kind: "tel", keys: "tel" },
-  email: { noun: "e-mail address", kind: "email", keys: "email" },
-  either: { noun: "phone number or e-mail address", kind: "on", keys: "email" },
+  phone: { label: "contact.phone", kind: "tel", keys: "tel" },
+  email: { label: "contact.email", kind: "email", keys: "email" },
+  either: { label: "contact.either", kind: "on", keys: "email" },
 };
 
 /** Asks a new guest for their name, and one who has a paddle for its short code. */
@@ -60,34 +61,33 @@ export class CheckInView {
     const running = [...sales.byId.values()].filter((sale) => sale.state !== "finished");
     const sale = sales.byId.get(router.route.sale ?? "") ?? (running.length === 1 ? running[0] : undefined);
     // The placeholder has one line, like most titles, so that the buttons stay in place when the title arrives.
-    setText(byId("check-in-title"), title ?? sale?.title ?? "Welcome");
+    setText(byId("check-in-title"), title ?? sale?.title ?? t("checkIn.title"));
     const search = session.failedSearch;
     const taken = isolate(search?.name ?? "");
     const refused = this.#isOtherGuest ? undefined : session.refused;
     const signsIn = checkInClosed || search || refused?.isRevoked;
-    const other = taken ? `I am another ${taken}` : search ? "I am a new guest" : "I am a different guest";
+    const other = taken
+      ? t("checkIn.namesake", { name: taken })
+      : search
+        ? t("checkIn.newGuest")
+        : t("checkIn.otherGuest");
     setText(byId("check-in-problem"), advice(!!checkInClosed, taken, refused));
     setText(byId("check-in-other"), signsIn && !checkInClosed && other);
-    setText(
-      byId("check-in-intro"),
-      signsIn
-        ? "Scan your paddle card, or type your paddle and its short code."
-        : "Type your name to get a paddle and start bidding.",
-    );
+    setText(byId("check-in-intro"), signsIn ? t("signIn.intro") : t("checkIn.intro"));
     show(byId("check-in-form"), !signsIn);
     // After check-in has closed, a guest who checked in at another address can still look for that paddle.
     show(byId("check-in-known"), !search && !refused?.isRevoked);
     this.#signIn.render(!!signsIn);
     const wanted = CONTACTS[contact ?? ""];
     show(byId("contact-field"), wanted);
-    setText(byId("contact-label"), wanted && `Your ${wanted.noun}`);
+    setText(byId("contact-label"), wanted && t(wanted.label));
     setAttribute(byId("contact"), "autocomplete", wanted?.kind ?? "off");
     setAttribute(byId("contact"), "inputmode", wanted?.keys ?? "text");
-    setText(byId("check-in-submit"), this.#busy || "Check in");
+    setText(byId("check-in-submit"), this.#busy || t("checkIn.action"));
     setAttribute(byId("check-in-submit"), "aria-disabled", !!this.#busy);
     show(byId("code-field"), session.needsJoinCode);
     show(byId("check-in-later"), !session.needsJoinCode);
-    return "Check in";
+    return t("checkIn.action");
   }
 
   async #submit() {
@@ -95,11 +95,11 @@ export class CheckInView {
     const [nameField, contact, code] = ["name", "contact", "code"].map(inputById);
     const name = nameField.value.trim();
     const wanted = CONTACTS[connection.welcome.contact ?? ""];
-    if (!name) return this.#refuse("Please type your name.", nameField);
-    if (wanted && !contact.value.trim()) return this.#refuse(`Please type your ${wanted.noun}.`, contact);
-    if (session.needsJoinCode && !code.value.trim()) return this.#refuse("Please type the join code.", code);
+    if (!name) return this.#refuse(t("checkIn.nameMissing"), nameField);
+    if (wanted && !contact.value.trim()) return this.#refuse(t("contact.missing"), contact);
+    if (session.needsJoinCode && !code.value.trim()) return this.#refuse(t("checkIn.codeMissing"), code);
     this.#refuse("");
-    this.#busy = "Checking in…";
+    this.#busy = t("checkIn.busy");
     render();
     const { status, body } = await session.checkIn(
       { name, contact: wanted && contact.value, onlyNewName: name !== this.#namesake },
@@ -110,26 +110,26 @@ export class CheckInView {
     if (session.guest) {
       messages.add({
         tone: "good",
-        title: `Welcome, ${session.guest.name}`,
-        text: `Your paddle is ${session.guest.paddle}. Note its short code, under “My bill”.`,
+        title: t("checkIn.welcome", { name: session.guest.name }),
+        text: t("checkIn.done", { paddle: session.guest.paddle }),
       });
       this.#arrive();
     } else if (body.code === "name-in-use") {
       await this.#search(name);
     } else if (body.code === "bad-contact" || body.code === "contact-required") {
-      this.#refuse(`Please type your whole ${wanted?.noun ?? "contact details"}.`, contact);
+      this.#refuse(t("contact.missing"), contact);
     } else if (status === 401) {
-      this.#refuse("The join code is not right. Scan the event’s QR code, or ask at the desk.", code);
+      this.#refuse(t("checkIn.codeWrong"), code);
     } else if (isUnanswered(status)) {
-      this.#refuse(NOT_ANSWERING);
+      this.#refuse(t("page.notAnswering"));
     } else {
-      this.#refuse(sentence(body.detail ?? "please ask at the desk"), nameField);
+      this.#refuse(refusal(body.code), nameField);
     }
   }
 
   /** @param {string} name */
   async #search(name) {
-    this.#busy = "Looking for your paddle…";
+    this.#busy = t("checkIn.searching");
     this.#page.render();
     await searchForPaddle(this.#page, name);
     this.#busy = "";
@@ -170,11 +170,11 @@ export class CheckInView {
  */
 function advice(isClosed, taken, refused) {
   if (refused?.isRevoked && !taken) {
-    return `This phone was signed out of paddle ${refused.paddle}. Your bids and your bill stay. Please ask at the desk for a new sign-in code.`;
+    return t("checkIn.revoked", { paddle: refused.paddle });
   }
-  if (isClosed) return "Check-in is closed. If you have no paddle yet, please ask at the desk.";
+  if (isClosed) return t("checkIn.closed");
   if (taken) {
-    return `Somebody named ${taken} is on the guest list or has checked in. If that is you, use your own paddle, so that you get only one bill.`;
+    return t("checkIn.nameInUse", { name: taken });
   }
-  return refused ? `Paddle ${refused.paddle} was for another event. Please check in again.` : "";
+  return refused ? t("checkIn.otherEvent", { paddle: refused.paddle }) : "";
 }

@@ -1,4 +1,5 @@
 import { byId, inputById, setAttribute, setText, show } from "./dom.js";
+import { t } from "./locale.js";
 
 /**
  * @typedef {object} Question
@@ -70,7 +71,7 @@ export class Dialog {
     setText(byId("dialog-title"), question.title);
     setText(byId("dialog-text"), question.text);
     setText(byId("dialog-label"), question.field?.label);
-    setText(byId("dialog-no"), question.picture ? "Close" : "Cancel");
+    setText(byId("dialog-no"), question.picture ? t("page.close") : t("page.cancel"));
     setAttribute(byId("dialog"), "class", question.picture ? "viewer" : "");
     byId("dialog-picture").replaceChildren(question.picture ?? "");
     show(byId("dialog-picture"), question.picture);

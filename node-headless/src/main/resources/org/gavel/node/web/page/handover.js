@@ -13,7 +13,7 @@ const PROBE_PAUSE_MS = 2000;
  * @param {string} version the version of this page
  */
 export async function startHandover(
-  { servers, connection, messages, session, outbox, router, dialog, touch },
+  { servers, connection, messages, session, outbox, router, dialog, touch, language },
   version,
 ) {
   const isIdle = () =>
@@ -26,7 +26,7 @@ export async function startHandover(
     ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
   const link = () => {
     const { token, joinCode } = session.credentials;
-    return formatLink({ ...router.route, token, join: joinCode, moved: token && "1" });
+    return formatLink({ ...router.route, token, join: joinCode, moved: token && "1", lang: language.choice });
   };
 
   for (;;) {

@@ -1,19 +1,20 @@
 import { byId, element, inputById, setAttribute, setChildren, setText, show } from "./dom.js";
-import { filterLots, searchFor } from "./lot-filter.js";
+import { locale, t } from "./locale.js";
+import { categoriesOf, filterLots, searchFor } from "./lot-filter.js";
 import { LotRows } from "./lot-rows.js";
-import { count } from "./text.js";
 import { listNote } from "./wording.js";
 
 const PAGE_ROWS = 60;
 /** @type {Record<string, string>} */
 const EMPTY = {
-  all: "There are no lots yet. They will appear here by themselves.",
-  mine: "The lots that you bid on or buy will appear here.",
-  soon: "No lot ends within the next 5 minutes.",
+  all: "list.empty",
+  mine: "list.emptyMine",
+  soon: "list.emptySoon",
+  unbid: "list.emptyNoBids",
 };
 
 /** @param {Sale} sale */
-const groupName = (sale) => (sale.way === "single" ? "Single auctions" : sale.title);
+const groupName = (sale) => (sale.way === "single" ? t("list.singles") : sale.title);
 
 /** Shows the lots of all sales or of one, with the search and the filters. */
 export class ListView {
@@ -27,6 +28,7 @@ export class ListView {
   /** The sale that the guest's link names comes first. */
   #firstSale = "";
   #choices = "";
+  #categories = "";
   /** @type {Map<string, HTMLElement>} */
   #headings = new Map();
   #rows;
@@ -48,7 +50,7 @@ export class ListView {
     byId("search").onkeydown = ({ key }) => {
       if (key === "Enter") byId("search").blur();
     };
-    byId("scope").onchange = () => this.render(true);
+    for (const id of ["scope", "category", "order"]) byId(id).onchange = () => this.render(true);
     byId("ended-toggle").onclick = change(() => (this.#showsEnded = !this.#showsEnded));
     const showMore = () => {
       this.#limit += PAGE_ROWS;
@@ -77,7 +79,9 @@ export class ListView {
     this.#renderChoices(all, chosen);
     const lots = all.filter(inScope).flatMap((sale) => [...sale.lots.values()]);
     if (inputById("search").value.trim()) this.#page.descriptions.loadAll(lots, () => this.render(true));
-    const lists = filterLots(sales, lots, this.#search);
+    this.#renderCategories(lots);
+    const [category, order] = ["category", "order"].map((id) => inputById(id).value);
+    const lists = filterLots(sales, lots, this.#search, { category, order });
     for (const filter in lists) {
       setAttribute(byId("filter-" + filter), "aria-pressed", filter === this.#filter);
       setText(byId("count-" + filter), String(lists[filter].current.length + lists[filter].ended.length));
@@ -94,10 +98,10 @@ export class ListView {
       const only = groups.size === 1 && all.find((sale) => inScope(sale) && sale.way !== "single");
       setText(byId("list-note"), only && listNote(sales, only));
     }
-    this.#renderRows(groups.size > 1 && this.#filter !== "soon");
+    this.#renderRows(groups.size > 1 && this.#filter !== "soon" && !order);
     const shift = anchor && anchor.isConnected ? anchor.getBoundingClientRect().top - anchorTop : 0;
     if (shift) scrollBy(0, shift);
-    return groups.size === 1 ? [...groups][0] : "Lots";
+    return groups.size === 1 ? [...groups][0] : t("bill.lots");
   }
 
   /** @param {boolean} hasHeadings */
@@ -122,10 +126,10 @@ export class ListView {
     show(byId("ended-toggle"), ended.length);
     byId("ended-toggle").toggleAttribute("disabled", isForced);
     setAttribute(byId("ended-toggle"), "aria-expanded", isOpen);
-    setText(byId("ended-count"), count(ended.length, "lot") + (won ? `, you won ${won}` : ""));
+    setText(byId("ended-count"), t(won ? "list.countWon" : "list.count", { count: ended.length, won }));
     setChildren(byId("ended"), isOpen ? ended.slice(0, this.#limit).map(row) : []);
     show(byId("ended-more"), isOpen && ended.length > this.#limit);
-    const empty = !sales.isLoaded ? "Loading the lots…" : query ? "No lot matches your search." : EMPTY[this.#filter];
+    const empty = !sales.isLoaded ? t("list.loading") : query ? t("list.noMatch") : t(EMPTY[this.#filter]);
     setText(byId("list-empty"), !current.length && !ended.length && empty);
   }
 
@@ -157,11 +161,23 @@ export class ListView {
   #renderChoices(all, chosen) {
     const single = chosen?.way === "single" ? chosen : all.find((sale) => sale.way === "single");
     const choices = all.filter((sale) => sale.way !== "single" || sale === single);
-    const signature = String([choices.map((sale) => sale.saleId + sale.title), chosen?.saleId]);
+    const signature = String([choices.map((sale) => sale.saleId + sale.title), chosen?.saleId, locale.words]);
     if (signature === this.#choices) return;
     this.#choices = signature;
     const options = choices.map((sale) => new Option(groupName(sale), sale.saleId, false, sale === chosen));
-    byId("scope").replaceChildren(new Option("All sales", ""), ...options);
+    byId("scope").replaceChildren(new Option(t("list.allSales"), ""), ...options);
     show(byId("scope-field"), choices.length > 1);
+  }
+
+  /** @param {Lot[]} lots */
+  #renderCategories(lots) {
+    const categories = categoriesOf(lots);
+    const signature = JSON.stringify([categories, locale.words]);
+    if (signature === this.#categories) return;
+    this.#categories = signature;
+    const chosen = inputById("category").value;
+    const options = categories.map((name) => new Option(name, name, false, name === chosen));
+    byId("category").replaceChildren(new Option(t("list.allCategories"), ""), ...options);
+    show(byId("category-field"), categories.length);
   }
 }

@@ -1,13 +1,41 @@
 // Decides which lots the list shows, and in which order.
+import { intl, SOON_MS } from "./locale.js";
 import { simplify } from "./money.js";
 import { isOver } from "./sales.js";
+import { LOT_TEXTS } from "./text.js";
 
 /** @import { Sales } from "./sales.js" */
 
-const SOON_MS = 5 * 60_000;
+/** @type {Record<string, string>} Unicode does not split these letters into a plain one and a mark. */
+const PLAIN_LETTERS = { ß: "ss", ı: "i", ø: "o", ł: "l", đ: "d", æ: "ae", œ: "oe" };
 
-/** @param {string} text */
-const fold = (text) => simplify(text).normalize("NFD").replace(/\p{M}/gu, "").replace(/ß/g, "ss");
+/** @type {Record<string, (sales: Sales, lot: Lot) => number>} The values by which a guest can sort, lowest first. */
+const ORDERS = {
+  close: (sales, lot) => (lot.state === "open" && lot.sale.way === "live" ? 0 : sales.leftMs(lot)),
+  cheapest: (sales, lot) => sales.priceCents(lot),
+  dearest: (sales, lot) => -sales.priceCents(lot),
+};
+
+/**
+ * Reduces a text to plain small letters.
+ * @param {string} text
+ * @param {string} umlaut what the two dots become: "e" makes "kaese" of "Käse"
+ */
+const fold = (text, umlaut = "") =>
+  simplify(text)
+    .normalize("NFD")
+    .replace(/\u0308/g, umlaut)
+    .replace(/\p{M}/gu, "")
+    .replace(/[^ -~]/g, (letter) => PLAIN_LETTERS[letter] ?? letter);
+
+/**
+ * Returns the lots' categories in alphabetical order. Names that differ only in case are one category.
+ * @param {Lot[]} lots
+ */
+export function categoriesOf(lots) {
+  const names = new Map(lots.flatMap(({ category }) => (category ? [[category.toLowerCase(), category]] : [])));
+  return [...names.values()].sort(intl(Intl.Collator, {}).compare);
+}
 
 /**
  * The open lot of a live sale can end at any moment.
@@ -25,13 +53,20 @@ export function isEndingSoon(sales, lot) {
  */
 export function searchFor(query) {
   const wanted = fold(query).replace(/^(lot\b|#) */, "");
+  // Any word may stand before a number, because the lot's card may be in another language than the phone.
+  const numbers = [wanted, wanted.replace(/^\p{L}{2,}[.°:#-]*(?=\d)|^n\.?[°º]/u, ""), wanted.replace(/^.* /, "")];
+  const spellings = [wanted, fold(query, "e")].map((spelling) => spelling.split(" "));
   const verdicts = new WeakMap();
   return (lot) => {
     if (!wanted) return 1;
     if (!verdicts.has(lot)) {
-      const text = fold([lot.lot, lot.title, lot.description, lot.seller].join(" "));
-      const isItsNumber = fold(lot.lot).replace(/^0+/, "") === wanted.replace(/^0+/, "");
-      verdicts.set(lot, isItsNumber ? 2 : Number(wanted.split(" ").every((word) => text.includes(word))));
+      const written = [lot.lot, ...LOT_TEXTS.map((name) => lot[name])].join(" ");
+      const text = `${fold(written)} ${fold(written, "e")}`;
+      const isItsNumber = numbers.some((number) => fold(lot.lot).replace(/^0+/, "") === number.replace(/^0+/, ""));
+      verdicts.set(
+        lot,
+        isItsNumber ? 2 : Number(spellings.some((words) => words.every((word) => text.includes(word)))),
+      );
     }
     return verdicts.get(lot);
   };
@@ -44,19 +79,35 @@ export function searchFor(query) {
  * @param {(lot: Lot) => number} search
  * @returns {Record<string, {current: Lot[], ended: Lot[]}>}
  */
-export function filterLots(sales, lots, search) {
+export function filterLots(sales, lots, search, { category = "", order = "" } = {}) {
   const rank = (/** @type {Lot} */ lot) => search(lot) * 2 + Number(lot.state === "open");
-  const found = lots.filter(search).sort((a, b) => rank(b) - rank(a));
+  const matching = lots
+    .filter((lot) => search(lot) && (!category || lot.category?.toLowerCase() === category.toLowerCase()))
+    .sort((a, b) => rank(b) - rank(a));
+  const found = order ? sortLots(sales, matching, order) : matching;
   const split = (/** @type {Lot[]} */ some) => ({
     current: some.filter((lot) => !isOver(lot)),
     ended: some.filter(isOver),
   });
-  const soon = found
-    .filter((lot) => isEndingSoon(sales, lot))
-    .map((lot) => ({ lot, ms: lot.endsAtMs ? sales.leftMs(lot) : 0 }));
+  const soon = found.filter((lot) => isEndingSoon(sales, lot));
   return {
     all: split(found),
     mine: split(found.filter((lot) => sales.standing(lot))),
-    soon: split(soon.sort((a, b) => Math.round((a.ms - b.ms) / 1000)).map(({ lot }) => lot)),
+    soon: split(order ? soon : sortLots(sales, soon, "close")),
+    unbid: split(found.filter((lot) => !lot.bids && !lot.fixedPrice && !isOver(lot))),
   };
+}
+
+/**
+ * @param {Sales} sales
+ * @param {Lot[]} lots
+ * @param {string} order
+ */
+function sortLots(sales, lots, order) {
+  // The clock runs while it is read, which must not reorder lots that close together.
+  const precision = order === "close" ? 1000 : 1;
+  return lots
+    .map((lot) => ({ lot, value: ORDERS[order](sales, lot) }))
+    .sort((a, b) => Math.round((a.value - b.value) / precision) || 0)
+    .map(({ lot }) => lot);
 }

@@ -1,10 +1,10 @@
 import { element, setAttribute, setText } from "./dom.js";
+import { locale, t } from "./locale.js";
 import { isEndingSoon } from "./lot-filter.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
 import { formatLink, linkTo } from "./router.js";
 import { isOver } from "./sales.js";
-import { count } from "./text.js";
 import { lotName, progress, STANDINGS, stock } from "./wording.js";
 
 /** Rows out of sight follow the clock this rarely, which is enough for a screen reader. */
@@ -17,9 +17,8 @@ const UNSEEN_REFRESH_MS = 20_000;
  * @param {Lot} lot
  */
 export function renderBadge(badge, { sales, outbox }, lot, otherwise = "") {
-  const [label, tone] = outbox.pendingOn(lot) ? ["Unconfirmed", "plain"] : STANDINGS[sales.standing(lot)];
-  const hasUnits = label === STANDINGS.bought[0];
-  setText(badge, hasUnits ? `${label} ${sales.units(lot)}` : label || otherwise);
+  const [label, tone] = outbox.pendingOn(lot) ? ["standing.unconfirmed", "plain"] : STANDINGS[sales.standing(lot)];
+  setText(badge, label ? t(label, { number: sales.units(lot) }) : otherwise);
   setAttribute(badge, "class", label ? "badge " + tone : "muted");
 }
 
@@ -50,22 +49,24 @@ export class LotRows {
       this.#rows.set(lot.key, (row = createRow(lot)));
       this.#observer.observe(row.item);
     }
-    const isFresh = row.lot === lot && row.me === sales.me && performance.now() < row.dueAtMs;
+    const isFresh =
+      row.lot === lot && row.me === sales.me && row.words === locale.words && performance.now() < row.dueAtMs;
     if (isFresh && !this.#inSight.has(row.item)) return row.item;
-    Object.assign(row, { lot, me: sales.me, dueAtMs: performance.now() + UNSEEN_REFRESH_MS });
+    Object.assign(row, { lot, me: sales.me, words: locale.words, dueAtMs: performance.now() + UNSEEN_REFRESH_MS });
     const leftMs = sales.leftMs(lot);
     row.picture.render(servers.current, lot.picture);
     setText(row.title, lot.title);
+    setText(row.number, lot.sale.way !== "single" && lotName(lot));
     setText(row.price, formatMoney(sales.priceCents(lot), lot.sale));
     setText(row.time, progress(lot, leftMs, sales.standing(lot)));
     setAttribute(row.time, "class", `${leftMs < Infinity ? "clock" : ""} ${isEndingSoon(sales, lot) ? "soon" : ""}`);
     setAttribute(row.item, "class", isOver(lot) ? "over" : lot.state === "open" ? lot.sale.way : "");
-    const noBids = lot.state === "waiting" ? "Start price" : isOver(lot) ? "No bids" : "No bids yet";
+    const noBids = lot.state === "waiting" ? t("startPrice") : isOver(lot) ? t("list.noBids") : t("state.noBids");
     renderBadge(
       row.badge,
       this.#page,
       lot,
-      lot.fixedPrice ? stock(lot) || "Fixed price" : lot.bids ? count(lot.bids, "bid") : noBids,
+      lot.fixedPrice ? stock(lot) || t("item.fixedPrice") : lot.bids ? t("item.bids", { count: lot.bids }) : noBids,
     );
     return row.item;
   }
@@ -75,10 +76,22 @@ export class LotRows {
 function createRow(lot) {
   const [title, price, time, badge] = ["title", "price", "", ""].map((name) => element("span", name));
   const picture = new Picture("small");
-  const number = lot.sale.way === "single" ? "" : element("span", "", lotName(lot));
+  const number = element("span");
   const facts = element("span", "facts", number, " ", time);
   const lines = [element("span", "line", title, " ", price), element("span", "line small", facts, " ", badge)];
   const link = element("a", "row", picture.element, element("span", "lines", ...lines));
   link.href = formatLink(linkTo(lot));
-  return { item: element("li", "", link), picture, title, price, time, badge, lot, me: {}, dueAtMs: 0 };
+  return {
+    item: element("li", "", link),
+    picture,
+    title,
+    number,
+    price,
+    time,
+    badge,
+    lot,
+    me: {},
+    words: "",
+    dueAtMs: 0,
+  };
 }

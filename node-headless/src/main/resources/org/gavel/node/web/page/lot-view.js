@@ -1,13 +1,14 @@
 import { BidHistory } from "./bid-history.js";
 import { BidPanel } from "./bid-panel.js";
 import { byId, setAttribute, setText, show } from "./dom.js";
+import { formatDuration, formatPercent, formatTime, t } from "./locale.js";
 import { isEndingSoon } from "./lot-filter.js";
 import { renderBadge } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
 import { isSold } from "./sales.js";
-import { formatTime, shorten } from "./text.js";
-import { lotName, progress, stock } from "./wording.js";
+import { shorten } from "./text.js";
+import { lotName, progress, status, stock } from "./wording.js";
 
 /** Shows one lot. */
 export class LotView {
@@ -29,7 +30,7 @@ export class LotView {
   render() {
     const { sales, router, servers, messages } = this.#page;
     const lot = sales.find(router.route.sale, router.route.lot ?? "");
-    const title = lot?.title ?? (sales.isLoaded ? "This lot is not on sale" : "Loading the lot…");
+    const title = lot?.title ?? (sales.isLoaded ? t("item.missing") : t("item.loading"));
     setText(byId("lot-title"), title);
     show(byId("lot-picture"), lot?.picture);
     setAttribute(byId("lot-message"), "class", lot?.picture ? "over-picture" : "");
@@ -40,13 +41,15 @@ export class LotView {
     const { sale } = lot;
     const leftMs = sales.leftMs(lot);
     const state = progress(lot, leftMs, sales.standing(lot));
-    const isTicking = state.endsWith(" left");
-    const premium = !lot.fixedPrice && sale.premiumPermille && `Plus ${sale.premiumPermille / 10}% buyer’s premium`;
-    const closes = isTicking && sale.way === "silent" && `Closes at ${formatTime(Date.now() + leftMs)}`;
+    const isTicking = !status(lot, leftMs, sales.standing(lot));
+    const premium =
+      !lot.fixedPrice && sale.premiumPermille && t("item.premium", { percent: formatPercent(sale.premiumPermille) });
+    const closes = isTicking && sale.way === "silent" && t("item.closes", { time: formatTime(Date.now() + leftMs) });
     const hasBuyer = isSold(lot) || sales.standing(lot) === "won";
-    const reserve = !hasBuyer && lot.reserveMet !== undefined && (lot.reserveMet ? "met" : "not met");
-    const price = hasBuyer ? "Sold for" : lot.state === "open" ? "Current bid" : "Highest bid";
-    this.#picture.render(servers.current, lot.picture, `Picture of ${title}`);
+    const reserve =
+      !hasBuyer && lot.reserveMet !== undefined && t(lot.reserveMet ? "item.reserveMet" : "standing.reserve");
+    const price = hasBuyer ? t("item.soldFor") : lot.state === "open" ? t("item.currentBid") : t("item.highestBid");
+    this.#picture.render(servers.current, lot.picture, t("item.picture", { title }));
     byId("lot-picture").onclick = () => this.#enlarge(lot);
     setText(
       byId("lot-number"),
@@ -55,20 +58,16 @@ export class LotView {
     renderBadge(byId("lot-badge"), this.#page, lot);
     this.#page.descriptions.loadOne(lot, this.#page.render);
     setText(byId("lot-description"), lot.description);
-    setText(byId("lot-seller"), lot.seller && `From ${lot.seller}`);
-    setText(byId("lot-price-label"), lot.fixedPrice ? "Fixed price" : lot.bids || hasBuyer ? price : "Start price");
-    setText(byId("lot-price"), formatMoney(sales.priceCents(lot), sale));
-    setText(byId("lot-time-label"), isTicking ? "Time left" : "Status");
-    setText(byId("lot-time"), state.replace(" left", ""));
-    setAttribute(
-      byId("lot-time"),
-      "class",
-      `${/^\d+:/.test(state) ? "" : "words"} ${isEndingSoon(sales, lot) ? "soon" : ""}`,
-    );
+    setText(byId("lot-seller"), lot.seller && t("item.seller", { name: lot.seller }));
     setText(
-      byId("lot-terms"),
-      [stock(lot), reserve && "Reserve " + reserve, closes, premium].filter(Boolean).join(" · "),
+      byId("lot-price-label"),
+      lot.fixedPrice ? t("item.fixedPrice") : lot.bids || hasBuyer ? price : t("startPrice"),
     );
+    setText(byId("lot-price"), formatMoney(sales.priceCents(lot), sale));
+    setText(byId("lot-time-label"), isTicking ? t("item.timeLeft") : t("item.status"));
+    setText(byId("lot-time"), isTicking ? formatDuration(leftMs) : state);
+    setAttribute(byId("lot-time"), "class", isEndingSoon(sales, lot) ? "words soon" : "words");
+    setText(byId("lot-terms"), [lot.category, stock(lot), reserve, closes, premium].filter(Boolean).join(" · "));
     const call = isTicking ? "" : `${title}: ${state}`;
     if (call !== this.#call && call && this.#call.startsWith(title)) messages.announce(call);
     this.#call = call || title;
@@ -80,7 +79,7 @@ export class LotView {
   /** @param {Lot} lot */
   #enlarge({ picture: id, title }) {
     const picture = new Picture("large");
-    picture.render(this.#page.servers.current, id, `Picture of ${title}`);
+    picture.render(this.#page.servers.current, id, t("item.picture", { title }));
     this.#page.dialog.ask({ title: shorten(title), text: "", yes: "", picture: picture.element });
   }
 }

@@ -3,6 +3,7 @@ import { Connection } from "./connection.js";
 import { Descriptions } from "./descriptions.js";
 import { Dialog } from "./dialog.js";
 import { startHandover } from "./handover.js";
+import { Language } from "./language.js";
 import { Messages } from "./messages.js";
 import { Outbox } from "./outbox.js";
 import { Router } from "./router.js";
@@ -33,11 +34,13 @@ page.touch = new Touch();
 page.dialog = new Dialog(page.touch);
 page.router = new Router(render, (link) => signIn(page, link));
 page.messages = new Messages(page);
+page.language = new Language(store, page);
 const screen = new Screen(page);
 
 function render() {
   renderedAtMs = performance.now();
   if (!document.hidden) renderIn(TICK_MS);
+  page.language.update();
   page.messages.render();
   screen.render();
   page.dialog.render();
@@ -68,11 +71,13 @@ function readStore() {
   page.outbox.resume();
 }
 
-document.addEventListener("visibilitychange", wake);
-addEventListener("pageshow", (event) => event.persisted && wake());
-addEventListener("pagehide", () => page.connection.stop());
-addEventListener("online", wake);
-addEventListener("storage", readStore);
-page.router.start();
-wake();
-startHandover(page, document.documentElement.dataset.version ?? "");
+page.language.update().then(() => {
+  document.addEventListener("visibilitychange", wake);
+  addEventListener("pageshow", (event) => event.persisted && wake());
+  addEventListener("pagehide", () => page.connection.stop());
+  addEventListener("online", wake);
+  addEventListener("storage", readStore);
+  page.router.start();
+  wake();
+  startHandover(page, document.documentElement.dataset.version ?? "");
+});

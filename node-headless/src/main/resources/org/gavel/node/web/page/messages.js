@@ -1,9 +1,10 @@
 import { byId, element, setAttribute, setText, show } from "./dom.js";
 import { sleep } from "./http.js";
+import { sentences, t } from "./locale.js";
 import { isStale } from "./outbox.js";
 import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
-import { answerMessage, bidName, BLOCKED, standingMessage } from "./wording.js";
+import { answerMessage, bidSentence, standingMessage } from "./wording.js";
 
 /** News that calls for action stays until it is dismissed. Other news goes away by itself. */
 const BRIEF_MS = 6000;
@@ -34,6 +35,7 @@ export class Messages {
   clear() {
     this.#messages.clear();
     this.#standings.clear();
+    this.#staleKey = "";
   }
 
   /**
@@ -92,13 +94,12 @@ export class Messages {
     }
 
     const slow = outbox.bids.find((bid) => !isStale(bid) && Date.now() - bid.wantedAtMs > SLOW_BID_MS);
-    const lost = sales.byId.size ? "Connection lost. Prices may be out of date." : "The auction cannot be reached.";
-    const notices = [
-      connection.isOutOfDate && `${lost} Check that you are on the event’s Wi-Fi.`,
-      slow && `Still sending your ${bidName(slow)} on ${slow.title}. It will count only once.`,
-      sales.me?.blocked && BLOCKED,
-    ];
-    const notice = notices.filter(Boolean).join(" ");
+    const lost = sales.byId.size ? t("page.lost") : t("page.unreachable");
+    const notice = sentences(
+      connection.isOutOfDate && sentences(lost, t("page.checkWifi")),
+      slow && sentences(bidSentence(slow, "slow"), t("pending.once")),
+      sales.me?.blocked && t("refusal.blocked"),
+    );
     if (notice && notice !== byId("notice").textContent) this.announce(notice);
     setText(byId("notice"), notice);
     this.#renderStale(outbox.bids.find(isStale));
@@ -113,7 +114,10 @@ export class Messages {
     setAttribute(byId("message"), "class", "banner " + message.tone);
     setText(byId("message-title"), message.title);
     setText(byId("message-text"), message.text);
-    setText(byId("message-action"), isElsewhere && (sales.standing(lot) === "outbid" ? "Bid again" : "View"));
+    setText(
+      byId("message-action"),
+      isElsewhere && (sales.standing(lot) === "outbid" ? t("bid.again") : t("page.view")),
+    );
     byId("message-action").onclick = () => {
       this.#messages.delete(key);
       if (lot) router.go(linkTo(lot));
@@ -149,7 +153,7 @@ export class Messages {
     const { outbox } = this.#page;
     show(byId("stale"), bid);
     if (bid && bid.key !== this.#staleKey) {
-      const title = `Your ${bidName(bid)} on ${bid.title} is not confirmed`;
+      const title = bidSentence(bid, "stale");
       setText(byId("stale-title"), title);
       this.announce(title);
       byId("stale-send").onclick = () => outbox.repeat(bid);

@@ -1,26 +1,49 @@
-// Writes and reads amounts by the rules of org.gavel.protocol.text.Money.
+// Writes and reads amounts by the rules of org.gavel.protocol.text.AmountFormat.
+import { intl, locale, t } from "./locale.js";
 
 const CENTS_MAX = 9e15;
+const CODE_CHARS_MAX = 3;
+const SPACE = "\u00a0";
 const NUMBER = /^(\d+|[1-9]\d{0,2}([., '_\u066c])\d{3}(?:\2\d{3})*|\d{1,2}(?:,\d\d)+,\d{3})?(?:([.,\u066b])(\d\d?))?$/;
 // The list is fixed, because other letters may change the amount, as in "5k" or "50 ct".
-const CURRENCY = /^(|(?!¢)\p{Sc}|euros?|dollars?|pounds?|francs?|eur|usd|gbp|chf|s?fr\.?|kr\.?|円|元|원)$/u;
+const CURRENCY = /^(|(?!¢)\p{Sc}|euros?|dollars?|pounds?|francs?|eur|usd|gbp|chf|s?fr\.?|kr\.?|tl|円|元|원)$/u;
 
 /**
- * @param {number} cents
- * @param {MoneyStyle} style
- * @param {boolean} aligned whether whole amounts show decimals after a symbol too, as in a bill
+ * Splits a whole amount as the guest's region writes it. The pound sign stands in for any currency.
+ * @param {number} whole
  */
-export function formatMoney(cents, { currency, decimals }, aligned = false) {
-  const digits = String(Math.abs(cents)).padStart(3, "0");
-  const whole = digits.slice(0, -2).replace(/\B(?=(\d{3})+$)/g, ",");
-  const isSymbol = /\p{Sc}$/u.test(currency ?? "");
-  const fraction = cents % 100 || (decimals !== 0 && (aligned || !isSymbol)) ? "." + digits.slice(-2) : "";
-  const number = whole + fraction;
-  return (cents < 0 ? "−" : "") + (isSymbol ? currency + number : number + (currency ? "\u00a0" + currency : ""));
+function partsOf(whole) {
+  return intl(
+    Intl.NumberFormat,
+    { style: "currency", currency: "GBP", currencyDisplay: "narrowSymbol", useGrouping: true, numberingSystem: "latn" },
+    locale.amounts,
+  ).formatToParts(whole);
 }
 
 /**
- * Reads a typed amount. "1.200" is read as thousands and marked as ambiguous, so that the guest is asked.
+ * A symbol or a code stands where the region puts its own, and a word such as "Tokens" follows the number.
+ * @param {number} cents
+ * @param {MoneyStyle} style
+ * @param {boolean} aligned whether whole amounts show decimals beside a symbol too, as in a bill
+ */
+export function formatMoney(cents, { currency = "", decimals, isPlain }, aligned = false) {
+  // Dividing a large amount by 100 would round its cents.
+  const digits = String(Math.abs(cents)).padStart(3, "0");
+  const parts = partsOf(Number(digits.slice(0, -2)));
+  const text = (/** @type {string[]} */ ...types) =>
+    parts.map(({ type, value }) => (types.includes(type) ? value : "")).join("");
+  const isSymbol = /\p{Sc}$/u.test(currency);
+  const isWord = !isSymbol && currency.length > CODE_CHARS_MAX;
+  const hasFraction = cents % 100 || (!isPlain && decimals !== 0 && (aligned || !isSymbol));
+  const number = text("integer", isPlain ? "" : "group") + (hasFraction ? text("decimal") + digits.slice(-2) : "");
+  const gap = currency && (!isSymbol || /\s/.test(text("literal"))) ? SPACE : "";
+  const leads = !isWord && parts[0].type === "currency";
+  return (cents < 0 ? "−" : "") + (leads ? currency + gap + number : number + gap + currency);
+}
+
+/**
+ * Reads a typed amount. "1.200" and "1,200" are both read as thousands. Unless the guest's region writes them that
+ * way, the amount is marked as ambiguous, so that the guest is asked.
  * @param {string} text
  * @returns {{cents: number, ambiguous?: boolean, error?: string}}
  */
@@ -35,12 +58,12 @@ export function parseMoney(text, currency = "") {
   const parts = NUMBER.exec(number);
   const hasOnlyCurrency = [before.trim(), behind.trim()].every((word) => word === own || CURRENCY.test(word));
   if (!around || !hasOnlyCurrency || !parts || (parts[3] && parts[1]?.includes(parts[3]))) {
-    return { cents: 0, error: "Type the full amount as a number, like 125 or 125.50." };
+    return { cents: 0, error: t("amount.invalid", { amount: formatMoney(12550, {}) }) };
   }
   const cents = Number((parts[1] ?? "").replace(/\D/g, "") + (parts[4] ?? "").padEnd(2, "0"));
-  return cents > CENTS_MAX
-    ? { cents: 0, error: "That amount is too large." }
-    : { cents, ambiguous: /^[1-9]\d{0,2}\.\d{3}$/.test(number) };
+  const group = partsOf(1e6).find(({ type }) => type === "group")?.value;
+  const mark = /^[1-9]\d{0,2}([.,])\d{3}$/.exec(number)?.[1];
+  return cents > CENTS_MAX ? { cents: 0, error: t("amount.tooLarge") } : { cents, ambiguous: !!mark && mark !== group };
 }
 
 /**

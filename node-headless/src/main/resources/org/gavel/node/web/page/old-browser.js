@@ -3,9 +3,5 @@
   // The modules need private methods. Testing those would take eval, but Safari got this property with them.
   if (window.CSS && CSS.supports && CSS.supports("aspect-ratio", "1")) return;
   var loading = document.getElementById("loading");
-  if (loading) {
-    loading.textContent =
-      "This browser is too old for the bidding page. An iPhone needs iOS 15 or newer; on Android, update Chrome. " +
-      "You can also use another phone, or ask at the desk to bid with a paddle.";
-  }
+  if (loading) loading.textContent = loading.getAttribute("data-old-browser");
 })();

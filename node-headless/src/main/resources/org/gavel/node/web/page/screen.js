@@ -2,6 +2,7 @@ import { BillView } from "./bill-view.js";
 import { CheckInView } from "./check-in-view.js";
 import { byId, setAttribute, setText, show } from "./dom.js";
 import { ListView } from "./list-view.js";
+import { t } from "./locale.js";
 import { LotView } from "./lot-view.js";
 import { formatLink } from "./router.js";
 
@@ -49,6 +50,7 @@ export class Screen {
     if (document.title !== `${title} – Gavel`) document.title = `${title} – Gavel`;
     show(byId("top"), view !== checkIn);
     show(byId("tabs"), hasTabs);
+    show(byId("language-field"), view !== lot && !isWaiting);
     const { title: eventTitle } = connection.welcome;
     show(byId("titles"), hasTabs);
     setText(byId("event-title"), eventTitle !== title && eventTitle);
@@ -56,8 +58,11 @@ export class Screen {
     // At the bottom of a lot, a message would cover the bids that it is about.
     const slot = byId(view === lot ? "lot-message" : "footer");
     if (byId("message").parentElement !== slot) slot.prepend(byId("message"));
-    setText(byId("back"), view === lot && (router.previous?.view === "bill" ? "My bill" : "Lots"));
-    setText(byId("paddle"), view !== bill && (session.guest ? `Paddle ${session.guest.paddle}` : "Check in"));
+    setText(byId("back"), view === lot && (router.previous?.view === "bill" ? t("bill.title") : t("bill.lots")));
+    setText(
+      byId("paddle"),
+      view !== bill && (session.guest ? t("paddle", { paddle: session.guest.paddle }) : t("checkIn.action")),
+    );
     setAttribute(byId("paddle"), "href", formatLink(session.guest ? { view: "bill" } : { ...route, view: "check-in" }));
 
     setAttribute(byId("tab-lots"), "aria-current", view === list && "page");

@@ -1,7 +1,8 @@
 import { byId, inputById, setAttribute, setText, show } from "./dom.js";
 import { isUnanswered } from "./http.js";
+import { formatDuration, t } from "./locale.js";
 import { adopt } from "./sign-in.js";
-import { NOT_ANSWERING, sentence } from "./wording.js";
+import { refusal } from "./wording.js";
 
 /** Signs a guest in who types a paddle and its short code. */
 export class SignInForm {
@@ -25,7 +26,7 @@ export class SignInForm {
   /** @param {boolean} isShown */
   render(isShown) {
     show(byId("sign-in-form"), isShown);
-    setText(byId("sign-in-submit"), this.#isBusy ? "Signing in…" : "Sign in");
+    setText(byId("sign-in-submit"), this.#isBusy ? t("signIn.busy") : t("signIn.action"));
     setAttribute(byId("sign-in-submit"), "aria-disabled", this.#isBusy);
   }
 
@@ -33,8 +34,8 @@ export class SignInForm {
     const { session, render } = this.#page;
     const [paddle, code] = ["sign-in-paddle", "sign-in-code"].map(inputById);
     const number = Number(paddle.value.normalize("NFKC").match(/^\s*#?(\d{1,4})\s*$/)?.[1]);
-    if (!number) return refuse("Please type the number of your paddle.", paddle);
-    if (!code.value.trim()) return refuse("Please type the short code.", code);
+    if (!number) return refuse(t("signIn.paddleMissing"), paddle);
+    if (!code.value.trim()) return refuse(t("signIn.codeMissing"), code);
     refuse("");
     this.#isBusy = true;
     render();
@@ -44,9 +45,9 @@ export class SignInForm {
       await adopt(this.#page, body);
       this.#onSignedIn();
     } else if (body.code === "too-many-attempts") {
-      refuse(`There were too many wrong attempts. Try again in ${retryMs / 1000} s, or ask at the desk.`);
+      refuse(t("signIn.tooMany", { time: formatDuration(retryMs) }));
     } else {
-      refuse(isUnanswered(status) ? NOT_ANSWERING : sentence(body.detail ?? "please ask at the desk"), code);
+      refuse(isUnanswered(status) ? t("page.notAnswering") : refusal(body.code), code);
     }
     render();
   }

@@ -1,4 +1,5 @@
 // Signs a guest in who already has a paddle.
+import { t } from "./locale.js";
 import { formatLink } from "./router.js";
 
 /**
@@ -15,7 +16,7 @@ export async function signIn(page, link) {
   if (!token || token === session.guest?.token) return;
   const guest = await session.lookUp(token);
   if (!guest) {
-    messages.add({ tone: "bad", title: "This paddle card is not valid here", text: "Please ask at the desk." });
+    messages.add({ tone: "bad", title: t("signIn.invalidCard"), text: t("page.askDesk") });
     return;
   }
   await adopt(page, guest, !!link.moved);
@@ -31,11 +32,11 @@ export async function adopt({ session, dialog, messages }, guest, moved = false)
   const before = session.guest;
   const declined = before && before.paddle !== guest.paddle && !(await dialog.ask(question(before, guest, moved)));
   if (!declined) session.setGuest(guest);
-  messages.add({ tone: "good", title: `You are bidding as ${who(declined ? before : guest)}` });
+  messages.add({ tone: "good", title: t("signIn.done", { paddle: who(declined ? before : guest) }) });
 }
 
 /** @param {Guest} guest */
-const who = ({ paddle, name }) => `paddle ${paddle}${name ? ` (${name})` : ""}`;
+const who = ({ paddle, name }) => (name ? `${paddle} (${name})` : paddle);
 
 /**
  * Anybody can write a link, so even one that claims to come from the guest's own page needs the guest's consent.
@@ -46,14 +47,14 @@ const who = ({ paddle, name }) => `paddle ${paddle}${name ? ` (${name})` : ""}`;
 function question(stored, arriving, moved) {
   return moved
     ? {
-        title: "This phone has two paddles",
-        text: `You were bidding as ${who(arriving)}, and also checked in as ${who(stored)}. If you cancel, you bid as paddle ${stored.paddle}. Each paddle keeps its bids and its bill, so please tell the desk.`,
-        yes: `Keep paddle ${arriving.paddle}`,
+        title: t("signIn.two"),
+        text: t("signIn.twoText", { arriving: who(arriving), stored: who(stored) }),
+        yes: t("signIn.keep", { paddle: arriving.paddle }),
       }
     : {
-        title: `Switch to ${who(arriving)}?`,
-        text: `This phone bids as ${who(stored)}. The bids and the bill of that paddle stay as they are.`,
-        yes: "Switch paddle",
+        title: t("signIn.switchTitle", { paddle: who(arriving) }),
+        text: t("signIn.switchText", { paddle: who(stored) }),
+        yes: t("signIn.switch"),
       };
 }
 
@@ -68,7 +69,8 @@ export async function searchForPaddle(page, name) {
   const living = await servers.survey();
   const home = living.includes(servers.origin) ? servers.origin : (living[0] ?? servers.origin);
   const [next, ...via] = living.filter((server) => server !== servers.origin);
-  if (next) visit(next, { ...router.route, view: "", join: session.credentials.joinCode, home, via: via.join(), name });
+  const link = { ...router.route, view: "", join: session.credentials.joinCode, lang: page.language.choice };
+  if (next) visit(next, { ...link, home, via: via.join(), name });
   else session.failedSearch = { name };
 }
 
@@ -78,12 +80,12 @@ export async function searchForPaddle(page, name) {
  * @param {Page} page
  * @param {Link} link
  */
-async function continueSearch({ servers, session, router }, { home = "", via = "", name, join }) {
+async function continueSearch({ servers, session, router }, { home = "", via = "", name, join, lang }) {
   await servers.choose();
   if (!servers.listed.includes(home)) return;
   const guest = session.guest && (await session.lookUp(session.guest.token));
   const [next, ...rest] = via.split(",").filter((server) => servers.listed.includes(server));
-  const link = { ...router.route, join };
+  const link = { ...router.route, join, lang };
   if (guest) visit(home, { ...link, token: guest.token });
   else if (next) visit(next, { ...link, home, via: rest.join(), name });
   else visit(home, { ...link, missing: "1", name });

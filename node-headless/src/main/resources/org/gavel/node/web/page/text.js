@@ -1,8 +1,8 @@
 // Prepares text for display.
 
 /** The texts that describe a lot. */
-export const LOT_TEXTS = /** @type {const} */ (["title", "description", "seller"]);
-const USER_FIELDS = new Set([...LOT_TEXTS, "name", "leaderName", "currency", "reason", "detail"]);
+export const LOT_TEXTS = /** @type {const} */ (["title", "description", "seller", "category"]);
+const USER_FIELDS = new Set([...LOT_TEXTS, "name", "leaderName", "currency"]);
 const TITLE_CHARS_MAX = 40;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
@@ -40,33 +40,4 @@ export function parseJson(json) {
   return JSON.parse(json, (key, value) =>
     USER_FIELDS.has(key) && typeof value === "string" ? isolate(value) : (value ?? undefined),
   );
-}
-
-/**
- * @param {number} number
- * @param {string} noun
- */
-export function count(number, noun) {
-  return `${number} ${noun}${number === 1 ? "" : "s"}`;
-}
-
-/** @param {number} ms */
-export function formatDuration(ms) {
-  const seconds = Math.ceil(ms / 1000);
-  const minutes = Math.floor(seconds / 60);
-  const hours = Math.floor(minutes / 60);
-  if (hours >= 48) return `${Math.floor(hours / 24)} days`;
-  return hours ? `${hours} h ${minutes % 60} min` : `${minutes}:${String(seconds % 60).padStart(2, "0")}`;
-}
-
-/**
- * Shows a moment to the nearest minute by the phone's clock, with its date unless it is today.
- * @param {number} atMs
- */
-export function formatTime(atMs, nowMs = Date.now()) {
-  // It is rounded down, so that no guest is late. The five seconds allow for the delay of a countdown.
-  const at = new Date(Math.floor((atMs + 5000) / 60_000) * 60_000);
-  const time = at.toLocaleTimeString([], { hour: "numeric", minute: "2-digit" });
-  const isToday = at.toDateString() === new Date(nowMs).toDateString();
-  return isToday ? time : `${time} on ${at.toLocaleDateString("en-GB", { day: "numeric", month: "long" })}`;
 }

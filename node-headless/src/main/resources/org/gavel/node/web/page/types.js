@@ -6,6 +6,7 @@
  * @property {string} [title]
  * @property {"none" | "phone" | "email" | "either"} [contact]
  * @property {boolean} [checkInClosed]
+ * @property {string} [language]
  */
 
 /** @typedef {Welcome & ServerInfo} EventInfo */
@@ -24,6 +25,7 @@
  * @typedef {object} MoneyStyle
  * @property {string} [currency]
  * @property {number} [decimals]
+ * @property {boolean} [isPlain] leaves out every separator that the amount can do without
  */
 
 /**
@@ -67,6 +69,7 @@
  * @property {number} [calls]
  * @property {number} [endsAtMs]
  * @property {string} [seller]
+ * @property {string} [category]
  * @property {number} [buyNowCents]
  * @property {number} [confirmAboveCents]
  * @property {{priceCents: number, sold: number, left?: number}} [fixedPrice]
@@ -145,6 +148,7 @@
  * @property {number} [count] how many to buy of a lot with a fixed price
  * @property {MoneyStyle} money
  * @property {number} wantedAtMs when the guest last asked for it, by the phone's date, which also runs during sleep
+ * @property {boolean} [isDismissed] set when the guest has chosen not to send it again
  */
 
 /**
@@ -156,10 +160,8 @@
  * @property {number} [minimumCents]
  * @property {number} [maximumCents]
  * @property {boolean} [winning]
- * @property {string} [reason]
  * @property {string} [reasonCode]
  * @property {string} [code]
- * @property {string} [detail]
  */
 
 /**
@@ -169,6 +171,7 @@
  * @property {string} [lot]
  * @property {string} [view]
  * @property {string} [join]
+ * @property {string} [lang] the language that the guest has switched to
  * @property {string} [token]
  * @property {string} [moved] set when the token is the one that this phone has just used at another address
  * @property {string} [home] the server to which a search for the guest's paddle returns
@@ -198,5 +201,6 @@
  * @property {import("./dialog.js").Dialog} dialog
  * @property {import("./messages.js").Messages} messages
  * @property {import("./touch.js").Touch} touch
+ * @property {import("./language.js").Language} language
  * @property {() => void} render
  */

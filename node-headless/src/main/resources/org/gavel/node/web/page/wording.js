@@ -1,61 +1,79 @@
 // Says what the state of a lot and the answer to a bid mean for a guest.
+import { formatDuration, formatTime, sentences, t } from "./locale.js";
 import { formatMoney } from "./money.js";
 import { isOver, isSold, isSoldOut } from "./sales.js";
-import { formatDuration, formatTime, isolate, shorten } from "./text.js";
+import { isolate, shorten } from "./text.js";
 
 /** @type {Record<Standing, [label: string, tone: string]>} */
 export const STANDINGS = {
   "": ["", ""],
-  winning: ["Winning", "good"],
-  reserve: ["Reserve not met", "warn"],
-  outbid: ["Outbid", "bad"],
-  partner: ["Partner leads", "good"],
-  won: ["Won", "good"],
-  lost: ["Not won", "plain"],
-  reassigned: ["Not won", "plain"],
+  winning: ["standing.winning", "good"],
+  reserve: ["standing.reserve", "warn"],
+  outbid: ["standing.outbid", "bad"],
+  partner: ["standing.partner", "good"],
+  won: ["standing.won", "good"],
+  lost: ["standing.lost", "plain"],
+  reassigned: ["standing.lost", "plain"],
   unsold: ["", ""],
-  cancelled: ["Cancelled", "plain"],
-  bought: ["You have", "good"],
+  cancelled: ["standing.cancelled", "plain"],
+  bought: ["standing.bought", "good"],
 };
 
-export const NOT_ANSWERING = "The auction is not answering. Please try again in a moment.";
-export const BLOCKED = "Your paddle is blocked. Please ask at the desk.";
+/** @type {Partial<Record<Standing, [tone: Message["tone"], title: string, text: string]>>} */
+const STANDING_NEWS = {
+  outbid: ["bad", "news.outbid", "news.outbidText"],
+  partner: ["good", "news.partner", "news.partnerText"],
+  won: ["good", "news.won", "news.wonText"],
+  lost: ["plain", "news.lost", "news.lostText"],
+  reassigned: ["warn", "news.reassigned", "news.reassignedText"],
+  unsold: ["plain", "news.unsold", "news.unsoldText"],
+  cancelled: ["warn", "news.cancelled", "news.cancelledText"],
+};
+
+const BID_SENTENCES = {
+  amountCents: { slow: "bid.slow", stale: "bid.stale", rejected: "bid.rejected" },
+  maximumCents: { slow: "maximum.slow", stale: "maximum.stale", rejected: "maximum.rejected" },
+  buyNowCents: { slow: "buy.slow", stale: "buy.stale", rejected: "buy.rejected" },
+};
 
 /** @type {[RegExp, string][]} */
 const REJECTIONS = [
-  [/^(closed|closed-unsold|(lot-)?time-over|lot-over|auction-over|bid-not-taken)$/, "Bidding on this lot has ended."],
-  [/^(lot-)?not-open-yet$/, "This lot is not open yet."],
-  [/^sale-paused$/, "The sale is paused. Bid again when it resumes."],
-  [/^own-(item|lot)$/, "You are listed as the seller of this lot. If that is wrong, please ask at the desk."],
-  [/^unknown-lot$/, "This lot is not in the sale any more."],
-  [/^too-many-participants$/, "This sale has no room for more bidders. Please ask at the desk."],
-  [/^no-such-sale$/, "This sale was cancelled, or is no longer shown."],
-  [/^sold-out$/, "It is sold out, so nothing was bought."],
-  [/^too-few-left$/, "There are not so many left, so nothing was bought."],
-  [/^fixed-price-differs$/, "The price has changed, so nothing was bought."],
-  [/^same-bill-winning$/, "Another paddle on your bill is already winning this lot."],
-  [/^bought$/, "Another bidder has just bought this lot."],
-  [/^(no-buy-now|buy-now-over)$/, "Buy now is not offered any more, but you can still bid."],
-  [/^buy-now-differs$/, "The buy-now price has changed, so nothing was bought."],
-  [/^maximum-below-price$/, "The price has already risen above this amount. Your earlier maximum stays."],
-  [/blocked$/, BLOCKED],
+  [/^(closed|closed-unsold|(lot-)?time-over|lot-over|auction-over|bid-not-taken)$/, "item.ended"],
+  [/^(lot-)?not-open-yet$/, "item.waiting"],
+  [/^sale-paused$/, "refusal.paused"],
+  [/^own-(item|lot)$/, "refusal.ownLot"],
+  [/^(unknown|no-such)-lot$/, "item.offSale"],
+  [/^too-many-participants$/, "refusal.full"],
+  [/^no-such-sale$/, "refusal.noSale"],
+  [/^sold-out$/, "refusal.soldOut"],
+  [/^too-few-left$/, "refusal.tooFew"],
+  [/^(fixed-price|buy-now)-differs$/, "refusal.priceChanged"],
+  [/^same-bill-winning$/, "refusal.sameBill"],
+  [/^bought$/, "refusal.bought"],
+  [/^(no-buy-now|buy-now-over)$/, "refusal.noBuyNow"],
+  [/^(amount-too-large|no-higher-bid)$/, "amount.tooLarge"],
+  [/^maximum-below-price$/, "refusal.belowPrice"],
+  [/blocked$/, "refusal.blocked"],
+  [/^bad-name$/, "refusal.name"],
+  [/^wrong-short-code$/, "refusal.shortCode"],
+  [/^check-in-closed$/, "checkIn.closed"],
 ];
 
 /** @param {{lot: string}} lot */
-export const lotName = ({ lot }) => `Lot ${isolate(lot)}`;
+export const lotName = ({ lot }) => t("lot", { lot: isolate(lot) });
 
 /** @param {{name?: string, paddle?: number}} bidder */
-export const bidderName = ({ name, paddle }) => name || (paddle ? `Paddle ${paddle}` : "Another bidder");
+export const bidderName = ({ name, paddle }) => name || (paddle ? t("paddle", { paddle }) : t("history.another"));
 
 /**
  * Says why a sale takes no bids, or returns "".
  * @param {Sale} sale
  */
 export function saleNote(sale) {
-  if (sale.state === "finished") return "This sale has finished.";
-  if (!sale.connected) return "This sale is not responding. Prices may be out of date.";
-  if (sale.state === "prepared") return "Bidding has not started yet.";
-  return sale.state === "paused" ? "The sale is paused. Bidding will resume later." : "";
+  if (sale.state === "finished") return t("sale.finished");
+  if (!sale.connected) return t("sale.silent");
+  if (sale.state === "prepared") return t("sale.prepared");
+  return sale.state === "paused" ? t("sale.paused") : "";
 }
 
 /**
@@ -66,12 +84,12 @@ export function saleNote(sale) {
 export function listNote(sales, sale) {
   const note = saleNote(sale);
   if (sale.plannedCloseMs && sale.plannedCloseMs > Date.now())
-    return `${note} It will close at ${formatTime(sale.plannedCloseMs)}.`;
+    return sentences(note, t("sale.willClose", { time: formatTime(sale.plannedCloseMs) }));
   if (note || sale.way !== "silent") return note;
   const left = [...sale.lots.values()].map((lot) => sales.leftMs(lot)).filter((ms) => ms < Infinity);
   if (!left.length) return "";
   const [first, last] = [Math.min(...left), Math.max(...left)].map((ms) => formatTime(Date.now() + ms));
-  return first === last ? `Bidding closes at ${first}.` : `The lots close between ${first} and ${last}.`;
+  return first === last ? t("sale.closes", { time: first }) : t("sale.closesBetween", { first, last });
 }
 
 /**
@@ -80,7 +98,7 @@ export function listNote(sales, sale) {
  */
 export function stock(lot) {
   const { left, sold } = lot.fixedPrice ?? {};
-  return left && !isOver(lot) ? `${left} left` : sold ? `${sold} sold` : "";
+  return left && !isOver(lot) ? t("item.left", { count: left }) : sold ? t("item.sold", { count: sold }) : "";
 }
 
 /**
@@ -96,15 +114,25 @@ export const times = (number, title) => (number > 1 ? `${number} × ${title}` : 
  * @param {Standing} standing
  */
 export function progress(lot, leftMs, standing) {
-  if (standing === "won") return "Sold";
-  if (isSoldOut(lot)) return "Sold out";
-  if (lot.fixedPrice && isOver(lot) && lot.state !== "withdrawn") return "Closed";
-  if (isSold(lot)) return "Sold";
-  if (isOver(lot)) return lot.state === "withdrawn" ? "Withdrawn" : "Not sold";
-  if (lot.state === "waiting") return "Not open yet";
-  if (lot.sale.state === "paused") return "Paused";
-  if (leftMs === Infinity) return ["Open now", "Going once", "Going twice"][lot.calls ?? 0];
-  return leftMs ? formatDuration(leftMs) + " left" : "Closing";
+  return status(lot, leftMs, standing) || t("timeLeft", { time: formatDuration(leftMs) });
+}
+
+/**
+ * Names the state of a lot, or returns "" while its clock runs.
+ * @param {Lot} lot
+ * @param {number} leftMs
+ * @param {Standing} standing
+ */
+export function status(lot, leftMs, standing) {
+  if (standing === "won") return t("state.sold");
+  if (isSoldOut(lot)) return t("state.soldOut");
+  if (lot.fixedPrice && isOver(lot) && lot.state !== "withdrawn") return t("state.closed");
+  if (isSold(lot)) return t("state.sold");
+  if (isOver(lot)) return lot.state === "withdrawn" ? t("state.withdrawn") : t("state.notSold");
+  if (lot.state === "waiting") return t("state.waiting");
+  if (lot.sale.state === "paused") return t("state.paused");
+  if (leftMs === Infinity) return [t("state.open"), t("state.once"), t("state.twice")][lot.calls ?? 0];
+  return leftMs ? "" : t("state.closing");
 }
 
 /**
@@ -112,19 +140,22 @@ export function progress(lot, leftMs, standing) {
  * @param {Lot} lot
  * @param {number} cents
  * @param {boolean} raisesOwnBid
+ * @param {MoneyStyle} style
  */
-export function risks(lot, cents, raisesOwnBid) {
-  const [amount, price, asking] = [cents, lot.priceCents, lot.minimumCents].map((one) => formatMoney(one, lot.sale));
+export function risks(lot, cents, raisesOwnBid, style = lot.sale) {
+  const [amount, price, asking] = [cents, lot.priceCents, lot.minimumCents].map((one) => formatMoney(one, style));
   return [
-    raisesOwnBid && `You are already the high bidder at ${price}. This raises your own bid.`,
-    cents > (lot.confirmAboveCents || Infinity) && `${amount} is more than ten times the asking price of ${asking}.`,
+    raisesOwnBid && t("bid.raisesOwn", { price }),
+    cents > (lot.confirmAboveCents || Infinity) && t("bid.tenfold", { amount, asking }),
   ].filter((risk) => risk !== false);
 }
 
-/** @param {PendingBid} bid */
-export function bidName({ kind, cents, count = 1, money }) {
-  const noun = { amountCents: "bid of", maximumCents: "maximum of", buyNowCents: "purchase for" }[kind];
-  return `${noun} ${formatMoney(cents * count, money)}`;
+/**
+ * @param {PendingBid} bid
+ * @param {"slow" | "stale" | "rejected"} state
+ */
+export function bidSentence({ kind, cents, count = 1, money, title }, state) {
+  return t(BID_SENTENCES[kind][state], { amount: formatMoney(cents * count, money), title });
 }
 
 /**
@@ -133,25 +164,15 @@ export function bidName({ kind, cents, count = 1, money }) {
  * @returns {Message | undefined}
  */
 export function standingMessage(lot, standing, priceCents = lot.priceCents) {
-  const price = formatMoney(priceCents, lot.sale);
-  const title = shorten(lot.title);
-  const leader = bidderName({ name: lot.leaderName, paddle: lot.paddle });
-  /** @type {Partial<Record<Standing, Message>>} */
-  const messages = {
-    outbid: { tone: "bad", title: `Outbid on ${title}`, text: `${leader} bid ${price}.` },
-    partner: { tone: "good", title: `Your partner leads on ${title}`, text: `${leader} bid ${price} on your bill.` },
-    won: { tone: "good", title: `You won ${title}`, text: `It is yours for ${price}.` },
-    lost: { tone: "plain", title: `You did not win ${title}`, text: `It sold for ${price}.` },
-    reassigned: {
-      tone: "warn",
-      title: `${title} went to another bidder`,
-      text: `The desk has recorded a sale for ${price}. It is not on your bill.`,
-    },
-    unsold: { tone: "plain", title: `${title} was not sold`, text: "You owe nothing for it." },
-    cancelled: { tone: "warn", title: `Your purchase of ${title} was cancelled`, text: "It is not on your bill." },
+  const news = STANDING_NEWS[standing];
+  if (!news) return undefined;
+  const values = {
+    price: formatMoney(priceCents, lot.sale),
+    title: shorten(lot.title),
+    name: bidderName({ name: lot.leaderName, paddle: lot.paddle }),
   };
-  const message = messages[standing];
-  return message && { ...message, standing };
+  const [tone, title, text] = news;
+  return { tone, title: t(title, values), text: t(text, values), standing };
 }
 
 /**
@@ -163,57 +184,55 @@ export function standingMessage(lot, standing, priceCents = lot.priceCents) {
  */
 export function answerMessage(bid, answer, lot, standing) {
   const price = formatMoney(lot?.priceCents ?? answer.priceCents ?? bid.cents, bid.money);
-  const yours = `Your ${bidName(bid)}`;
+  const amount = formatMoney(bid.cents * (bid.count ?? 1), bid.money);
+  const { title } = bid;
   if (answer.code === "sale-over") {
     // An earlier attempt may have arrived in time.
     if (lot && standing === "won") return /** @type {Message} */ (standingMessage(lot, standing));
     return {
       tone: "warn",
-      title: "The sale has finished",
-      text: `Your bill shows whether you ${bid.count ? "bought" : "won"} ${bid.title}.`,
+      title: t("news.finished"),
+      text: t(bid.count ? "news.maybeBought" : "news.maybeWon", { title }),
     };
   }
   if (answer.result !== "accepted") {
-    return { tone: "bad", title: `${yours} on ${bid.title} was not accepted`, text: rejection(bid, answer) };
+    return { tone: "bad", title: bidSentence(bid, "rejected"), text: rejection(bid, answer) };
   }
   if (bid.count) {
-    const text = `${formatMoney(bid.cents * bid.count, bid.money)} is added to your bill.`;
-    return { tone: "good", title: `You bought ${times(bid.count, bid.title)}`, text };
+    const text = t("news.boughtText", { amount });
+    return { tone: "good", title: t("news.bought", { title: times(bid.count, title) }), text };
   }
   if (bid.kind === "buyNowCents") {
-    return { tone: "good", title: `You bought ${bid.title}`, text: `It is yours for ${price}.`, standing };
+    return { tone: "good", title: t("news.bought", { title }), text: t("news.wonText", { price }), standing };
   }
   if (!answer.winning && (!standing || standing === "outbid" || standing === "partner")) {
-    const text = `Another bidder’s maximum is at least as high. The price is ${price}.`;
-    return { tone: "bad", title: `Outbid at once on ${bid.title}`, text, standing };
+    const text = t("news.atOnceText", { price });
+    return { tone: "bad", title: t("news.atOnce", { title }), text, standing };
   }
   if (standing === "reserve") {
     const maximum = answer.maximumCents ?? (bid.kind === "maximumCents" ? bid.cents : 0);
     const text = maximum
-      ? `Your maximum of ${formatMoney(maximum, bid.money)} is below the reserve. The organiser may still sell to you at your full maximum.`
-      : `${price} is below the reserve, so the lot will not sell at this price.`;
-    return { tone: "warn", title: `You have the highest bid on ${bid.title}`, text, standing };
+      ? t("maximum.below", { amount: formatMoney(maximum, bid.money) })
+      : t("news.belowReserve", { price });
+    return { tone: "warn", title: t("news.highest", { title }), text, standing };
   }
-  const text = bid.kind === "maximumCents" ? `${yours} is set. The price is ${price}.` : `${yours} was accepted.`;
+  const text = t(bid.kind === "maximumCents" ? "maximum.accepted" : "bid.accepted", { amount, price });
   const since = lot && standing && standingMessage(lot, standing);
-  return since || { tone: "good", title: `You are winning ${bid.title}`, text, standing };
+  return since || { tone: "good", title: t("news.winning", { title }), text, standing };
 }
 
 /**
  * @param {PendingBid} bid
  * @param {Answer} answer
  */
-function rejection(bid, { reasonCode, code, reason, detail, minimumCents }) {
+function rejection(bid, { reasonCode, code, minimumCents }) {
   const cause = reasonCode ?? code ?? "";
   if (/^(bid-too-low|below-start-price|maximum-too-low)$/.test(cause) && minimumCents) {
-    const quicker = cause === "bid-too-low" ? "Someone else was quicker. " : "";
-    return `${quicker}Bid at least ${formatMoney(minimumCents, bid.money)}.`;
+    const amount = formatMoney(minimumCents, bid.money);
+    return sentences(cause === "bid-too-low" && t("refusal.quicker"), t("refusal.tooLow", { amount }));
   }
-  return REJECTIONS.find(([codes]) => codes.test(cause))?.[1] ?? sentence(reason ?? detail ?? "please try again");
+  return refusal(cause);
 }
 
-/**
- * Turns a server's reason into a sentence.
- * @param {string} reason
- */
-export const sentence = (reason) => reason.replace(/^./, (first) => first.toUpperCase()).replace(/\.?$/, ".");
+/** Words a server's refusal by its code, because the server's own sentence is always English. */
+export const refusal = (code = "") => t(REJECTIONS.find(([codes]) => codes.test(code))?.[1] ?? "refusal.other");

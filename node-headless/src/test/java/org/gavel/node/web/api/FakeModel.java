@@ -2,6 +2,7 @@ package org.gavel.node.web.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ final class FakeModel implements WebModel {
             List.of("http://127.0.0.1:8080"),
             List.of(),
             Set.of(),
-            new EventView.Welcome("Gala", ContactRequest.NONE, false));
+            new EventView.Welcome("Gala", ContactRequest.NONE, false, Locale.GERMANY));
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
     volatile long maximumCents = 50_00;
     /** If this is set, bids, check-ins and unknown tokens fail with it. */
@@ -67,7 +68,7 @@ final class FakeModel implements WebModel {
         return new LotView(
                 number,
                 new LotView.Text(
-                        LotTexts.of("Lamp <b>\n" + number, "Brass").with(LotField.SELLER, "Ben"), "f".repeat(32)),
+                        LotTexts.of("Lamp <b>\n" + number, "Brass").with(LotField.SELLER, "Ben").with(LotField.CATEGORY, "Home"), "f".repeat(32)),
                 new LotView.Status(
                         "open",
                         priceCents,

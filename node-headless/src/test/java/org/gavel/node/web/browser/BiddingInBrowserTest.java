@@ -104,8 +104,8 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitIn("dialog", "Bid €101?", "€101 is more than ten times the asking price of €10.");
         page.tap("Cancel");
         page.type("textbox", "Your bid*", "1.200");
-        page.tap("Bid €1,200");
-        page.awaitIn("dialog", "Bid €1,200?", "You typed 1.200, which is read as 1200");
+        page.tap("Bid €1200");
+        page.awaitIn("dialog", "Bid €1200?", "is read as €1200, without decimals");
         page.tap("Cancel");
         page.type("textbox", "Your bid*", "100");
         page.tap("Bid €100");

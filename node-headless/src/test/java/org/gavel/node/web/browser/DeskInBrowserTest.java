@@ -70,7 +70,7 @@ class DeskInBrowserTest extends SharedSale {
         page.type("textbox", "Your phone number", "017");
         page.tap("Check in");
         page.tap("I am another Ben Roth");
-        page.awaitText("Please type your whole phone number.");
+        page.awaitText("Please type your contact details in full.");
         page.type("textbox", "Your phone number", "0171 5550123");
         page.tap("Check in");
 
@@ -104,7 +104,7 @@ class DeskInBrowserTest extends SharedSale {
         await(desk().mergeBills("" + paddle, "7"));
 
         page.awaitText(title);
-        page.awaitIn("region", "How to pay", "<b>Pay</b> at", "Reference Paddle " + paddle);
+        page.awaitIn("region", "How to pay", "<b>Pay</b> at", "Reference: Paddle " + paddle);
         assertThat(page.script("return [...document.querySelectorAll('#payment a')].map((link) => link.href)"))
                 .isEqualTo(List.of("https://pay.example.org/" + paddle));
         page.follow(links().signIn(await(desk().addTokens(List.of(7))).get(0).token()));

@@ -42,7 +42,7 @@ class JoinCodeInBrowserTest {
             assertThat(page.has("textbox", "Join code")).isFalse();
             assertThat(page.address()).doesNotContain(code);
             page.checkIn("Ben");
-            page.tap("Bid 10.00 EUR");
+            page.tap("Bid EUR 10.00");
             page.awaitAnnounced("You are winning Lamp.");
             venue.assertCleanConsole();
         }
