@@ -36,7 +36,7 @@ final class FollowedSale implements RelayListener {
     private final AuctionClient client;
     private final AuctionInfo listed;
     private final Consumer<FollowedSale> onChange;
-    private final LotTable table = new LotTable();
+    private final LotTable table = new LotTable(this::rememberedBids);
     private final OwnLots ownLots;
     private AuctionRelay relay;
     /** Whether the present relay has reported the lots, and so knows the sale. */
@@ -144,6 +144,12 @@ final class FollowedSale implements RelayListener {
     @Override
     public void onProgress() {
         onChange.accept(this);
+    }
+
+    private List<LotView.Bid> rememberedBids(String lot) {
+        return relay.rememberedBids(lot).stream()
+                .map(bid -> new LotView.Bid(bid.name(), bid.paddle(), bid.amountCents(), 0))
+                .toList();
     }
 
     private void noteOwners(LotInfo lot) {

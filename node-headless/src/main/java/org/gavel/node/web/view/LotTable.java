@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
@@ -22,9 +23,16 @@ final class LotTable {
     /** The lots that have a correction, or had one. */
     private final Set<String> everCorrected = new HashSet<>();
 
+    private final Function<String, List<LotView.Bid>> remembered;
+
     private LotVersions lots = LotVersions.of(List.of());
     private Map<String, String> pictures = Map.of();
     private Map<String, ResultRow> corrections = Map.of();
+
+    /** Creates an empty table. The function returns the bids on a lot that the auction's state still shows. */
+    LotTable(Function<String, List<LotView.Bid>> remembered) {
+        this.remembered = remembered;
+    }
 
     LotVersions lots() {
         return lots;
@@ -146,7 +154,7 @@ final class LotTable {
 
     /**
      * Returns the bids that lead up to the lot's present high bid. Those that were undone are dropped. If this node has
-     * missed some, the list starts again with the high bid, whose time is unknown.
+     * missed some, the list starts again with those that the auction remembers, whose times are unknown.
      */
     private List<LotView.Bid> recentBids(LotInfo lot, LotView known) {
         List<LotView.Bid> bids = new ArrayList<>(placed.getOrDefault(lot.lot(), List.of()));
@@ -161,7 +169,10 @@ final class LotTable {
         if (bids.isEmpty()
                 || bids.get(0).paddle() != lot.paddle()
                 || bids.get(0).amountCents() != lot.priceCents()) {
-            return List.of(new LotView.Bid(lot.leaderName(), lot.paddle(), lot.priceCents(), 0));
+            List<LotView.Bid> recovered = remembered.apply(lot.lot());
+            return recovered.isEmpty()
+                    ? List.of(new LotView.Bid(lot.leaderName(), lot.paddle(), lot.priceCents(), 0))
+                    : recovered;
         }
         return List.copyOf(bids.subList(0, Math.min(bids.size(), RECENT_BIDS_MAX)));
     }
