@@ -11,14 +11,16 @@ const LOT = { lot: "1", title: "Clock", sale: { saleId: "s" } };
 function openTab(store, statuses, token = "token") {
   const keys = [];
   const answers = [];
-  const request = (path, { key }) => {
+  const cluster = { status: 503 };
+  const request = (path, { key, body }) => {
+    if (body.onlyRepeat) return { status: cluster.status, body: {} };
     keys.push(key);
     return statuses.length ? { status: statuses.shift(), body: {} } : new Promise(() => {});
   };
   const page = { servers: { choose() {}, request }, session: { guest: { token } } };
   const outbox = new Outbox(store, page, (bid) => answers.push(bid.cents));
   outbox.resume();
-  return { outbox, keys, answers };
+  return { outbox, keys, answers, cluster };
 }
 
 function forbiddenStore() {
@@ -65,6 +67,23 @@ test("a reload repeats the bid with its key, but not for another guest", async (
   await settle();
   assert.deepEqual([second.keys, second.answers, stranger.keys], [first.keys, [500], []]);
 });
+
+for (const isDismissed of [false, true]) {
+  test(`the guest learns that ${isDismissed ? "a dismissed" : "an old"} bid has arrived after all`, async (context) => {
+    const time = virtualTime(context);
+    const { outbox, keys, answers, cluster } = openTab(forbiddenStore(), [503]);
+    outbox.place(LOT, "amountCents", 500);
+    await settle();
+    time.sleep(600_000);
+    await time.advance(1000);
+    if (isDismissed) outbox.dismiss(outbox.bids[0]);
+    for (cluster.status of [503, 404]) await time.advance(5000);
+    assert.deepEqual([answers, !outbox.pendingOn(LOT)], [[], isDismissed]);
+    cluster.status = 200;
+    await time.advance(10_000);
+    assert.deepEqual([keys.length, answers, outbox.bids], [1, [500], []]);
+  });
+}
 
 test("an old bid is sent again only when the guest says so", async (context) => {
   const time = virtualTime(context);

@@ -236,6 +236,41 @@ class WebModelInClusterTest {
     }
 
     @Test
+    void shouldListTheBidsFromBeforeANodeStarted() {
+        beginSale(2);
+        for (int i = 0; i < 4; i++) {
+            evening.bid(web, i % 2 == 0 ? anna : ben, "1", 10_00 + i * 1_00, "key-" + i);
+        }
+        maximum(anna, SALE, "2", 40_00);
+        evening.bid(web, ben, "2", 20_00, "below");
+        evening.bid(web, ben, "2", 50_00, "above");
+        WebModel restarted = evening.webNode();
+        evening.bid(restarted, anna, "1", 14_00, "fifth");
+        cluster.run(100);
+
+        assertThat(lot("1").recentBids()).hasSize(5);
+        for (LotView late : restarted.sale(SALE).orElseThrow().lots()) {
+            assertThat(late.recentBids())
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("timeMs")
+                    .isEqualTo(lot(late.lot()).recentBids());
+        }
+    }
+
+    @Test
+    void shouldSayWhatBecameOfABidWithoutPlacingIt() {
+        beginSale(1);
+        GuestOffer inquiry = new GuestOffer(BidKind.BID, 10_00, 1, true);
+        assertRefused(GuestRefusal.Kind.UNKNOWN_BID, web.bid(anna, SALE, "1", inquiry, "a"));
+        assertThat(evening.bid(web, anna, "1", 10_00, "a").repeated()).isFalse();
+
+        assertThat(evening.await(evening.webNode().bid(anna, SALE, "1", inquiry, "a")))
+                .extracting(BidAnswer::result, BidAnswer::repeated)
+                .containsExactly("accepted", true);
+        cluster.run(WebEvening.LOT_MS + 20_000);
+        assertRefused(GuestRefusal.Kind.SALE_OVER, web.bid(anna, SALE, "1", inquiry, "b"));
+    }
+
+    @Test
     void shouldAnswerARepeatOnAnotherNodeAndAfterTheSale() {
         beginSale(1);
         WebModel other = evening.webNode();

@@ -70,6 +70,7 @@ final class Cluster {
         return switch (refusal.kind()) {
             case UNKNOWN_SALE -> Problem.ofMessage(404, "no-such-sale", detail);
             case UNKNOWN_LOT -> Problem.ofMessage(404, "no-such-lot", detail);
+            case UNKNOWN_BID -> Problem.ofMessage(404, "no-such-bid", detail);
             case SALE_OVER -> Problem.ofMessage(409, "sale-over", detail);
             case BLOCKED -> Problem.ofMessage(403, "blocked", detail);
             case KEY_REUSED -> Problem.ofMessage(422, "key-reused", detail);

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RelayAnswer;
 
@@ -27,11 +28,25 @@ final class GuestBids {
                 known.lot(),
                 offer.cents(),
                 offer.count());
+        if (offer.onlyRepeat() && !sale.isRepeat(bid)) {
+            throw notArrived(sale.view());
+        }
         if (guest.blocked() && !sale.isRepeat(bid)) {
             throw new GuestRefusal(
                     GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
         }
         return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
+    }
+
+    private static RuntimeException notArrived(SaleView sale) {
+        if (sale.state().equals(SalePhase.FINISHED.word())) {
+            return new GuestRefusal(
+                    GuestRefusal.Kind.SALE_OVER, ReasonCode.AUCTION_OVER.with(sale.saleId()).sentence());
+        }
+        return sale.connected()
+                ? new GuestRefusal(
+                        GuestRefusal.Kind.UNKNOWN_BID, "this bid has not arrived; leave onlyRepeat out to place it")
+                : new NoAnswerException("no answer from " + sale.saleId());
     }
 
     private static BidAnswer answer(OwnLots own, RelayedBid bid, RelayAnswer answer) {

@@ -6,5 +6,11 @@ import org.gavel.protocol.auction.BidKind;
  * What a guest offers for a lot.
  *
  * @param count how many to buy of a lot with a fixed price, each for this amount; otherwise 1
+ * @param onlyRepeat true to ask what became of an earlier request, without ever placing the offer
  */
-public record GuestOffer(BidKind kind, long cents, int count) {}
+public record GuestOffer(BidKind kind, long cents, int count, boolean onlyRepeat) {
+    /** Creates an offer that is to be placed. */
+    public GuestOffer(BidKind kind, long cents, int count) {
+        this(kind, cents, count, false);
+    }
+}

@@ -8,6 +8,8 @@ public final class GuestRefusal extends RuntimeException {
     public enum Kind {
         UNKNOWN_SALE,
         UNKNOWN_LOT,
+        /** The guest has only asked about a bid, and it has not arrived so far. */
+        UNKNOWN_BID,
         /** The sale has ended and the bid has no answer of its own; the lot shows who won. */
         SALE_OVER,
         BLOCKED,

@@ -157,7 +157,7 @@ export class Messages {
       setText(byId("stale-title"), title);
       this.announce(title);
       byId("stale-send").onclick = () => outbox.repeat(bid);
-      byId("stale-discard").onclick = () => outbox.discard(bid);
+      byId("stale-discard").onclick = () => outbox.dismiss(bid);
     }
     this.#staleKey = bid?.key ?? "";
   }

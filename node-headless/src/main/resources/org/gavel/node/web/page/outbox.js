@@ -3,14 +3,20 @@ import { shorten } from "./text.js";
 
 /** This covers a failover and a change of server. Later, the guest may have changed their mind, and is asked. */
 const REPEAT_FOR_MS = 60_000;
+/** A dismissed bid is forgotten when a working sale has denied this often, for over a minute, that it has arrived. */
+const DENIALS_MAX = 40;
 
 /** @param {PendingBid} bid */
-export const isStale = (bid) => Math.abs(Date.now() - bid.wantedAtMs) > REPEAT_FOR_MS;
+export const isStale = (bid) => !!bid.isDismissed || Math.abs(Date.now() - bid.wantedAtMs) > REPEAT_FOR_MS;
 
-/** Stores each bid with its idempotency key and repeats it until it is answered, also after a reload. */
+/**
+ * Stores each bid with its idempotency key and repeats it until it is answered, also after a reload. A stale bid is
+ * not placed any more, but a server may still hold it, so the outbox keeps asking what became of it.
+ */
 export class Outbox {
   /** @type {PendingBid[]} */
   bids = [];
+  /** The running deliveries. A bid that the guest sends again gets a new one. */
   #sending = new Set();
   #store;
   #page;
@@ -51,15 +57,19 @@ export class Outbox {
     this.#replace(bid.key, [{ ...bid, wantedAtMs: Date.now() }]);
   }
 
-  /** @param {PendingBid} bid */
-  discard(bid) {
-    this.#replace(bid.key, []);
+  /**
+   * Frees the lot for another bid. Nothing can take back a bid that has been sent.
+   * @param {PendingBid} bid
+   */
+  dismiss(bid) {
+    this.#replace(bid.key, [{ ...bid, isDismissed: true }]);
   }
 
   /** Sends the stored bids. Another tab may send them too, which the key makes harmless. */
   resume() {
-    this.bids = this.#stored();
-    for (const bid of this.bids) if (!this.#sending.has(bid.key)) this.#deliver(bid.key);
+    const stored = this.#stored();
+    this.bids = stored.filter((bid) => !bid.isDismissed);
+    for (const bid of stored) this.#deliver(bid);
   }
 
   /** @returns {PendingBid[]} */
@@ -77,26 +87,33 @@ export class Outbox {
     this.resume();
   }
 
-  /** @param {string} key */
-  async #deliver(key) {
+  /** @param {PendingBid} first */
+  async #deliver({ key, wantedAtMs }) {
     const { servers, session } = this.#page;
-    this.#sending.add(key);
-    for (let pauses = 0; ; pauses++) {
+    const delivery = `${key} ${wantedAtMs}`;
+    const find = () => this.#stored().find((one) => one.key === key && one.wantedAtMs === wantedAtMs);
+    if (this.#sending.has(delivery)) return;
+    this.#sending.add(delivery);
+    for (let pauses = 0, denials = 0; ; pauses++) {
       // The phone may fall asleep during the search for a server, so the bid's age is checked after it.
       await servers.choose();
-      const bid = this.bids.find((one) => one.key === key);
-      if (!bid || isStale(bid)) break;
-      const request = { token: bid.token, key, body: { [bid.kind]: bid.cents, count: bid.count } };
+      const bid = find();
+      if (!bid) break;
+      const onlyRepeat = isStale(bid) || undefined;
+      const request = { token: bid.token, key, body: { [bid.kind]: bid.cents, count: bid.count, onlyRepeat } };
       const { status, body, retryMs } = await servers.request(bidsPath(bid), request);
+      if (onlyRepeat && !find()) break;
       if (status === 401) {
         session.noteRefusal();
-      } else if (!isUnanswered(status)) {
+      } else if (onlyRepeat ? status === 200 || body.code === "sale-over" : !isUnanswered(status)) {
         await this.#onAnswer(bid, body);
-        this.discard(bid);
+        this.#replace(key, []);
         break;
+      } else if (bid.isDismissed && !isUnanswered(status) && ++denials >= DENIALS_MAX) {
+        this.#replace(key, []);
       }
       await sleep(backOffMs(pauses, retryMs));
     }
-    this.#sending.delete(key);
+    this.#sending.delete(delivery);
   }
 }
