@@ -53,21 +53,16 @@ test("lots are filtered by category and by having no bid, and sorted by price an
     { lot: "2", category: "Öl", priceCents: 300, endsAtMs: 9000, bids: 0 },
     { lot: "3", category: "Wine", priceCents: 100, endsAtMs: 5000, bids: 0, fixedPrice: {} },
   ]);
-  const list = (choices, filter = "all") =>
-    filterLots(sales, sales.lots, searchFor(""), choices)
-      [filter].current.map(({ lot }) => lot)
-      .join("");
+  const list = (choices, filter = "all") => {
+    const lists = filterLots(sales, sales.lots, searchFor(""), choices);
+    return lists[filter].current.map(({ lot }) => lot).join("");
+  };
   assert.deepEqual(categoriesOf(sales.lots), ["Öl", "Wine"]);
   assert.deepEqual([list({ category: "Wine" }), list({}, "unbid")], ["13", "2"]);
   assert.deepEqual(
     ["close", "cheapest", "dearest"].map((order) => list({ order })),
     ["321", "312", "213"],
   );
-});
-
-test("a server's own sentence never reaches the guest", () => {
-  const { text } = answerMessage(BID, { code: "of-a-later-version", detail: "English", reason: "English" });
-  assert.equal(text, "That was not possible. Please ask at the desk.");
 });
 
 test("a change keeps the lot's text and drops an offer that has ended", () => {
@@ -154,10 +149,13 @@ test("a guest is asked before outbidding themselves and above the server's limit
   ]);
 });
 
-test("a rejection is worded from its code, or else from the server's sentence", () => {
+test("a rejection is worded from its code, and never from the server's English sentence", () => {
   const text = (answer) => answerMessage(BID, { result: "rejected", ...answer }).text;
   assert.equal(text({ reasonCode: "bid-too-low", minimumCents: 6000 }), "Someone else was quicker. Bid at least €60.");
-  assert.equal(text({ reasonCode: "new-rule", reason: "a new rule forbids it" }), "A new rule forbids it.");
+  assert.equal(
+    text({ reasonCode: "new-rule", reason: "a new rule forbids it" }),
+    "That was not possible. Please ask at the desk.",
+  );
 });
 
 test("being outbid at once differs from being outbid later", () => {

@@ -27,6 +27,26 @@ class PageFilesTest {
     }
 
     @Test
+    void shouldWordTheIndexInTheBrowsersLanguageOrElseInTheEvents() throws Exception {
+        try (ApiServer server = new ApiServer("", Limits.STANDARD)) {
+            assertThat(server.stranger.with("Accept-Language", "pl, TR-tr;q=0.9,en;q=0.8").get("/").text())
+                    .contains("<html lang=\"tr\"", "Bu tarayıcı çok eski.")
+                    .doesNotContain("{{");
+            assertThat(server.stranger.with("Accept-Language", "pl,;,-").get("/").text()).contains("<html lang=\"de\"");
+        }
+    }
+
+    @Test
+    void shouldLetPhonesKeepALanguageWithoutTheMessagesOfPrint() throws Exception {
+        try (ApiServer server = new ApiServer("", Limits.STANDARD)) {
+            Phone.Answer german = server.stranger.get("/assets/" + page.version() + "/de.json");
+
+            assertThat(german.header("Cache-Control")).contains("immutable");
+            assertThat(german.text()).contains("Meine Rechnung").doesNotContain("print.", "projector.");
+        }
+    }
+
+    @Test
     void shouldLetPhonesKeepOnlyTheFilesOfThePresentVersion() throws Exception {
         try (ApiServer server = new ApiServer("", Limits.STANDARD)) {
             Phone.Answer index = server.stranger.get("/");

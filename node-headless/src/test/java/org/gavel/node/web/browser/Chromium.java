@@ -62,6 +62,7 @@ final class Chromium implements AutoCloseable {
                 // The sandbox does not start for root, who runs the tests in a container.
                 "--no-sandbox",
                 "--disable-gpu",
+                "--accept-lang=en-US",
                 "--host-resolver-rules=" + names + "MAP * ~NOTFOUND",
                 "--no-proxy-server",
                 "--disable-background-networking",
@@ -131,6 +132,12 @@ final class Chromium implements AutoCloseable {
                 Map.of("name", "prefers-color-scheme", "value", theme),
                 Map.of("name", "prefers-reduced-motion", "value", "reduce"));
         devTools("Emulation.setEmulatedMedia", Map.of("features", features));
+    }
+
+    /** Sets the languages that this tab prefers, separated by commas. */
+    void setLanguages(String tags) {
+        Object agent = driver.executeScript("return navigator.userAgent");
+        devTools("Emulation.setUserAgentOverride", Map.of("userAgent", agent, "acceptLanguage", tags));
     }
 
     /** Returns the screen as a PNG file. */

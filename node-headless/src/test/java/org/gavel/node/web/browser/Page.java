@@ -20,10 +20,12 @@ final class Page {
             """
             const [role, name] = arguments;
             const matches = (text) => name.endsWith("*") ? text.startsWith(name.slice(0, -1)) : text === name;
-            const tags = { link: "a", heading: "h1, h2", textbox: "input", searchbox: "input", region: "section" };
+            const tags = { link: "a", heading: "h1, h2", textbox: "input", searchbox: "input", region: "section",
+              combobox: "select" };
             const found = [...document.querySelectorAll(`${tags[role] ?? role}, [role=${role}]`)].find((one) =>
                 one.checkVisibility() && !one.closest("[inert]")
-                && matches(one.computedName.replace(/\\s+/g, " ").trim()) && one.computedRole === role);
+                && matches(one.computedName.replace(/\\u2060/g, "").replace(/\\s+/g, " ").trim())
+              && one.computedRole === role);
             """;
 
     private final Chromium browser;
@@ -180,7 +182,7 @@ final class Page {
     }
 
     int paddle() throws Exception {
-        return Integer.parseInt(find("link", "Paddle *").getText().replace("Paddle ", ""));
+        return Integer.parseInt(find("link", "Paddle *").getText().replaceAll("\\D", ""));
     }
 
     /** Bids the next amount after a change of price. A guest who is very quick is asked first, and agrees. */
@@ -217,7 +219,8 @@ final class Page {
         }
     }
 
-    private static String oneLine(String text) {
-        return text.replaceAll("(?U)\\s+", " ").strip();
+    /** Makes all spaces plain, and removes the marks of the pseudo-language. */
+    static String oneLine(String text) {
+        return text.replace("\u2060", "").replaceAll("(?U)\\s+", " ").strip();
     }
 }

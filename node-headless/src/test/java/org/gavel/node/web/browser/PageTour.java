@@ -7,6 +7,10 @@ import static org.gavel.node.web.WebCluster.until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.client.GavelClient;
@@ -41,6 +45,18 @@ final class PageTour {
             new SaleLot("7", "Banker’s lamp", "", 40_00, 5_00, 0, "", ""),
             new SaleLot("8", "Jazz records", "", 35_00, 5_00, 0, "", ""));
 
+    /** Matches what the organiser and the guests type during the tour. */
+    static final Pattern USERS_TEXTS = Pattern.compile(Stream.concat(
+                    LOTS.stream()
+                            .flatMap(lot -> lot.texts().byField().values().stream())
+                            .filter(text -> !text.isEmpty())
+                            .map(Pattern::quote),
+                    Stream.of(
+                            "School fundraiser|Hillside Spring Evening|Pay at the desk, or at|Mika|Sam Lee|W{9,}",
+                            "Donau\\p{L}+|with its original .* captain|123456789abc|Pizza party ticket|On 14 June",
+                            "Grand finale|Dinner for two|Balloon ride"))
+            .collect(Collectors.joining("|")));
+
     /** Looks at the page while it is in a state. */
     interface Visitor {
         void visit(String state, Venue venue) throws Exception;
@@ -63,9 +79,14 @@ final class PageTour {
 
     /** Takes the tour on this phone. The lots' pictures are written to the empty folder. */
     static void take(Device device, Path folder, Visitor visitor) throws Exception {
+        take(device, folder, "", visitor);
+    }
+
+    /** Takes the tour with a script that runs before the page's own. */
+    static void take(Device device, Path folder, String script, Visitor visitor) throws Exception {
         try (Venue venue = new Venue(null, device)) {
             PageTour tour = new PageTour(venue, visitor);
-            tour.open();
+            tour.open(script);
             tour.arrive(folder);
             tour.bid();
             tour.lookAround();
@@ -79,15 +100,16 @@ final class PageTour {
         }
         try (Venue venue = new Venue(Venue.key(), device)) {
             PageTour tour = new PageTour(venue, visitor);
-            tour.open();
+            tour.open(script);
             venue.page.find("textbox", "Join code");
             tour.at("join-code");
         }
     }
 
-    private void open() throws Exception {
+    private void open(String script) throws Exception {
         venue.reset();
-        page.open(venue.east.url());
+        venue.browser.devTools("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        page.follow(venue.east.url());
     }
 
     private void arrive(Path folder) throws Exception {
@@ -279,6 +301,7 @@ final class PageTour {
         page.script("const now = Date.now; Date.now = () => now() + arguments[0]", 2 * MINUTE_MS);
         at("unconfirmed", "is not confirmed");
         rivalBids("7", "amountCents", 45_00);
+        venue.expectStatus(404, "/sales/.*/bids");
         venue.servers().forEach(FaultyProxy::recover);
         page.awaitNoText("Connection lost."); // The button moves when this notice goes.
         page.tap("Send again");

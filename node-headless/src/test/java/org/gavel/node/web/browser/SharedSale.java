@@ -39,9 +39,13 @@ abstract class SharedSale {
     private Phone rival;
     private int lots;
 
+    Device device() {
+        return Device.USUAL;
+    }
+
     @BeforeAll
     void startSale() throws Exception {
-        venue = new Venue(null, Device.USUAL);
+        venue = new Venue(null, device());
         page = venue.page;
         sale = venue.cluster.startSale(
                 new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 100, "€", Steps.USUAL),
