@@ -19,7 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 class PseudoLanguageInBrowserTest {
     private static final String MARK_THE_CATALOGUE =
             """
-            const mark = (text) => text.replace(/{{\\w+}}|\\p{L}/gu, (part) => (part[1] ? part : part + "\\u2060"));
+            const mark = (text) =>
+              text.replace(/\\{\\{\\w+|\\p{L}/gu, (part) => (part[1] ? part : part + "\\u2060"));
             Response.prototype.json = async function () {
               return JSON.parse(await this.text(), (key, value) => (key ? mark(value) : value));
             };
