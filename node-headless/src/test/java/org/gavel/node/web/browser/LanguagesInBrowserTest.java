@@ -35,7 +35,8 @@ class LanguagesInBrowserTest extends SharedSale {
             """;
     private static final String LOADED_LANGUAGES =
             """
-            return performance.getEntriesByType("resource").flatMap(({ name }) => name.match(/\\w+\\.json/) ?? []).join();
+            return performance.getEntriesByType("resource")
+              .flatMap(({ name }) => name.match(/\\w+\\.json/) ?? []).join();
             """;
 
     @Override
@@ -96,7 +97,7 @@ class LanguagesInBrowserTest extends SharedSale {
         assertThat(differences).isEmpty();
     }
 
-    /** Versions of the locale data differ in whether Swiss thousands have a space or an apostrophe, and of which kind. */
+    /** Versions of the locale data differ in the space or apostrophe that marks Swiss thousands. */
     private static String comparable(RegionalAmount sample, String text) {
         return Page.oneLine(sample.tag().endsWith("-CH") ? text.replaceAll("['’]", " ") : text);
     }

@@ -54,7 +54,8 @@ final class PageTour {
                     Stream.of(
                             "School fundraiser|Hillside Spring Evening|Pay at the desk, or at|Mika|Sam Lee|W{9,}",
                             "Donau\\p{L}+|with its original .* captain|123456789abc|Pizza party ticket|On 14 June",
-                            "Grand finale|Dinner for two|Balloon ride|Banker's lamp|Brass foot, green glass shade, rewired"))
+                            "Grand finale|Dinner for two|Balloon ride",
+                            "Banker's lamp|Brass foot, green glass shade, rewired"))
             .collect(Collectors.joining("|")));
 
     /** Looks at the page while it is in a state. */
