@@ -35,7 +35,7 @@ final class PageLanguages {
     /** Fills in the list of languages, and the two notices that a guest reads if the page's modules do not run. */
     static byte[] index(String template, String code) {
         String options = Languages.codes().stream()
-                .map(one -> "<option value=\"%s\" lang=\"%1$s\">%s</option>".formatted(one, html(one, "language")))
+                .map(one -> "<option value=\"" + one + "\" lang=\"" + one + "\">" + html(one, "language") + "</option>")
                 .collect(Collectors.joining());
         return template.replace("{{language}}", code)
                 .replace("{{languages}}", options)
