@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { chooseLocale } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/language.js";
-import { formatDuration, t } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/locale.js";
+import { formatMoney, parseMoney } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/money.js";
+import { formatDuration, locale, t } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/locale.js";
 import { speak } from "./catalogue.js";
 
 const choose = (...wishes) => Object.values(chooseLocale(["de", "en", "fr"], ...wishes));
@@ -37,4 +38,15 @@ test("a message has the plural form of its language, and users' text stays as it
     ["0 lot", "2 lots"],
   );
   assert.equal(t("lot", { lot: "{{lot}} $&" }), "Lot {{lot}} $&");
+});
+
+test("after a switch away from the browser's language, no point or comma marks thousands", (context) => {
+  speak("en");
+  locale.isMixed = true;
+  context.after(() => (locale.isMixed = false));
+  assert.equal(formatMoney(100_000, { currency: "€" }), "€1\u00a0000");
+  assert.deepEqual(
+    ["€1\u00a0000", "1,000", "1.000"].map((typed) => parseMoney(typed).ambiguous),
+    [false, true, true],
+  );
 });

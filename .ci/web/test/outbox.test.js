@@ -78,7 +78,7 @@ for (const isDismissed of [false, true]) {
     await time.advance(1000);
     if (isDismissed) outbox.dismiss(outbox.bids[0]);
     for (cluster.status of [503, 404]) await time.advance(5000);
-    assert.deepEqual([answers, !outbox.pendingOn(LOT)], [[], isDismissed]);
+    assert.deepEqual([answers, !outbox.pendingOn(LOT), outbox.isEmpty], [[], isDismissed, false]);
     cluster.status = 200;
     await time.advance(10_000);
     assert.deepEqual([keys.length, answers, outbox.bids], [1, [500], []]);

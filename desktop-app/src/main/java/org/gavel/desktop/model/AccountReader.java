@@ -164,7 +164,8 @@ final class AccountReader {
                 .filter(Objects::nonNull)
                 .toList();
         boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(one::blocks));
-        Remedy remedy = Remedy.of(usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit, this::mayBeUnplugged);
+        Remedy remedy = Remedy.of(
+                usable, Math.max(counted.needed(), needsAll ? usable.size() : 0), isSplit, this::mayBeUnplugged);
         return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
     }
 
@@ -174,8 +175,12 @@ final class AccountReader {
             return true;
         }
         String host = MachineView.host(nodes.get(member.uid().toString()));
-        List<NodeView> neighbours = nodes.values().stream().filter(node -> MachineView.host(node).equals(host)).toList();
-        return neighbours.size() < nodes.size() && neighbours.stream().noneMatch(node -> presences.get(node.status().uid()).isHeard());
+        List<NodeView> neighbours = nodes.values().stream()
+                .filter(node -> MachineView.host(node).equals(host))
+                .toList();
+        return neighbours.size() < nodes.size()
+                && neighbours.stream()
+                        .noneMatch(node -> presences.get(node.status().uid()).isHeard());
     }
 
     // ---------------------------------------------------------------- counting

@@ -13,7 +13,13 @@ import java.util.function.Predicate;
  * @param giveUp whether too many logs are lost, so that only an operator's command can help
  * @param reconnect whether a candidate may need more than a restart, because it or its whole machine is silent
  */
-public record Remedy(boolean heal, List<GroupMember> waitFor, int count, List<GroupMember> candidates, boolean giveUp, boolean reconnect) {
+public record Remedy(
+        boolean heal,
+        List<GroupMember> waitFor,
+        int count,
+        List<GroupMember> candidates,
+        boolean giveUp,
+        boolean reconnect) {
     public static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false, false);
     static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true, false);
 
@@ -29,7 +35,9 @@ public record Remedy(boolean heal, List<GroupMember> waitFor, int count, List<Gr
                                         .isEmpty(),
                         with(voters, NodePresence.FROZEN, NodePresence.STARTING),
                         count,
-                        count == 0 ? List.of() : candidates, false, count > 0 && candidates.stream().anyMatch(mayBeUnplugged));
+                        count == 0 ? List.of() : candidates,
+                        false,
+                        count > 0 && candidates.stream().anyMatch(mayBeUnplugged));
     }
 
     private static List<GroupMember> with(List<GroupMember> voters, NodePresence one, NodePresence other) {

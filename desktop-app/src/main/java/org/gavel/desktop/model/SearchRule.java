@@ -16,7 +16,8 @@ public final class SearchRule {
     private static final Map<String, String> PLAIN_LETTERS =
             Map.of("ı", "i", "ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "’", "'");
 
-    private static final Map<String, String> TWO_LETTERS = Map.of("ä", "ae", "ö", "oe", "ü", "ue", "ø", "oe", "å", "aa");
+    private static final Map<String, String> TWO_LETTERS =
+            Map.of("ä", "ae", "ö", "oe", "ü", "ue", "ø", "oe", "å", "aa");
 
     private SearchRule() {}
 
@@ -32,7 +33,8 @@ public final class SearchRule {
     }
 
     private static String plain(String text) {
-        return replaced(MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll(""), PLAIN_LETTERS);
+        return replaced(
+                MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFD)).replaceAll(""), PLAIN_LETTERS);
     }
 
     private static String replaced(String text, Map<String, String> letters) {

@@ -8,7 +8,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchRuleTest {
     @ParameterizedTest
-    @CsvSource({"kaese,Bergkäse", "kase,KÄSE", "Müller,Mueller", "Yilmaz,Yılmaz", "yılmaz,YILMAZ", "ipek,İpek", "strauss,Strauß", "zoe,Zoë"})
+    @CsvSource({
+        "kaese,Bergkäse",
+        "kase,KÄSE",
+        "Müller,Mueller",
+        "Yilmaz,Yılmaz",
+        "yılmaz,YILMAZ",
+        "ipek,İpek",
+        "strauss,Strauß",
+        "zoe,Zoë"
+    })
     void shouldFindOtherSpellings(String word, String text) {
         assertThat(SearchRule.finds(word, text)).isTrue();
     }

@@ -26,7 +26,9 @@ public record EventSettings(
         long goalCents,
         String paymentNote,
         String wifi,
-        ContactRequest contact, Locale locale, boolean paddlesOnly) {
+        ContactRequest contact,
+        Locale locale,
+        boolean paddlesOnly) {
     /** Reads the current settings. */
     public static CompletableFuture<EventSettings> read(AuctionHouse house) {
         return house.ledger().thenCombine(house.currentWebDirectory(), (ledger, directory) -> {
@@ -38,7 +40,9 @@ public record EventSettings(
                     event.goalCents(),
                     event.get(EventField.PAYMENT_NOTE),
                     event.get(EventField.WIFI),
-                    event.contactRequest(), event.locale(), event.showsPaddlesOnly());
+                    event.contactRequest(),
+                    event.locale(),
+                    event.showsPaddlesOnly());
         });
     }
 
@@ -58,7 +62,9 @@ public record EventSettings(
                 EventChange.SetField.goal(goalCents),
                 new EventChange.SetField(EventField.PAYMENT_NOTE, paymentNote),
                 new EventChange.SetField(EventField.WIFI, wifi),
-                EventChange.SetField.contactRequest(contact), new EventChange.SetField(EventField.LANGUAGE, locale.toLanguageTag()), new EventChange.SetField(EventField.PADDLES_ONLY, paddlesOnly ? "true" : ""));
+                EventChange.SetField.contactRequest(contact),
+                new EventChange.SetField(EventField.LANGUAGE, locale.toLanguageTag()),
+                new EventChange.SetField(EventField.PADDLES_ONLY, paddlesOnly ? "true" : ""));
     }
 
     /**

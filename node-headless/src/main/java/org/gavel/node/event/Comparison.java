@@ -152,7 +152,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
             LedgerEntry entry = missing.entry();
             String change = ledger.describeWithTitles(entry.change(), notation);
             boolean isRepeated = difference.laterEntries(missing).stream()
-                    .filter(later -> event.describeWithTitles(later.change(), notation).equals(change))
+                    .filter(later ->
+                            event.describeWithTitles(later.change(), notation).equals(change))
                     .anyMatch(matched::add);
             sentences.put(
                     key(entry.toString()),

@@ -178,9 +178,9 @@ public final class EventService {
             Enrolment enrolment = new Enrolment(
                     event.computer(), platform, own.ids(), event.role(), event.title(), event.currency(), photos);
             enrolment.resume(folder.isListed());
- if (event.role() == ComputerRole.CREATING) {
- enrolment.createWith(EventLocales.closestTo(Locale.getDefault(Locale.Category.FORMAT)));
-}
+            if (event.role() == ComputerRole.CREATING) {
+                enrolment.createWith(EventLocales.closestTo(Locale.getDefault(Locale.Category.FORMAT)));
+            }
             latestEnrolment = enrolment;
             while (event.runsNodes()) {
                 try (GavelClient client = EventClients.open(event.name(), key(), event.network(), bind)) {

@@ -74,7 +74,12 @@ public final class ClerkInput {
      */
     public static Reading read(String typed, SaleInfo sale) {
         LotInfo current = sale.inFront();
-        return read(typed, sale, current != null && current.isOpen() ? current.minimumCents() : -1, Money::parse, Money::format);
+        return read(
+                typed,
+                sale,
+                current != null && current.isOpen() ? current.minimumCents() : -1,
+                Money::parse,
+                Money::format);
     }
 
     /**
@@ -84,7 +89,8 @@ public final class ClerkInput {
      * @param amounts reads an amount as cents, or throws an {@link IllegalArgumentException}
      * @param money writes an amount
      */
-    public static Reading read(String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts, LongFunction<String> money) {
+    public static Reading read(
+            String typed, SaleInfo sale, long askingCents, ToLongFunction<String> amounts, LongFunction<String> money) {
         ClerkInput input = new ClerkInput(sale, askingCents, amounts, money);
         String text = typed.strip();
         // The app needs a slash before a word, because a first letter is one of its keys.

@@ -54,8 +54,7 @@ public final class ClosingSentences {
 
     /** Writes the {@link #minute}, with its day unless that is today, in a form that can be typed in again. */
     public static String time(long atMs, ZonedDateTime now) {
-        ZonedDateTime at =
-                minute(atMs, now.getZone());
+        ZonedDateTime at = minute(atMs, now.getZone());
         return (at.toLocalDate().equals(now.toLocalDate()) ? TODAY : OTHER_DAY).format(at);
     }
 

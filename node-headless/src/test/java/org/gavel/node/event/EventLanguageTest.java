@@ -19,7 +19,8 @@ class EventLanguageTest {
         assertThat(host.update()).isEqualTo(ComputerRole.MEMBER);
 
         // A computer that has restored a backup has the same role, and finds the event's log.
-        Enrolment restoring = new Enrolment(host.id, Computer.Platform.WINDOWS, List.of(host.node), ComputerRole.CREATING, "Fair", "€", null);
+        Enrolment restoring = new Enrolment(
+                host.id, Computer.Platform.WINDOWS, List.of(host.node), ComputerRole.CREATING, "Fair", "€", null);
         restoring.createWith(Locale.US);
         restoring.check(host.house).join();
 

@@ -45,7 +45,8 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
     }
 
     /** Returns the same complaint, with its amounts written by {@code money}. */
-    public static Optional<String> buyNowComplaint(long buyNowCents, long startPriceCents, long reserveCents, LongFunction<String> money) {
+    public static Optional<String> buyNowComplaint(
+            long buyNowCents, long startPriceCents, long reserveCents, LongFunction<String> money) {
         long leastCents = Math.max(startPriceCents, reserveCents);
         if (buyNowCents >= leastCents) {
             return Optional.empty();

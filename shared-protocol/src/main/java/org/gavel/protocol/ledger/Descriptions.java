@@ -7,7 +7,12 @@ import java.util.stream.Collectors;
 import org.gavel.protocol.text.AmountNotation;
 
 /** Describes entries for people. */
-record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String> titleOf, References references, AmountNotation notation) {
+record Descriptions(
+        Guests guests,
+        List<SaleResult> sales,
+        UnaryOperator<String> titleOf,
+        References references,
+        AmountNotation notation) {
     /** Says how a description refers to sales and lots. */
     enum References {
         IDS,
@@ -24,7 +29,8 @@ record Descriptions(Guests guests, List<SaleResult> sales, UnaryOperator<String>
         } else if (change instanceof Change.Naming it) {
             return naming(it.names());
         } else if (change instanceof Change.Charge it) {
-            return "charged " + label(it.guest()) + " " + notation.billed(it.amount().cents(), it.amount().currency()) + " for " + it.title();
+            return "charged " + label(it.guest()) + " "
+                    + notation.billed(it.amount().cents(), it.amount().currency()) + " for " + it.title();
         } else if (change instanceof Change.Payment it) {
             return label(it.guest()) + " " + Ledger.join(it.amounts(), this::paid) + " ("
                     + it.method().word() + ")";

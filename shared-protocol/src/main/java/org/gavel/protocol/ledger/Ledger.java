@@ -297,7 +297,8 @@ public final class Ledger {
     }
 
     private String describe(Change change, AmountNotation notation) {
-        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.IDS, notation).of(change);
+        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.IDS, notation)
+                .of(change);
     }
 
     /** Describes an entry like {@link #describe}, but names sales and lots by their titles. */
@@ -307,7 +308,8 @@ public final class Ledger {
 
     /** Describes an entry by titles, with its amounts in this notation. */
     public String describeWithTitles(Change change, AmountNotation notation) {
-        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.TITLES, notation).of(change);
+        return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.TITLES, notation)
+                .of(change);
     }
 
     /** Returns a row for every lot of the sales that are billed. */
@@ -582,9 +584,10 @@ public final class Ledger {
                     .map(Bidder::saleId)
                     .filter(saleId -> entry.number() < billing.excludedBy.getOrDefault(saleId, 0))
                     .filter(saleId -> !isReversed(entry.number()))
-                    .ifPresent(saleId -> warnings.add("Entry " + entry.number() + " (" + describe(entry.change(), notation)
-                            + ") still counts, although " + saleId
-                            + " is left out. Reverse it if it was part of a rehearsal."));
+                    .ifPresent(
+                            saleId -> warnings.add("Entry " + entry.number() + " (" + describe(entry.change(), notation)
+                                    + ") still counts, although " + saleId
+                                    + " is left out. Reverse it if it was part of a rehearsal."));
         }
     }
 

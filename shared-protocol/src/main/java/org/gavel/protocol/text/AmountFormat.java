@@ -13,8 +13,7 @@ import java.util.Locale;
  * <p>The currency stays as the organiser typed it. A symbol or a code stands where the locale puts its own, and a word
  * such as "Tokens" follows the number.
  */
-public record AmountFormat(Locale locale) {
-    public static final AmountFormat ENGLISH = new AmountFormat(Locale.ENGLISH);
+public record AmountFormat(Locale locale) implements AmountNotation {
 
     private static final String PLACEHOLDER = "¤";
     private static final String SPACE = "\u00a0";
@@ -22,16 +21,19 @@ public record AmountFormat(Locale locale) {
     private static final int HUNDRED = 100;
 
     /** Writes an amount for a screen. A whole amount loses its decimals beside a symbol, which marks it as money. */
+    @Override
     public String display(long cents, String currency) {
         return write(cents, currency.strip(), isSymbol(currency.strip()) ? 0 : Money.decimals(currency));
     }
 
     /** Writes an amount with all decimals of its currency, as a bill does. */
+    @Override
     public String billed(long cents, String currency) {
         return write(cents, currency.strip(), Money.decimals(currency));
     }
 
     /** Writes a bill's amount without its currency. */
+    @Override
     public String number(long cents, String currency) {
         return write(cents, "", Money.decimals(currency));
     }
@@ -42,6 +44,7 @@ public record AmountFormat(Locale locale) {
      *
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
+    @Override
     public long parse(String text, String currency) {
         String group = String.valueOf(pattern().getDecimalFormatSymbols().getMonetaryGroupingSeparator());
         return AmountGrammar.parse(

@@ -17,7 +17,8 @@ import java.util.regex.Pattern;
  *
  * <p>One or two digits after a single {@code .} or {@code ,} are decimals, because no group is that short. So
  * {@code 1.25} and {@code 125,5} are unambiguous. Three digits mean thousands in some countries and decimals in others.
- * The caller says which marks it rejects there, and any other marks thousands. A trailing separator is rejected too, because the amount may have been cut off.
+ * The caller says which marks it rejects there, and any other marks thousands. A trailing separator is rejected too,
+ * because the amount may have been cut off.
  */
 final class AmountGrammar {
     private static final String EXAMPLES = "write it like 125 or 125.50";
@@ -56,7 +57,8 @@ final class AmountGrammar {
         if (parts.group("decimals") == null
                 && AMBIGUOUS.matcher(number).matches()
                 && ambiguousMarks.contains(parts.group("mark"))) {
-            throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + ambiguity(number, ambiguousMarks.charAt(0)));
+            throw new IllegalArgumentException(
+                    UnicodeCharacters.quoted(text) + ambiguity(number, ambiguousMarks.charAt(0)));
         }
         String whole = parts.group("whole") == null ? "" : parts.group("whole").replaceAll("\\D", "");
         String decimals = parts.group("decimals") == null ? "" : parts.group("decimals");
@@ -93,7 +95,7 @@ final class AmountGrammar {
     }
 
     /** Names both readings, with a decimal point that the reader cannot take for a mark of thousands. */
- private static String ambiguity(String number, char point) {
+    private static String ambiguity(String number, char point) {
         Matcher parts = AMBIGUOUS.matcher(number);
         parts.matches();
         String thousands = parts.group(1) + parts.group(2);

@@ -29,7 +29,7 @@ public interface AmountNotation {
 
     /** Returns the notation of a language and region. */
     static AmountNotation of(Locale locale) {
-        return new Regional(new AmountFormat(locale));
+        return new AmountFormat(locale);
     }
 
     /** Writes an amount in its short form. */
@@ -47,27 +47,4 @@ public interface AmountNotation {
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
     long parse(String text, String currency);
-
-    /** The notation of an {@link AmountFormat}. */
-    record Regional(AmountFormat format) implements AmountNotation {
-        @Override
-        public String display(long cents, String currency) {
-            return format.display(cents, currency);
-        }
-
-        @Override
-        public String billed(long cents, String currency) {
-            return format.billed(cents, currency);
-        }
-
-        @Override
-        public String number(long cents, String currency) {
-            return format.number(cents, currency);
-        }
-
-        @Override
-        public long parse(String text, String currency) {
-            return format.parse(text, currency);
-        }
-    }
 }

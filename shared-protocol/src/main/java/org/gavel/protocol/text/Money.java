@@ -50,8 +50,8 @@ public final class Money {
     }
 
     /**
-     * Writes an amount for an English sentence: {@code €1,250} or {@code 1,250.00 CHF}. A whole amount loses its decimals only
-     * after a symbol, which marks the number as money.
+     * Writes an amount for an English sentence: {@code €1,250} or {@code 1,250.00 CHF}. A whole amount loses its
+     * decimals only after a symbol, which marks the number as money.
      */
     public static String display(long cents, String currency) {
         boolean whole = cents % HUNDRED == 0 && (isSymbol(currency) || decimals(currency) == 0);

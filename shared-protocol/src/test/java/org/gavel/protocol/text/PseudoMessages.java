@@ -28,7 +28,9 @@ public final class PseudoMessages extends AbstractMap<String, String> {
     }
 
     public List<String> unusedKeys(String prefix) {
-        return messages.keySet().stream().filter(key -> key.startsWith(prefix) && !used.contains(key)).toList();
+        return messages.keySet().stream()
+                .filter(key -> key.startsWith(prefix) && !used.contains(key))
+                .toList();
     }
 
     @Override

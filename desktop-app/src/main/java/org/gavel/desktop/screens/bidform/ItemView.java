@@ -148,7 +148,8 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
         return words.stream()
                 .allMatch(word -> key.toLowerCase(Locale.ROOT).startsWith(word)
                         || LotNumbers.isAlike(key, word)
-                        || SearchRule.finds(word, String.join(" ", about.title(), about.description(), listing.keywords())));
+                        || SearchRule.finds(
+                                word, String.join(" ", about.title(), about.description(), listing.keywords())));
     }
 
     String titleWithStock() {

@@ -231,7 +231,8 @@ final class CheckoutDialogs {
     }
 
     private static String describe(Ledger ledger, LedgerEntry entry) {
-        return (ledger.isReversed(entry.number()) ? "(reversed) " : "") + ledger.describeWithTitles(entry.change(), MoneyFormat.notation());
+        return (ledger.isReversed(entry.number()) ? "(reversed) " : "")
+                + ledger.describeWithTitles(entry.change(), MoneyFormat.notation());
     }
 
     private void reverse(Ledger ledger, LedgerEntry entry) {

@@ -383,9 +383,12 @@ final class CheckoutModel {
     private String describe(Change change) {
         return change instanceof Change.Reversal reversal
                 ? "took back “"
-                        + ledger().describeWithTitles(ledger().entries()
-                                .get(reversal.number() - 1)
-                                .change(), MoneyFormat.notation()) + "”"
+                        + ledger().describeWithTitles(
+                                        ledger().entries()
+                                                .get(reversal.number() - 1)
+                                                .change(),
+                                        MoneyFormat.notation())
+                        + "”"
                 : ledger().describeWithTitles(change, MoneyFormat.notation());
     }
 }

@@ -19,7 +19,8 @@ final class GuestSearch {
         if (typed.isBlank()) {
             return List.of();
         }
-        List<String> words = Arrays.asList(Normalizer.normalize(typed, Normalizer.Form.NFKC).strip().split("\\s+"));
+        List<String> words = Arrays.asList(
+                Normalizer.normalize(typed, Normalizer.Form.NFKC).strip().split("\\s+"));
         List<Guest> candidates = words.stream()
                 .flatMapToInt(word -> paddle(word).stream())
                 .mapToObj(ledger::guests)

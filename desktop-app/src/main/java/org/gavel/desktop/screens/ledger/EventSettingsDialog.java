@@ -21,7 +21,7 @@ public final class EventSettingsDialog {
 
     private static final double WIDTH_EM = 42;
     private static final int NOTE_ROWS = 3;
- private static final long EXAMPLE_CENTS = 1_250_50;
+    private static final long EXAMPLE_CENTS = 1_250_50;
 
     /** The field that has the focus when the dialog opens. */
     public enum Focus {
@@ -45,15 +45,14 @@ public final class EventSettingsDialog {
             note.setText(ReadingOrder.leftToRight("Not all settings were saved. " + refusal));
             note.getStyleClass().addAll("callout", "bad");
         }
-        String shownGoal = shown.goalCents() == 0 ? "" : new AmountFormat(shown.locale()).number(shown.goalCents(), shown.currency());
- TextField title = form.field("title", "Title", shown.title());
+        String shownGoal = shown.goalCents() == 0
+                ? ""
+                : new AmountFormat(shown.locale()).number(shown.goalCents(), shown.currency());
+        TextField title = form.field("title", "Title", shown.title());
         TextField organisation = form.field("organisation", "Club or school, for the bills", shown.organisation());
         form.pairLastTwo();
         TextField currency = form.field("currency", "Currency, until the first bid", shown.currency());
-        TextField goal = form.field(
-                "goal",
-                "Goal, for the projector (optional)",
-                shownGoal);
+        TextField goal = form.field("goal", "Goal, for the projector (optional)", shownGoal);
         form.pairLastTwo();
         TextField wifi = form.field("wifi", "Name of the guests' Wi-Fi", shown.wifi());
         ChoiceBox<ContactRequest> contact = form.choice(
@@ -64,7 +63,12 @@ public final class EventSettingsDialog {
                 EventSettingsDialog::words);
         form.pairLastTwo();
         ChoiceBox<Locale> locale = languageAndRegion(form, shown);
-        ChoiceBox<Boolean> paddlesOnly = form.choice("winners", "The projector shows the winners'", List.of(false, true), shown.paddlesOnly(), only -> only ? "Paddles only" : "Names, paddles and prices");
+        ChoiceBox<Boolean> paddlesOnly = form.choice(
+                "winners",
+                "The projector shows the winners'",
+                List.of(false, true),
+                shown.paddlesOnly(),
+                only -> only ? "Paddles only" : "Names, paddles and prices");
         TextArea note = form.area(
                 "payment-note",
                 "How to pay, for bills and phones: bank details or an https link",
@@ -84,10 +88,14 @@ public final class EventSettingsDialog {
                     organisation.getText(),
                     goal.getText().isBlank()
                             ? 0
-                            : goal.getText().equals(shownGoal) ? shown.goalCents() : new AmountFormat(locale.getValue()).parse(goal.getText(), currency.getText()),
+                            : goal.getText().equals(shownGoal)
+                                    ? shown.goalCents()
+                                    : new AmountFormat(locale.getValue()).parse(goal.getText(), currency.getText()),
                     note.getText(),
                     wifi.getText(),
-                    contact.getValue(), locale.getValue(), paddlesOnly.getValue());
+                    contact.getValue(),
+                    locale.getValue(),
+                    paddlesOnly.getValue());
             wanted.check(before);
             return () -> desk.feeds().withClerkName(() -> save(desk, before, wanted));
         });
@@ -96,15 +104,25 @@ public final class EventSettingsDialog {
     /** Adds both choices, and returns that of the region, whose value includes the language. */
     private static ChoiceBox<Locale> languageAndRegion(FormDialog form, EventSettings shown) {
         String current = shown.locale().getLanguage();
-        ChoiceBox<String> language = form.choice("language", "Language of print and the projector",
-                Stream.concat(Languages.codes().stream(), Stream.of(current)).distinct().toList(), current,
+        ChoiceBox<String> language = form.choice(
+                "language",
+                "Language of print and the projector",
+                Stream.concat(Languages.codes().stream(), Stream.of(current))
+                        .distinct()
+                        .toList(),
+                current,
                 code -> EventLocales.name(Locale.forLanguageTag(code)));
-        ChoiceBox<Locale> region = form.choice("region", "Region, for amounts and dates", EventLocales.ofLanguage(current), shown.locale(),
+        ChoiceBox<Locale> region = form.choice(
+                "region",
+                "Region, for amounts and dates",
+                EventLocales.ofLanguage(current),
+                shown.locale(),
                 locale -> (locale.getCountry().isEmpty() ? "None" : locale.getDisplayCountry(Locale.ENGLISH)) + ": "
                         + new AmountFormat(locale).display(EXAMPLE_CENTS, shown.currency()));
         form.pairLastTwo();
         language.valueProperty().addListener((property, earlier, code) -> {
-            Locale next = EventLocales.closestTo(Locale.forLanguageTag(code + "-" + region.getValue().getCountry()));
+            Locale next = EventLocales.closestTo(
+                    Locale.forLanguageTag(code + "-" + region.getValue().getCountry()));
             region.getItems().setAll(EventLocales.ofLanguage(code));
             region.setValue(next);
         });

@@ -82,6 +82,10 @@ public record EventTotals(String raised, String goal, double progress, String le
     private static String text(List<Amount> amounts, String currency) {
         List<Amount> nonZero =
                 amounts.stream().filter(amount -> amount.cents() != 0).toList();
-        return nonZero.isEmpty() ? LedgerModel.money(0, currency) : nonZero.stream().map(one -> LedgerModel.money(one.cents(), one.currency())).collect(Collectors.joining(" + "));
+        return nonZero.isEmpty()
+                ? LedgerModel.money(0, currency)
+                : nonZero.stream()
+                        .map(one -> LedgerModel.money(one.cents(), one.currency()))
+                        .collect(Collectors.joining(" + "));
     }
 }

@@ -52,26 +52,31 @@ public final class LedgerFiles {
         if (bills.isEmpty()) {
             desk.notify(Notice.warning("No bills", "Nothing has been sold or charged yet."));
         } else {
-            withDirectory(directory -> page("Save the bills", name, BillsPage.html(ledger, directory.event(), bills, LocalDate.now())));
- }
- }
+            withDirectory(directory ->
+                    page("Save the bills", name, BillsPage.html(ledger, directory.event(), bills, LocalDate.now())));
+        }
+    }
 
- /** Reads the event's settings first, because the window may not know them yet. */
- private void withDirectory(Consumer<WebDirectory> then) {
- desk.notifyFailure(desk.house().webDirectory().thenAcceptAsync(then, desk.ui()), NOT_SAVED);
- }
+    /** Reads the event's settings first, because the window may not know them yet. */
+    private void withDirectory(Consumer<WebDirectory> then) {
+        desk.notifyFailure(desk.house().webDirectory().thenAcceptAsync(then, desk.ui()), NOT_SAVED);
+    }
 
     public void paddleCards(Ledger ledger) {
         if (ledger.guests().stream().allMatch(guest -> guest.paddles().isEmpty())) {
             desk.notify(Notice.warning("No paddles", "Import a guest list first, or name a paddle."));
         } else {
             // Each card adds a token to the cluster, so the file is chosen first.
-            choose("Save the paddle cards", "paddle-cards.html", file -> withDirectory(directory -> paddleCards(words(directory), ledger, file)), pageFilter());
+            choose(
+                    "Save the paddle cards",
+                    "paddle-cards.html",
+                    file -> withDirectory(directory -> paddleCards(words(directory), ledger, file)),
+                    pageFilter());
         }
     }
 
     private void paddleCards(GuestLanguage words, Ledger ledger, Path file) {
- String title = BillsPage.title(words, ledger);
+        String title = BillsPage.title(words, ledger);
         Optional<WebLinks> links = desk.phones().get().links();
         List<PaddleCards.Card> cards = PaddleCards.of(ledger);
         Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), words, title, cards, links), links);
@@ -98,11 +103,15 @@ public final class LedgerFiles {
             return;
         }
         Optional<WebLinks> links = desk.phones().get().links();
-        
- CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
-                .thenCombineAsync(desk.house().webDirectory(), (all, directory) -> CardPage.ofLots(directory, BillsPage.title(words(directory), ledger),
-                        sales.stream().map(CompletableFuture::join).toList(),
-                        links));
+
+        CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
+                .thenCombineAsync(
+                        desk.house().webDirectory(),
+                        (all, directory) -> CardPage.ofLots(
+                                directory,
+                                BillsPage.title(words(directory), ledger),
+                                sales.stream().map(CompletableFuture::join).toList(),
+                                links));
         choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards, links), pageFilter());
     }
 
@@ -194,8 +203,8 @@ public final class LedgerFiles {
     }
 
     private static GuestLanguage words(WebDirectory directory) {
- return GuestLanguage.of(directory.event().locale());
-}
+        return GuestLanguage.of(directory.event().locale());
+    }
 
     private void page(String title, String name, String html) {
         choose(title, name + ".html", file -> writePage(file, html, List.of()), pageFilter());

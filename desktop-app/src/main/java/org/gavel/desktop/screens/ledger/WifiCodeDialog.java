@@ -32,19 +32,24 @@ final class WifiCodeDialog {
             then.accept(Optional.empty());
             return;
         }
-        FormDialog form = new FormDialog(ID, "Poster", "A password is printed on the poster, but not stored in the event.");
-        ChoiceBox<Choice> choice = form.choice("choice", "Add a code that joins the Wi-Fi", List.of(Choice.values()), Choice.NONE, one -> one.words);
+        FormDialog form =
+                new FormDialog(ID, "Poster", "A password is printed on the poster, but not stored in the event.");
+        ChoiceBox<Choice> choice = form.choice(
+                "choice", "Add a code that joins the Wi-Fi", List.of(Choice.values()), Choice.NONE, one -> one.words);
         TextField password = form.field("password", "Password of the Wi-Fi", "");
-        password.textProperty().addListener((property, earlier, typed) -> choice.setValue(typed.isEmpty() ? Choice.NONE : Choice.PASSWORD));
+        password.textProperty()
+                .addListener(
+                        (property, earlier, typed) -> choice.setValue(typed.isEmpty() ? Choice.NONE : Choice.PASSWORD));
         form.show(desk, "Save the poster…", () -> {
-            Optional<WifiCode> code = switch (choice.getValue()) {
-                case NONE -> Optional.empty();
-                case OPEN -> Optional.of(new WifiCode(network, ""));
-                case PASSWORD -> {
-                    FormDialog.require(password);
-                    yield Optional.of(new WifiCode(network, password.getText()));
-                }
-            };
+            Optional<WifiCode> code =
+                    switch (choice.getValue()) {
+                        case NONE -> Optional.empty();
+                        case OPEN -> Optional.of(new WifiCode(network, ""));
+                        case PASSWORD -> {
+                            FormDialog.require(password);
+                            yield Optional.of(new WifiCode(network, password.getText()));
+                        }
+                    };
             return () -> then.accept(code);
         });
     }

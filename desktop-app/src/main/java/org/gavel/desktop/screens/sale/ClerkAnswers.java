@@ -40,7 +40,9 @@ final class ClerkAnswers {
             return "It is too late to undo lot " + row.number() + ". Correct or void it under Results, or type #"
                     + row.number() + " reoffer to put it up again.";
         }
-        return result.reason() == null ? "Rejected" : SaleSentences.rejection(result.outcome().why(), sale.money()::format);
+        return result.reason() == null
+                ? "Rejected"
+                : SaleSentences.rejection(result.outcome().why(), sale.money()::format);
     }
 
     private static String effect(SaleModel sale, SaleWord command, BidResult result) {

@@ -36,7 +36,9 @@ final class LotCorrections {
         form.show(desk, "Correct it", () -> {
             FormDialog.require(buyer, price);
             Change change = correction(source.ledger(), row, buyer.getText(), price.getText());
-            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()), recording(change, reason));
+            return () -> confirm(
+                    CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()),
+                    recording(change, reason));
         });
     }
 
@@ -65,7 +67,9 @@ final class LotCorrections {
         if (row.isSold()) {
             return MoneyFormat.notation().number(row.priceCents(), row.currency());
         }
-        return row.hammer() == null ? "" : MoneyFormat.notation().number(row.hammer().priceCents(), row.currency());
+        return row.hammer() == null
+                ? ""
+                : MoneyFormat.notation().number(row.hammer().priceCents(), row.currency());
     }
 
     /**
@@ -94,7 +98,9 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Void the sale", () -> {
             Change change = source.ledger().changes().voidSale(row.saleId(), row.lot());
-            return () -> confirm(CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()), recording(change, reason));
+            return () -> confirm(
+                    CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()),
+                    recording(change, reason));
         });
     }
 
@@ -107,7 +113,8 @@ final class LotCorrections {
         form.show(desk, "Sell to the runner-up", () -> {
             Change change = source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot());
             return () -> confirm(
-                    CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot, MoneyFormat.notation()), recording(change, reason));
+                    CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot, MoneyFormat.notation()),
+                    recording(change, reason));
         });
     }
 
@@ -148,8 +155,8 @@ final class LotCorrections {
         return named(() -> {
             CompletableFuture<Ledger> written =
                     source.record(change, reason.getText().strip());
-            written.thenAccept(ledger ->
-                    desk.notify(Notice.of("Recorded", LedgerModel.sentence(ledger.describeWithTitles(change, MoneyFormat.notation())))));
+            written.thenAccept(ledger -> desk.notify(Notice.of(
+                    "Recorded", LedgerModel.sentence(ledger.describeWithTitles(change, MoneyFormat.notation())))));
             desk.notifyFailure(written, NOT_CONFIRMED);
         });
     }

@@ -77,7 +77,8 @@ final class LotViews {
         String state = clock.leftMs() >= 0 ? Durations.clock(clock.leftMs()) : isWaiting(lot) ? "" : lot.state();
         String style = lot.isOpen() ? "open" : clock.section() == ItemView.Section.UPCOMING ? "to-come" : "over";
         String category = Objects.requireNonNullElse(lot.category(), "");
-        return new ItemView.Listing(row.mine(), row.starred(), "", isSoldOut(lot) ? "sold out" : state, style, category);
+        return new ItemView.Listing(
+                row.mine(), row.starred(), "", isSoldOut(lot) ? "sold out" : state, style, category);
     }
 
     private static boolean isSoldOut(LotInfo lot) {

@@ -70,7 +70,8 @@ final class PaperBidsDialog {
         SaleInfo info = sale.get();
         AuctionHouse house = desk.house();
         house.ledger()
-                .thenApply(ledger -> PaperBids.read(text, ledger, info, MoneyFormat.notation()).changes())
+                .thenApply(ledger -> PaperBids.read(text, ledger, info, MoneyFormat.notation())
+                        .changes())
                 .thenCompose(
                         changes -> house.recordAll(changes, PaperBids.REASON).thenApply(ledger -> changes.size()))
                 .whenCompleteAsync(

@@ -25,7 +25,9 @@ record ProjectorClock(GuestLanguage words) {
     /** Writes whole minutes, or the seconds of the last one. */
     String brief(long ms) {
         Duration left = Duration.ofMillis(Math.max(0, ms));
-        return left.toMinutes() > 0 ? unit("projector.minutes", left.toMinutes()) : unit("projector.seconds", left.toSeconds());
+        return left.toMinutes() > 0
+                ? unit("projector.minutes", left.toMinutes())
+                : unit("projector.seconds", left.toSeconds());
     }
 
     String left(long ms) {
@@ -34,14 +36,21 @@ record ProjectorClock(GuestLanguage words) {
 
     /** Says when a running sale closes, or returns an empty string. */
     String closes(SaleInfo sale, ZonedDateTime now) {
-        return sale.closing(now.toInstant().toEpochMilli()).map(closing -> {
-            ZonedDateTime first = ClosingSentences.minute(closing.firstAtMs(), now.getZone());
-            ZonedDateTime last = ClosingSentences.minute(closing.lastAtMs(), now.getZone());
-            String start = words.time(first, now.toLocalDate());
-            return first.equals(last)
-                    ? words.text("projector.closesAt", "time", start)
-                    : words.text("projector.closesBetween", "first", start, "last", words.time(last, first.toLocalDate()));
-        }).orElse("");
+        return sale.closing(now.toInstant().toEpochMilli())
+                .map(closing -> {
+                    ZonedDateTime first = ClosingSentences.minute(closing.firstAtMs(), now.getZone());
+                    ZonedDateTime last = ClosingSentences.minute(closing.lastAtMs(), now.getZone());
+                    String start = words.time(first, now.toLocalDate());
+                    return first.equals(last)
+                            ? words.text("projector.closesAt", "time", start)
+                            : words.text(
+                                    "projector.closesBetween",
+                                    "first",
+                                    start,
+                                    "last",
+                                    words.time(last, first.toLocalDate()));
+                })
+                .orElse("");
     }
 
     private String unit(String key, long number) {

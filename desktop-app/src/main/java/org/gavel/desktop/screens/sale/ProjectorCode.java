@@ -21,14 +21,14 @@ final class ProjectorCode extends VBox {
     private final Label address = Labels.untruncated("", "room-address");
     private final Label joinCode = Labels.untruncated("", "room-address");
     private final Label wifiWord = Labels.untruncated("", "room-address", "room-name");
- private final Label joinWord = Labels.untruncated("", "room-address", "room-name");
- private final HBox wifiLine = line(wifiWord, wifi);
+    private final Label joinWord = Labels.untruncated("", "room-address", "room-name");
+    private final HBox wifiLine = line(wifiWord, wifi);
     private final HBox joinLine = line(joinWord, joinCode);
 
     ProjectorCode() {
         getStyleClass().addAll("room-card", "room-code");
         setAlignment(Pos.CENTER);
- invitation.setMinHeight(USE_PREF_SIZE);
+        invitation.setMinHeight(USE_PREF_SIZE);
         setMinSize(USE_PREF_SIZE, 0);
         wifiLine.setPrefWidth(0); // A long name must not widen the card.
         getChildren().addAll(invitation, code, wifiLine, address, joinLine);
@@ -42,13 +42,12 @@ final class ProjectorCode extends VBox {
 
     void setSide(double px) {
         code.setPrefSize(px, px);
- 
     }
 
     /** Shows the code that opens this sale, or nothing while no node answers. */
     void show(GuestLanguage words, PhoneStatus phones, String saleId) {
- wifiWord.setText(words.text("projector.wifi"));
- joinWord.setText(words.text("projector.code"));
+        wifiWord.setText(words.text("projector.wifi"));
+        joinWord.setText(words.text("projector.code"));
         Visibility.show(phones.links().isPresent(), this);
         phones.links().ifPresent(links -> show(words, links, saleId, phones.shortAddress()));
         wifi.setText(ReadingOrder.leftToRight(phones.directory().event().get(EventField.WIFI)));

@@ -42,17 +42,27 @@ record ProjectorPage(String caption, String bidderHeading, String priceHeading, 
     static ProjectorPage ofOpenLots(GuestLanguage words, SaleModel sale, String saleName, long nowMs) {
         List<LotInfo> open = sale.info().lots().stream().filter(LotInfo::isOpen).toList();
         boolean endTogether = endTogether(sale.info());
-        return new ProjectorPage(saleName + words.text("bill.lots"), words.text("projector.leading"), words.text("price"), List.of())
-            .with(words, open, nowMs, lot -> openLine(words, sale, lot, endTogether, nowMs));
+        return new ProjectorPage(
+                        saleName + words.text("bill.lots"),
+                        words.text("projector.leading"),
+                        words.text("price"),
+                        List.of())
+                .with(words, open, nowMs, lot -> openLine(words, sale, lot, endTogether, nowMs));
     }
 
     static boolean endTogether(SaleInfo sale) {
-        return sale.lots().stream().filter(LotInfo::isOpen).mapToLong(LotInfo::endsAtMs).distinct().count() <= 1;
+        return sale.lots().stream()
+                        .filter(LotInfo::isOpen)
+                        .mapToLong(LotInfo::endsAtMs)
+                        .distinct()
+                        .count()
+                <= 1;
     }
 
     private static Line openLine(GuestLanguage words, SaleModel sale, LotInfo lot, boolean endTogether, long nowMs) {
         long leftMs = sale.leftMs(lot, nowMs);
-        String clock = !endTogether && leftMs >= 0 && leftMs < CLOSING_MS ? new ProjectorClock(words).brief(leftMs) : "";
+        String clock =
+                !endTogether && leftMs >= 0 && leftMs < CLOSING_MS ? new ProjectorClock(words).brief(leftMs) : "";
         String price = words.amounts().display(lot.priceCents(), sale.info().currency());
         if (lot.hasFixedPrice()) {
             return new Line(lot, stock(words, lot.fixedPrice()), words.text("projector.each"), price, true, clock);
@@ -67,33 +77,50 @@ record ProjectorPage(String caption, String bidderHeading, String priceHeading, 
         if (offer.isSoldOut()) {
             return words.text("state.soldOut");
         }
-        return offer.left() == null ? words.text("projector.stockSold", "number", offer.sold()) : words.text("projector.stockLeft", "number", offer.left());
+        return offer.left() == null
+                ? words.text("projector.stockSold", "number", offer.sold())
+                : words.text("projector.stockLeft", "number", offer.left());
     }
 
     /** Lists the lots that were won with a bid, with all corrections. */
-    static ProjectorPage ofWinners(GuestLanguage words, boolean paddlesOnly, SaleInfo sale, Ledger ledger, String saleName, long nowMs) {
+    static ProjectorPage ofWinners(
+            GuestLanguage words, boolean paddlesOnly, SaleInfo sale, Ledger ledger, String saleName, long nowMs) {
         List<ResultRow> won = ledger.unmerged().rows().stream()
                 .filter(row -> row.saleId().equals(sale.saleId()) && row.isSold() && !ledger.hasFixedPrice(row))
                 .toList();
-        return new ProjectorPage(saleName + words.text("projector.winners"), words.text("projector.soldTo"), paddlesOnly ? "" : words.text("price"), List.of()).with(words, won,
-                nowMs,
-                row -> new Line(
-                        sale.lot(row.lot()),
-                        paddlesOnly ? words.text("paddle", "paddle", GuestLanguage.paddles(row.buyer())) : words.guest(row.buyer()),
-                        "",
-                        paddlesOnly ? "" : words.amounts().display(row.priceCents(), row.currency()),
-                        false,
-                        ""));
+        return new ProjectorPage(
+                        saleName + words.text("projector.winners"),
+                        words.text("projector.soldTo"),
+                        paddlesOnly ? "" : words.text("price"),
+                        List.of())
+                .with(
+                        words,
+                        won,
+                        nowMs,
+                        row -> new Line(
+                                sale.lot(row.lot()),
+                                paddlesOnly
+                                        ? words.text("paddle", "paddle", GuestLanguage.paddles(row.buyer()))
+                                        : words.guest(row.buyer()),
+                                "",
+                                paddlesOnly ? "" : words.amounts().display(row.priceCents(), row.currency()),
+                                false,
+                                ""));
     }
 
     /** Fills in the page whose turn it is. It counts pages, because positions would read as numbers of lots. */
- private <T> ProjectorPage with(GuestLanguage words, List<T> all, long nowMs, Function<T, Line> line) {
+    private <T> ProjectorPage with(GuestLanguage words, List<T> all, long nowMs, Function<T, Line> line) {
         if (all.isEmpty()) {
             return NONE;
         }
         int pages = (all.size() + LINES - 1) / LINES;
- int page = (int) (nowMs / PAGE_MS % pages);
- return new ProjectorPage(pages == 1 ? caption : caption + " · " + words.text("projector.page", "page", page + 1, "pages", pages), bidderHeading, priceHeading,
- all.subList(page * LINES, Math.min(all.size(), (page + 1) * LINES)).stream().map(line).toList());
+        int page = (int) (nowMs / PAGE_MS % pages);
+        return new ProjectorPage(
+                pages == 1 ? caption : caption + " · " + words.text("projector.page", "page", page + 1, "pages", pages),
+                bidderHeading,
+                priceHeading,
+                all.subList(page * LINES, Math.min(all.size(), (page + 1) * LINES)).stream()
+                        .map(line)
+                        .toList());
     }
 }

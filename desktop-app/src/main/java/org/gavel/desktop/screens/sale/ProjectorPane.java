@@ -53,7 +53,7 @@ final class ProjectorPane extends VBox {
     private static final double CLOSES_SHARE_MAX = 0.28;
 
     private final Pictures pictures;
- private final Function<Locale, GuestLanguage> languages;
+    private final Function<Locale, GuestLanguage> languages;
     private final FittedLabel head = new FittedLabel("room-head", 1.5, 30);
     private final Label clock = Labels.untruncated("", "room-clock");
     private final FittedLabel title = new FittedLabel("room-title", 5, 30);
@@ -72,11 +72,11 @@ final class ProjectorPane extends VBox {
 
     ProjectorPane(Pictures pictures) {
         this(pictures, GuestLanguage::of);
-}
+    }
 
- ProjectorPane(Pictures pictures, Function<Locale, GuestLanguage> languages) {
- this.languages = languages;
- this.pictures = pictures;
+    ProjectorPane(Pictures pictures, Function<Locale, GuestLanguage> languages) {
+        this.languages = languages;
+        this.pictures = pictures;
         getStyleClass().addAll("gavel", "room-screen");
         getStylesheets().add(ProjectorPane.class.getResource("projector.css").toExternalForm());
         price.setId(Ids.Sale.ROOM_PRICE);
@@ -119,10 +119,13 @@ final class ProjectorPane extends VBox {
     }
 
     void show(SaleModel sale, PhoneStatus phones, Ledger ledger, EventTotals totals, long nowMs) {
- EventProfile event = phones.directory().event();
- GuestLanguage words = languages.apply(event.locale());
+        EventProfile event = phones.directory().event();
+        GuestLanguage words = languages.apply(event.locale());
         SaleInfo info = sale.info();
-        code.show(words, sale.isOver() || ledger.isCancelled(info.saleId()) ? PhoneStatus.SEARCHING : phones, info.saleId());
+        code.show(
+                words,
+                sale.isOver() || ledger.isCancelled(info.saleId()) ? PhoneStatus.SEARCHING : phones,
+                info.saleId());
         pseudoClassStateChanged(WITH_CODE, code.isVisible());
         boolean isPrepared = info.phase() == SalePhase.PREPARED;
         total.show(words, isPrepared ? EventTotals.UNKNOWN : totals);
@@ -133,8 +136,8 @@ final class ProjectorPane extends VBox {
                 * Math.min(getHeight(), getWidth() * CODE_WIDTH_FACTOR)));
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
         // Until the settings have been read, it is unknown whether the room may see names.
- boolean paddlesOnly = event.showsPaddlesOnly() || phones.equals(PhoneStatus.SEARCHING);
- ProjectorView view = ProjectorView.of(words, paddlesOnly, sale, ledger, nowMs);
+        boolean paddlesOnly = event.showsPaddlesOnly() || phones.equals(PhoneStatus.SEARCHING);
+        ProjectorView view = ProjectorView.of(words, paddlesOnly, sale, ledger, nowMs);
         if (!view.page().lines().isEmpty()) {
             boolean hasPhotos = info.lots().stream().anyMatch(lot -> pictures.photo(info, lot) != Photo.NONE);
             table.show(view.page(), lot -> pictures.photo(info, lot), hasPhotos, nowMs);

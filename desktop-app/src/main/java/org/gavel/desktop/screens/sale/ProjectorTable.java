@@ -39,7 +39,7 @@ final class ProjectorTable extends VBox {
     private final FittedLabel caption = new FittedLabel("room-caption", 2, 50);
     private final Label bidderHeading = Labels.untruncated("", "room-caption");
     private final Label priceHeading = Labels.untruncated("", "room-caption");
- private final List<LotLine> rows =
+    private final List<LotLine> rows =
             Stream.generate(LotLine::new).limit(ProjectorPage.LINES).toList();
     private double scale = 1;
 
@@ -86,7 +86,7 @@ final class ProjectorTable extends VBox {
         caption.setText(page.caption());
         bidderHeading.setText(page.bidderHeading());
         priceHeading.setText(page.priceHeading());
- boolean hasClocks = page.lines().stream().anyMatch(line -> !line.clock().isEmpty());
+        boolean hasClocks = page.lines().stream().anyMatch(line -> !line.clock().isEmpty());
         for (int i = 0; i < rows.size(); i++) {
             LotLine row = rows.get(i);
             row.setVisible(i < page.lines().size());

@@ -13,7 +13,7 @@ import org.gavel.node.text.language.GuestLanguage;
 final class ProjectorTotal extends HBox {
     private final Label raised = Labels.untruncated("", "room-raised");
     private final Label raisedWord = Labels.untruncated("", "room-word");
- private final ProgressBar progress = new ProgressBar(0);
+    private final ProgressBar progress = new ProgressBar(0);
     private final Label goalWord = Labels.untruncated("", "room-quiet");
     private final Label goal = Labels.untruncated("", "room-goal");
 
@@ -27,8 +27,8 @@ final class ProjectorTotal extends HBox {
     }
 
     void show(GuestLanguage words, EventTotals totals) {
- raisedWord.setText(words.text("projector.raised"));
- goalWord.setText(words.text("projector.goal"));
+        raisedWord.setText(words.text("projector.raised"));
+        goalWord.setText(words.text("projector.goal"));
         Visibility.show(!totals.equals(EventTotals.UNKNOWN), this);
         raised.setText(totals.raised());
         progress.setProgress(totals.progress());

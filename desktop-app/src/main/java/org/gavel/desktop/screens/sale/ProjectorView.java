@@ -58,7 +58,9 @@ record ProjectorView(
             return message(
                     event,
                     words.text("projector.soon"),
-                    saleName + words.text("projector.lotCount", "number", info.lots().size()));
+                    saleName
+                            + words.text(
+                                    "projector.lotCount", "number", info.lots().size()));
         }
         if (info.saleWay() == SaleWay.SILENT) {
             return silent(words, event, sale, ProjectorPage.ofOpenLots(words, sale, saleName, nowMs), nowMs);
@@ -67,14 +69,18 @@ record ProjectorView(
             return message(event, words.text("projector.soon"), "");
         }
         return ofLot(words, paddlesOnly, sale, front.lot(), nowMs);
-}
+    }
 
- private static ProjectorView ofLot(GuestLanguage words, boolean paddlesOnly, SaleModel sale, LotInfo lot, long nowMs) {
+    private static ProjectorView ofLot(
+            GuestLanguage words, boolean paddlesOnly, SaleModel sale, LotInfo lot, long nowMs) {
         long leftMs = sale.leftMs(lot, nowMs);
         String next = sale.upcomingLots().isEmpty()
                 ? ""
-                : words.text("projector.next", "lot", sale.upcomingLots().get(0).number() + " · "
-                        + sale.upcomingLots().get(0).lot().title());
+                : words.text(
+                        "projector.next",
+                        "lot",
+                        sale.upcomingLots().get(0).number() + " · "
+                                + sale.upcomingLots().get(0).lot().title());
         return new ProjectorView(
                 lot,
                 words.text("lot", "lot", lot.lot()),
@@ -83,7 +89,9 @@ record ProjectorView(
                 lot.hasFixedPrice()
                         ? ProjectorPage.stock(words, lot.fixedPrice())
                         : lot.leader() == null ? "" : words.text("paddle", "paddle", lot.paddle()),
-                paddlesOnly ? "" : Objects.requireNonNullElse(lot.leaderName(), "").strip(),
+                paddlesOnly
+                        ? ""
+                        : Objects.requireNonNullElse(lot.leaderName(), "").strip(),
                 leftMs < 0 ? "" : new ProjectorClock(words).left(leftMs),
                 call(words, sale.info(), lot),
                 next,
@@ -96,14 +104,14 @@ record ProjectorView(
     }
 
     private static String call(GuestLanguage words, SaleInfo info, LotInfo lot) {
- if (info.phase() == SalePhase.PAUSED) {
- return words.text("projector.break");
- } else if (lot.isSold()) {
- return words.text("state.sold");
- } else if (!lot.isOpen()) {
- return words.text(lot.phase() == LotPhase.PASSED ? "state.notSold" : "state.withdrawn");
- }
- return lot.calls() == 0 ? "" : words.text(lot.calls() == 1 ? "state.once" : "state.twice");
+        if (info.phase() == SalePhase.PAUSED) {
+            return words.text("projector.break");
+        } else if (lot.isSold()) {
+            return words.text("state.sold");
+        } else if (!lot.isOpen()) {
+            return words.text(lot.phase() == LotPhase.PASSED ? "state.notSold" : "state.withdrawn");
+        }
+        return lot.calls() == 0 ? "" : words.text(lot.calls() == 1 ? "state.once" : "state.twice");
     }
 
     /** Returns the view of a silent sale, or of the winners, under the event's title. */
@@ -112,17 +120,31 @@ record ProjectorView(
     }
 
     /** Counts down to the first close, and says so if other lots close later. A break holds the lots' clocks up. */
-    private static ProjectorView silent(GuestLanguage words, String head, SaleModel sale, ProjectorPage page, long nowMs) {
+    private static ProjectorView silent(
+            GuestLanguage words, String head, SaleModel sale, ProjectorPage page, long nowMs) {
         SaleInfo info = sale.info();
-        Optional<LotInfo> first = info.lots().stream().filter(LotInfo::isOpen).min(Comparator.comparingLong(LotInfo::endsAtMs));
+        Optional<LotInfo> first =
+                info.lots().stream().filter(LotInfo::isOpen).min(Comparator.comparingLong(LotInfo::endsAtMs));
         if (info.phase() == SalePhase.PAUSED || first.isEmpty()) {
             return table(head, "", info.phase() == SalePhase.PAUSED ? words.text("projector.break") : "", page);
         }
         ProjectorClock clock = new ProjectorClock(words);
         long leftMs = sale.leftMs(first.get(), nowMs);
-        String closes = clock.closes(info.at(info.timeMs() + info.leftMs(first.get()) - leftMs), ZonedDateTime.now(ZoneId.systemDefault()));
+        String closes = clock.closes(
+                info.at(info.timeMs() + info.leftMs(first.get()) - leftMs), ZonedDateTime.now(ZoneId.systemDefault()));
         return ProjectorPage.endTogether(info)
                 ? table(head, closes, clock.left(leftMs), page)
-                : new ProjectorView(null, head, "", "", "", "", clock.duration(leftMs), "", closes, words.text("projector.nextCloses"), page);
+                : new ProjectorView(
+                        null,
+                        head,
+                        "",
+                        "",
+                        "",
+                        "",
+                        clock.duration(leftMs),
+                        "",
+                        closes,
+                        words.text("projector.nextCloses"),
+                        page);
     }
 }

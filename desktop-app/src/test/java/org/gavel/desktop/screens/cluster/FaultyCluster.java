@@ -214,10 +214,15 @@ final class FaultyCluster {
         if (nodes.stream().anyMatch(this::isHidden)) {
             unplug("");
         }
-        stop("reconnect", nodes.stream().filter(node -> node.isAlive() && has(node, Kind.ISOLATE)).toList(), node -> {
-            injected.remove(node);
-            node.inject(InjectedFault.HEAL);
-        });
+        stop(
+                "reconnect",
+                nodes.stream()
+                        .filter(node -> node.isAlive() && has(node, Kind.ISOLATE))
+                        .toList(),
+                node -> {
+                    injected.remove(node);
+                    node.inject(InjectedFault.HEAL);
+                });
     }
 
     void heal() {
@@ -257,10 +262,10 @@ final class FaultyCluster {
     }
 
     boolean hasPulledCable() {
- return !unplugged.isEmpty();
- }
+        return !unplugged.isEmpty();
+    }
 
- boolean isNetworkWhole() {
+    boolean isNetworkWhole() {
         return injected.isEmpty() && unplugged.isEmpty();
     }
 

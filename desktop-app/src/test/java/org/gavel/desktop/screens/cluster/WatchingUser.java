@@ -141,7 +141,7 @@ final class WatchingUser {
             List<SimulatedNode> chosen =
                     names.stream().limit(count).map(cluster.world::node).toList();
             if (advice.contains("econnect")) {
- cluster.reconnect(chosen);
+                cluster.reconnect(chosen);
             }
             cluster.restart(chosen);
         }

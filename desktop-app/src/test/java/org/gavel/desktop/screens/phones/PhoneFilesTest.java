@@ -51,7 +51,7 @@ class PhoneFilesTest {
             FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> switch (method.getName()) {
                 case "ledger" -> completedFuture(ledger);
                 case "webDirectory" -> completedFuture(WebDirectory.EMPTY);
- case "sale" ->
+                case "sale" ->
                     completedFuture(
                             SampleSale.waiting("silent", 2, SampleSale.ME).info());
                 case "addTokens" -> {
@@ -163,7 +163,9 @@ class PhoneFilesTest {
     @Test
     void shouldOfferACodeForANamedWifi() {
         FakeEvent event = new FakeEvent();
-        event.house().changeEvent(new EventChange.SetField(EventField.WIFI, "Hall")).join();
+        event.house()
+                .changeEvent(new EventChange.SetField(EventField.WIFI, "Hall"))
+                .join();
         app.read(event.directory());
 
         TestWindow.run(() -> {

@@ -100,9 +100,11 @@ class ProjectorCodeTest {
         Label paddle = TestWindow.call(() -> (Label) pane.lookup(".room-paddle"));
         Label name = TestWindow.call(() -> (Label) pane.lookup(".room-bidder"));
         assertThat(List.of(paddle.getText(), name.getText())).containsExactly("Paddle 17", "noa");
-        assertThat(name.localToScene(0, 0).getY()).isGreaterThanOrEqualTo(paddle.localToScene(0, paddle.getHeight()).getY());
- TestWindow.run(() -> pane.show(sale, PhoneStatus.SEARCHING, Ledger.EMPTY, EventTotals.UNKNOWN, 0));
- assertThat(name.getText()).as("before the settings are known").isEmpty();
+        assertThat(name.localToScene(0, 0).getY())
+                .isGreaterThanOrEqualTo(
+                        paddle.localToScene(0, paddle.getHeight()).getY());
+        TestWindow.run(() -> pane.show(sale, PhoneStatus.SEARCHING, Ledger.EMPTY, EventTotals.UNKNOWN, 0));
+        assertThat(name.getText()).as("before the settings are known").isEmpty();
     }
 
     private void open(String way, boolean dark, int width, int height) {

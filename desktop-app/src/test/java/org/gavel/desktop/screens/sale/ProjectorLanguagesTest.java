@@ -58,7 +58,8 @@ class ProjectorLanguagesTest {
     void shouldLeaveNoEnglishInAnyState() {
         PseudoMessages messages = new PseudoMessages(Languages.messages("en"));
 
-        assertThat(texts(new GuestLanguage(PseudoMessages.LOCALE, messages))).allSatisfy(text -> assertThat(text).doesNotContainPattern("[A-Za-z]"));
+        assertThat(texts(new GuestLanguage(PseudoMessages.LOCALE, messages)))
+                .allSatisfy(text -> assertThat(text).doesNotContainPattern("[A-Za-z]"));
         assertThat(messages.unusedKeys("projector.")).isEmpty();
     }
 
@@ -76,7 +77,9 @@ class ProjectorLanguagesTest {
     void shouldShowEveryTextWhole(String code) {
         List<String> cut = new ArrayList<>();
 
-        tour(GuestLanguage.of(Locale.forLanguageTag(code)), 1_024, pane -> labels(pane).filter(label -> !ProjectorTitleTest.isWhole(label, pane)).forEach(label -> cut.add(label.getText())));
+        tour(GuestLanguage.of(Locale.forLanguageTag(code)), 1_024, pane -> labels(pane)
+                .filter(label -> !ProjectorTitleTest.isWhole(label, pane))
+                .forEach(label -> cut.add(label.getText())));
 
         assertThat(cut).isEmpty();
     }
@@ -89,14 +92,18 @@ class ProjectorLanguagesTest {
 
     private static Stream<Label> labels(Node node) {
         if (node instanceof Label label) {
-            return Stream.of(label).filter(one -> Visibility.isVisible(one) && !one.getText().isEmpty());
+            return Stream.of(label)
+                    .filter(one -> Visibility.isVisible(one) && !one.getText().isEmpty());
         }
-        return node instanceof Parent parent ? parent.getChildrenUnmodifiable().stream().flatMap(ProjectorLanguagesTest::labels) : Stream.empty();
+        return node instanceof Parent parent
+                ? parent.getChildrenUnmodifiable().stream().flatMap(ProjectorLanguagesTest::labels)
+                : Stream.empty();
     }
 
     /** Shows every state. The organiser's own texts have no letters. */
     static void tour(GuestLanguage words, int width, Consumer<ProjectorPane> look) {
-        EventTotals totals = new EventTotals(words.amounts().display(7_500_00, "€"), words.amounts().display(10_000_00, "€"), 0.75, "", "", "");
+        EventTotals totals = new EventTotals(
+                words.amounts().display(7_500_00, "€"), words.amounts().display(10_000_00, "€"), 0.75, "", "", "");
         TestWindow.run(() -> {
             Photo photo = size -> CompletableFuture.completedFuture(new WritableImage(300, 200));
             ProjectorPane pane = new ProjectorPane(new Pictures((saleId, lot) -> photo), locale -> words);
@@ -108,7 +115,15 @@ class ProjectorLanguagesTest {
                 sale.update(List.of(), info, 0);
                 String url = info.phase() == SalePhase.PAUSED ? "http://127.0.0.1:8080" : "http://192.168.1.20:8080";
                 for (int frame = 0; frame < 2; frame++) {
-                    pane.show(sale, new PhoneStatus(PhoneStatus.State.SERVED, Optional.of(new WebLinks(url, "2745")), WebDirectory.EMPTY), ledger, totals, 0);
+                    pane.show(
+                            sale,
+                            new PhoneStatus(
+                                    PhoneStatus.State.SERVED,
+                                    Optional.of(new WebLinks(url, "2745")),
+                                    WebDirectory.EMPTY),
+                            ledger,
+                            totals,
+                            0);
                     pane.applyCss();
                     pane.layout();
                 }
@@ -130,7 +145,11 @@ class ProjectorLanguagesTest {
                 sale("silent", "running", number -> lot(number, "open", 0, number * 45_000L)),
                 sale("silent", "running", number -> lot(number, "open", 0, 72_000)),
                 sale("silent", "paused", number -> lot(number, "open", 0, MINUTE_MS)),
-                live("open", 1), live("open", 2), live("sold", 0), live("passed", 0), live("withdrawn", 0));
+                live("open", 1),
+                live("open", 2),
+                live("sold", 0),
+                live("passed", 0),
+                live("withdrawn", 0));
     }
 
     private static SaleInfo live(String state, int calls) {
@@ -138,14 +157,47 @@ class ProjectorLanguagesTest {
     }
 
     private static SaleInfo sale(String way, String state, IntFunction<LotInfo> lot) {
-        return new SaleInfo("fair-1", "2027", way, state, 1, 0, way.equals("live") ? "1" : null, 0, "€", List.of(), SampleSale.ME, IntStream.rangeClosed(1, 8).mapToObj(lot).toList(), List.of());
+        return new SaleInfo(
+                "fair-1",
+                "2027",
+                way,
+                state,
+                1,
+                0,
+                way.equals("live") ? "1" : null,
+                0,
+                "€",
+                List.of(),
+                SampleSale.ME,
+                IntStream.rangeClosed(1, 8).mapToObj(lot).toList(),
+                List.of());
     }
 
     /** While they are open, lot 2 has no bid, and lots 3 and 4 have a fixed price. */
     private static LotInfo lot(int number, String state, int calls, long endsAtMs) {
         boolean hasBid = number < 2 || number > 4 || state.equals("sold");
-        FixedPriceInfo offer = hasBid || number == 2 ? null : new FixedPriceInfo(5_00, number == 3 ? 20 : null, 7, List.of(), List.of());
+        FixedPriceInfo offer = hasBid || number == 2
+                ? null
+                : new FixedPriceInfo(5_00, number == 3 ? 20 : null, 7, List.of(), List.of());
         long cents = hasBid ? 1_250_00 : 5_00;
-        return new LotInfo(String.valueOf(number), LotTexts.of("100 × 70", ""), state, null, cents, cents, hasBid ? 1 : 0, hasBid ? SampleSale.NOA : null, hasBid ? "" : null, hasBid ? 147 : 0, calls, endsAtMs, null, 0, null, null, null, offer);
+        return new LotInfo(
+                String.valueOf(number),
+                LotTexts.of("100 × 70", ""),
+                state,
+                null,
+                cents,
+                cents,
+                hasBid ? 1 : 0,
+                hasBid ? SampleSale.NOA : null,
+                hasBid ? "" : null,
+                hasBid ? 147 : 0,
+                calls,
+                endsAtMs,
+                null,
+                0,
+                null,
+                null,
+                null,
+                offer);
     }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
 class ProjectorWindowTest {
- private static final GuestLanguage ENGLISH = GuestLanguage.of(Locale.ENGLISH);
+    private static final GuestLanguage ENGLISH = GuestLanguage.of(Locale.ENGLISH);
 
     private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
 
@@ -45,8 +45,9 @@ class ProjectorWindowTest {
         assertThat(List.of(
                         open.head(), open.title(), open.price(), open.paddle(), open.name(), open.call(), open.next()))
                 .containsExactly("Lot 1", "Thing 1", "20.00", "Paddle 17", "noa", "", "Next: 2 · Thing 2");
-        assertThat(ProjectorView.of(ENGLISH, true, sale, Ledger.EMPTY, 0).name()).isEmpty();
- assertThat(see(lots.call(1, 1)).call()).isEqualTo("Going once");
+        assertThat(ProjectorView.of(ENGLISH, true, sale, Ledger.EMPTY, 0).name())
+                .isEmpty();
+        assertThat(see(lots.call(1, 1)).call()).isEqualTo("Going once");
         assertThat(see(lots.call(1, 2)).call()).isEqualTo("Going twice");
         assertThat(see(lots.end(1, "sold")).call()).isEqualTo("Sold");
         assertThat(see(lots.open(2).end(2, "passed")).call()).isEqualTo("Not sold");
@@ -90,9 +91,12 @@ class ProjectorWindowTest {
                 .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
                 .containsExactly(tuple("Mika (4)", "30.00"));
 
-        assertThat(ProjectorView.of(ENGLISH, true, sale, corrected, 0).page().lines()).extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price).containsExactly(tuple("Paddle 4", ""));
- Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
-        assertThat(ProjectorView.of(ENGLISH, false, sale, cancelled, 0).toString()).doesNotContain("evening", "Thing");
+        assertThat(ProjectorView.of(ENGLISH, true, sale, corrected, 0).page().lines())
+                .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
+                .containsExactly(tuple("Paddle 4", ""));
+        Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
+        assertThat(ProjectorView.of(ENGLISH, false, sale, cancelled, 0).toString())
+                .doesNotContain("evening", "Thing");
     }
 
     @Test

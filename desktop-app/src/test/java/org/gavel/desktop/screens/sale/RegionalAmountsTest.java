@@ -19,7 +19,10 @@ class RegionalAmountsTest {
     private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
 
     RegionalAmountsTest() {
-        sale.update(List.of(), SampleSale.waiting("timed", 20, SampleSale.ME).open(3).info(), 0);
+        sale.update(
+                List.of(),
+                SampleSale.waiting("timed", 20, SampleSale.ME).open(3).info(),
+                0);
     }
 
     @AfterEach
@@ -35,8 +38,10 @@ class RegionalAmountsTest {
             String shown = new MoneyFormat(currency).format(1_250_00);
 
             assertThat(ClerkLine.read("17 " + shown, sale, 100).command()).isEqualTo(SaleWord.bid("3", 1_250_00, 17));
-            assertThat(ClerkLine.read("17 max " + shown, sale, 100).command()).isEqualTo(SaleWord.maximum("3", 1_250_00, 17));
-            assertThat(TypedCells.cents(shown, currency, MoneyFormat.notation())).isEqualTo(1_250_00);
+            assertThat(ClerkLine.read("17 max " + shown, sale, 100).command())
+                    .isEqualTo(SaleWord.maximum("3", 1_250_00, 17));
+            assertThat(TypedCells.cents(shown, currency, MoneyFormat.notation()))
+                    .isEqualTo(1_250_00);
         }
     }
 
@@ -45,6 +50,7 @@ class RegionalAmountsTest {
         MoneyFormat.use(Locale.GERMANY);
 
         assertThatThrownBy(() -> ClerkLine.read("17 1,250", sale, 100)).hasMessageContaining("type 1250 or 1,25");
-        assertThatThrownBy(() -> TypedCells.cents("1,250", "€", MoneyFormat.notation())).hasMessageContaining("can mean");
+        assertThatThrownBy(() -> TypedCells.cents("1,250", "€", MoneyFormat.notation()))
+                .hasMessageContaining("can mean");
     }
 }

@@ -83,7 +83,8 @@ class ResultsPaneTest {
 
     private List<String> doubts(String buyer, String price) {
         Ledger ledger = cluster.ledger();
-        return CorrectionDoubts.before(ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price), MoneyFormat.notation());
+        return CorrectionDoubts.before(
+                ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price), MoneyFormat.notation());
     }
 
     private Change correction(String buyer, String price) {

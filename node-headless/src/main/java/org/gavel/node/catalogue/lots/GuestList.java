@@ -66,7 +66,8 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
         Map<Guest, Integer> kept = new HashMap<>();
         unnumbered.stream()
                 .collect(Collectors.groupingBy(guest -> Names.key(guest.name())))
-                .forEach((name, rows) -> kept.putAll(NamesakeMatching.of(rows, held.getOrDefault(name, List.of()), contacts)));
+                .forEach((name, rows) ->
+                        kept.putAll(NamesakeMatching.of(rows, held.getOrDefault(name, List.of()), contacts)));
         List<Guest> all = new ArrayList<>(guests);
         for (Guest guest : unnumbered) {
             int paddle = kept.containsKey(guest) ? kept.get(guest) : free.next();

@@ -41,7 +41,8 @@ final class NamesakeMatching {
     private void matchUnchanged() {
         for (GuestList.Guest row : List.copyOf(rows)) {
             paddles.stream()
-                    .filter(paddle -> !row.contact().isEmpty() && known.of(paddle).equals(row.contact()))
+                    .filter(paddle ->
+                            !row.contact().isEmpty() && known.of(paddle).equals(row.contact()))
                     .findFirst()
                     .ifPresent(paddle -> match(row, paddle));
         }
@@ -49,22 +50,27 @@ final class NamesakeMatching {
 
     /** A detail counts only if one row and one paddle have it, because a family may share it. */
     private void matchBy(Function<GuestContact, String> detail) {
-        Map<String, List<Integer>> holders = paddles.stream().collect(Collectors.groupingBy(paddle -> detail.apply(known.of(paddle))));
-        rows.stream().collect(Collectors.groupingBy(row -> detail.apply(row.contact()))).forEach((value, listed) -> {
-            List<Integer> held = holders.getOrDefault(value, List.of());
-            if (!value.isEmpty() && listed.size() == 1 && held.size() == 1) {
-                match(listed.get(0), held.get(0));
-            }
-        });
+        Map<String, List<Integer>> holders =
+                paddles.stream().collect(Collectors.groupingBy(paddle -> detail.apply(known.of(paddle))));
+        rows.stream()
+                .collect(Collectors.groupingBy(row -> detail.apply(row.contact())))
+                .forEach((value, listed) -> {
+                    List<Integer> held = holders.getOrDefault(value, List.of());
+                    if (!value.isEmpty() && listed.size() == 1 && held.size() == 1) {
+                        match(listed.get(0), held.get(0));
+                    }
+                });
     }
 
     /** The order of the rows decides only where it makes no difference. */
     private void matchTheRest() {
         boolean hasChoice = !paddles.isEmpty() && (rows.size() > 1 || paddles.size() > 1);
         if (hasChoice && rows.stream().anyMatch(row -> !row.contact().isEmpty())) {
-            throw new IllegalArgumentException("several guests are called " + rows.get(0).name()
+            throw new IllegalArgumentException("several guests are called "
+                    + rows.get(0).name()
                     + ", and their contact details do not show how to match "
-                    + listed("row", rows.stream().map(GuestList.Guest::row).toList()) + " with " + listed("paddle", paddles)
+                    + listed("row", rows.stream().map(GuestList.Guest::row).toList()) + " with "
+                    + listed("paddle", paddles)
                     + "; add a column 'Paddle' to the list, and fill it in for these guests");
         }
         while (!rows.isEmpty() && !paddles.isEmpty()) {
@@ -79,6 +85,8 @@ final class NamesakeMatching {
     }
 
     private static String listed(String noun, List<Integer> numbers) {
-        return noun + (numbers.size() == 1 ? " " : "s ") + Findings.listed(numbers.stream().map(String::valueOf).toList(), ", ");
+        return noun
+                + (numbers.size() == 1 ? " " : "s ")
+                + Findings.listed(numbers.stream().map(String::valueOf).toList(), ", ");
     }
 }

@@ -23,7 +23,9 @@ public final class TypedCells {
     /** Returns an amount such as 12,50, +5 or '$5 each', or 0 for words such as 'no reserve'. */
     public static long cents(String typed, String currency, AmountNotation notation) {
         Row.Cell cell = new Row.Cell(line(typed).replaceFirst("^\\+(?=.)", ""), null);
-        return Prices.isEmpty(cell) ? 0 : notation.parse(Prices.withoutUnit(cell).text(), currency);
+        return Prices.isEmpty(cell)
+                ? 0
+                : notation.parse(Prices.withoutUnit(cell).text(), currency);
     }
 
     /** Returns a quantity, or 0 if there is no limit. */

@@ -136,7 +136,11 @@ public final class LotEdit {
 
     /** The sale checks the same, but writes the amounts for the terminal. */
     private Optional<String> buyNowComplaint(SaleLot lot) {
-        return PriceRules.buyNowComplaint(lot.buyNowCents(), lot.startPriceCents(), lot.reserveCents(), cents -> notation.number(cents, ""))
+        return PriceRules.buyNowComplaint(
+                        lot.buyNowCents(),
+                        lot.startPriceCents(),
+                        lot.reserveCents(),
+                        cents -> notation.number(cents, ""))
                 .filter(complaint -> lot.buyNowCents() > 0)
                 .map(complaint -> "lot " + lot.number() + ": " + complaint);
     }

@@ -50,7 +50,8 @@ public enum LotPart {
                 case TITLE, SELLER, CATEGORY -> TypedCells.line(typed);
                 case DESCRIPTION -> TypedCells.lines(typed);
                 case QUANTITY -> TypedCells.quantity(typed);
-                case START_PRICE, INCREMENT, RESERVE, BUY_NOW, FIXED_PRICE, VALUE -> TypedCells.cents(typed, currency, notation);
+                case START_PRICE, INCREMENT, RESERVE, BUY_NOW, FIXED_PRICE, VALUE ->
+                    TypedCells.cents(typed, currency, notation);
             };
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(label + ": " + e.getMessage(), e);

@@ -30,7 +30,10 @@ final class TitleMatching {
 
     /** Returns the texts that tell lots apart. A thing stays the same with another photo or category. */
     private static LotTexts identity(DescribedLot lot) {
-        return lot.texts().with(LotField.PHOTO, null).with(LotField.CATEGORY, null).withoutEmpty();
+        return lot.texts()
+                .with(LotField.PHOTO, null)
+                .with(LotField.CATEGORY, null)
+                .withoutEmpty();
     }
 
     static List<SaleLot> numbered(List<SaleLot> rows, List<LotInfo> lots) {

@@ -72,7 +72,7 @@ public final class PictureClient {
     }
 
     /** Returns one size of a picture, which cannot be checked against the ID without the other. */
- public static Optional<byte[]> get(String server, String id, PictureSize size) throws IOException {
+    public static Optional<byte[]> get(String server, String id, PictureSize size) throws IOException {
         HttpURLConnection connection = open("GET", server, id, "/" + size.word());
         if (!isFound(connection)) {
             return Optional.empty();

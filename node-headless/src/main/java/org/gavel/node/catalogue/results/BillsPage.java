@@ -56,16 +56,16 @@ public final class BillsPage {
 
     private final GuestLanguage words;
 
- BillsPage(GuestLanguage words) {
- this.words = words;
-}
+    BillsPage(GuestLanguage words) {
+        this.words = words;
+    }
 
     /** Returns the document, with the language, the organisation and the payment note of the event's profile. */
     public static String html(Ledger ledger, EventProfile event, List<Bill> bills, LocalDate day) {
- return new BillsPage(GuestLanguage.of(event.locale())).document(ledger, event, bills, day);
-}
+        return new BillsPage(GuestLanguage.of(event.locale())).document(ledger, event, bills, day);
+    }
 
- String document(Ledger ledger, EventProfile event, List<Bill> bills, LocalDate day) {
+    String document(Ledger ledger, EventProfile event, List<Bill> bills, LocalDate day) {
         String title = title(words, ledger);
         String header = "<header><div>" + text("p", "organisation", event.get(EventField.ORGANISATION))
                 + text("h2", "", title) + "</div><p class=\"n quiet\">" + words.date(day) + "</p></header>\n";
@@ -73,7 +73,11 @@ public final class BillsPage {
                 .map(bill -> "<section>" + header + guest(bill.guest()) + lines(ledger, bill) + totals(bill)
                         + payment(event, bill) + notes(ledger, bill) + "</section>\n")
                 .collect(Collectors.joining());
-        return PrintedPage.html(words, words.text("print.bill.title", "title", title), STYLE, bills.isEmpty() ? text("p", "", words.text("print.bill.none")) : body);
+        return PrintedPage.html(
+                words,
+                words.text("print.bill.title", "title", title),
+                STYLE,
+                bills.isEmpty() ? text("p", "", words.text("print.bill.none")) : body);
     }
 
     /** Returns a document that opens the browser's print dialog by itself. */
@@ -82,10 +86,10 @@ public final class BillsPage {
     }
 
     /** Returns the event's title. Without one, it is the title of the only sale, if there is just one. */
- public static String title(GuestLanguage words, Ledger ledger) {
- if (!ledger.title().isEmpty()) {
- return ledger.title();
-}
+    public static String title(GuestLanguage words, Ledger ledger) {
+        if (!ledger.title().isEmpty()) {
+            return ledger.title();
+        }
         List<String> titles =
                 ledger.rows().stream().map(ResultRow::saleTitle).distinct().toList();
         return titles.size() == 1 ? titles.get(0) : words.text("auction");
@@ -97,7 +101,8 @@ public final class BillsPage {
         return "<div class=\"guest\"><div>" + PrintedPage.label(words, "print.bill.for")
                 + text("h1", "", paddleBeside ? guest.allNames() : words.guest(guest)) + "</div>"
                 + (paddleBeside
-                        ? "<div class=\"n\">" + PrintedPage.label(words, "paddleWord") + "<p class=\"paddle\">" + paddles + "</p></div>"
+                        ? "<div class=\"n\">" + PrintedPage.label(words, "paddleWord") + "<p class=\"paddle\">"
+                                + paddles + "</p></div>"
                         : "")
                 + "</div>\n";
     }
@@ -108,8 +113,8 @@ public final class BillsPage {
     private static List<Column> columns(List<BillItem> items) {
         List<Column> columns = new ArrayList<>();
         if (items.stream().anyMatch(item -> item.valueCents() > 0)) {
-            columns.add(new Column(
-                    "statedValue", item -> item.valueCents() > 0 ? item.valueCents() : null, extra -> null));
+            columns.add(
+                    new Column("statedValue", item -> item.valueCents() > 0 ? item.valueCents() : null, extra -> null));
         }
         if (items.stream().anyMatch(item -> item.premiumCents() > 0)) {
             columns.add(new Column("price", BillItem::priceCents, extra -> null));
@@ -122,8 +127,8 @@ public final class BillsPage {
     private String lines(Ledger ledger, Bill bill) {
         List<BillItem> items = BillItem.of(ledger, bill);
         List<Column> columns = columns(items);
-        StringBuilder table =
-                new StringBuilder("<table><thead><tr class=\"label\"><th class=\"lot\">" + words.html("print.bill.lot") + "</th><th>" + words.html("print.bill.item") + "</th>");
+        StringBuilder table = new StringBuilder("<table><thead><tr class=\"label\"><th class=\"lot\">"
+                + words.html("print.bill.lot") + "</th><th>" + words.html("print.bill.item") + "</th>");
         columns.forEach(column -> table.append("<th class=\"n\">" + words.html(column.headingKey()) + "</th>"));
         table.append("</tr></thead><tbody>\n");
         String lastSale = null;
@@ -131,7 +136,10 @@ public final class BillsPage {
             ResultRow row = item.first();
             boolean single = ledger.sale(row.saleId()).single();
             String sale = single ? "" : row.saleId();
-            table.append(sale.equals(lastSale) ? "" : group(single ? words.text("print.bill.singles") : row.saleTitle(), columns))
+            table.append(
+                            sale.equals(lastSale)
+                                    ? ""
+                                    : group(single ? words.text("print.bill.singles") : row.saleTitle(), columns))
                     .append(line(
                             bill, item.lot(), item.title(), columns.stream().map(one -> one.ofLot.apply(item))));
             lastSale = sale;
@@ -150,8 +158,8 @@ public final class BillsPage {
     /** An amount that is null leaves its cell empty. */
     private String line(Bill bill, String lot, String title, Stream<Long> amounts) {
         return "<tr><td class=\"lot\">" + isolated(lot) + "</td><td>" + isolated(title) + "</td>"
-                + amounts.map(cents -> "<td class=\"n\">" + (cents == null ? "" : words.amounts().number(cents, bill.currency()))
-                                + "</td>")
+                + amounts.map(cents -> "<td class=\"n\">"
+                                + (cents == null ? "" : words.amounts().number(cents, bill.currency())) + "</td>")
                         .collect(Collectors.joining())
                 + "</tr>\n";
     }
@@ -159,12 +167,14 @@ public final class BillsPage {
     /** Says how to pay, while something is due. */
     private String payment(EventProfile event, Bill bill) {
         int paddle = bill.guest().paddle();
- String reference = paddle == 0 ? words.html("yourName") : words.html("paddle", "paddle", paddle);
- return event.paymentNote(paddle)
+        String reference = paddle == 0 ? words.html("yourName") : words.html("paddle", "paddle", paddle);
+        return event.paymentNote(paddle)
                 .filter(note -> !bill.isPaid())
-                .map(note -> "<div class=\"payment\">" + PrintedPage.label(words, "bill.howToPay") + "<p class=\"text\"><bdi>"
+                .map(note -> "<div class=\"payment\">" + PrintedPage.label(words, "bill.howToPay")
+                        + "<p class=\"text\"><bdi>"
                         + note.parts().stream().map(BillsPage::part).collect(Collectors.joining())
-                        + "</bdi></p><p>" + words.html("bill.reference", "reference", "<b>" + reference + "</b>") + "</p></div>\n")
+                        + "</bdi></p><p>" + words.html("bill.reference", "reference", "<b>" + reference + "</b>")
+                        + "</p></div>\n")
                 .orElse("");
     }
 
@@ -179,15 +189,23 @@ public final class BillsPage {
         if (bill.premiumCents() > 0
                 || !bill.extras().isEmpty() && !bill.purchases().isEmpty()) {
             rows.append(total("", words.html("bill.lots"), bill, bill.priceCents()))
-                    .append(bill.premiumCents() > 0 ? total("", words.html("bill.premium"), bill, bill.premiumCents()) : "")
-                    .append(bill.extras().isEmpty() ? "" : total("", words.html("bill.extras"), bill, bill.extraCents()));
+                    .append(
+                            bill.premiumCents() > 0
+                                    ? total("", words.html("bill.premium"), bill, bill.premiumCents())
+                                    : "")
+                    .append(
+                            bill.extras().isEmpty()
+                                    ? ""
+                                    : total("", words.html("bill.extras"), bill, bill.extraCents()));
         }
         if (!bill.payments().isEmpty()) {
             rows.append(total("sum", words.html("bill.total"), bill, bill.totalCents()));
         }
         for (Bill.Paid paid : bill.payments()) {
-            String what =
-                    words.html(paid.cents() < 0 ? "print.bill.refunded" : "print.bill.paid", "method", words.html(key(paid.method())));
+            String what = words.html(
+                    paid.cents() < 0 ? "print.bill.refunded" : "print.bill.paid",
+                    "method",
+                    words.html(key(paid.method())));
             rows.append(total("", what, bill, -paid.cents()));
         }
         long balanceCents = bill.balanceCents();
@@ -205,8 +223,7 @@ public final class BillsPage {
     private String notes(Ledger ledger, Bill bill) {
         String paid = bill.balanceCents() == 0 && !bill.payments().isEmpty() ? words.text("bill.paidInFull") + " " : "";
         String collected = bill.isCollected() ? words.text("print.bill.collected") + " " : "";
-        String others =
-                ledger.bills(bill.guest()).size() > 1 ? words.text("print.bill.otherCurrency") : "";
+        String others = ledger.bills(bill.guest()).size() > 1 ? words.text("print.bill.otherCurrency") : "";
         return text("p", "note quiet", (paid + collected + others).strip())
                 + text("p", "note", ledger.gaps().isEmpty() ? "" : words.text("print.bill.incomplete"));
     }

@@ -39,12 +39,18 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
      *
      * @param web the links from {@code WebAddresses.links}, which are empty if no web node answers
      */
-    public static CardPage ofLots(WebDirectory directory, String eventTitle, List<SaleInfo> sales, Optional<WebLinks> web) {
+    public static CardPage ofLots(
+            WebDirectory directory, String eventTitle, List<SaleInfo> sales, Optional<WebLinks> web) {
         int cards = sales.stream().mapToInt(sale -> LotCards.lots(sale).size()).sum();
         CardPhotos photos = new CardPhotos(directory);
- String html = new LotCards(GuestLanguage.of(directory.event().locale()), web, photos::of).html(eventTitle, sales);
- String codes = web.map(CardPage::addressNote).orElse(NO_WEB_NODE);
- return new CardPage(html, cards, web.isPresent() ? cards : 0, Stream.concat(Stream.of(codes), photos.note().stream()).toList());
+        String html =
+                new LotCards(GuestLanguage.of(directory.event().locale()), web, photos::of).html(eventTitle, sales);
+        String codes = web.map(CardPage::addressNote).orElse(NO_WEB_NODE);
+        return new CardPage(
+                html,
+                cards,
+                web.isPresent() ? cards : 0,
+                Stream.concat(Stream.of(codes), photos.note().stream()).toList());
     }
 
     /**
@@ -54,7 +60,11 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
      * @param web the links from {@code WebAddresses.links}, which are empty if no web node answers
      */
     public static CompletableFuture<CardPage> ofPaddles(
-            AuctionHouse house, GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, Optional<WebLinks> web) {
+            AuctionHouse house,
+            GuestLanguage words,
+            String eventTitle,
+            List<PaddleCards.Card> cards,
+            Optional<WebLinks> web) {
         if (web.isEmpty()) {
             return CompletableFuture.completedFuture(withoutCodes(words, eventTitle, cards, NO_WEB_NODE));
         }
@@ -64,13 +74,15 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
                 .exceptionally(failure -> {
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                     if (cause instanceof RefusedException) {
-                        return withoutCodes(words, eventTitle, cards, "the cards have no QR codes: " + cause.getMessage());
+                        return withoutCodes(
+                                words, eventTitle, cards, "the cards have no QR codes: " + cause.getMessage());
                     }
                     throw new CompletionException(cause);
                 });
     }
 
-    private static CardPage withoutCodes(GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
+    private static CardPage withoutCodes(
+            GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
         return new CardPage(PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why));
     }
 
@@ -93,7 +105,10 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
                     + (without.stream().distinct().count() > NAMED_MAX ? " and more" : ""));
         }
         return new CardPage(
-                PaddleCards.html(words, eventTitle, cards, byPaddle, web), cards.size(), cards.size() - without.size(), notes);
+                PaddleCards.html(words, eventTitle, cards, byPaddle, web),
+                cards.size(),
+                cards.size() - without.size(),
+                notes);
     }
 
     /** Says where printed codes lead, and what keeps them working. */

@@ -59,6 +59,8 @@ final class CardPhotos {
         String cause = bytes < BYTES_MAX
                 ? "no computer has delivered them; check that the page for phones shows them, and save the cards again"
                 : "one file holds only 6 MB of them; save one sale at a time with 'gavel-node cards SALE --lots FILE'";
-        return missing == 0 ? Optional.empty() : Optional.of("photos are missing from " + missing + " of the cards, because " + cause);
+        return missing == 0
+                ? Optional.empty()
+                : Optional.of("photos are missing from " + missing + " of the cards, because " + cause);
     }
 }

@@ -17,7 +17,7 @@ public final class LotCards {
     /** A longer title is set in smaller type, so that the description keeps its room. */
     private static final int LARGE_TITLE_CHARS_MAX = 40;
 
- private static final int LARGE_TITLE_BESIDE_PHOTO_CHARS_MAX = 26;
+    private static final int LARGE_TITLE_BESIDE_PHOTO_CHARS_MAX = 26;
 
     private static final String STYLE =
             """
@@ -33,7 +33,7 @@ public final class LotCards {
             .body img{flex:none;max-width:68mm;height:100%;object-fit:contain;object-position:top right}
             h1{font-size:24pt;line-height:1.15;margin-bottom:2mm;-webkit-line-clamp:3}
             h1.long{font-size:15pt}
-            .description{font-size:11pt;-webkit-line-clamp:6}
+            .description{font-size:11pt;line-height:1.25;-webkit-line-clamp:6}
             footer{display:flex;align-items:flex-end;gap:7mm}
             .facts{flex:1;min-width:0}
             .prices{text-align:right;flex:none}
@@ -41,7 +41,7 @@ public final class LotCards {
             .amount{font-size:22pt;font-weight:700;line-height:1.1}
             .seller,.value{font-size:13pt;line-height:1.2}
             .value{font-weight:600}
-            .scan{flex:none;width:34mm;margin:0 -3mm -3mm;text-align:center;font-size:9pt}
+            .scan{flex:none;width:34mm;margin:0 -3mm -3mm;text-align:center;font-size:8pt;line-height:1.1}
             .card{padding:7mm 11mm}
             """;
 
@@ -68,7 +68,9 @@ public final class LotCards {
 
     /** Returns the document. The event's title may be empty. */
     String html(String eventTitle, List<SaleInfo> sales) {
-        String cards = sales.stream().flatMap(sale -> lots(sale).stream().map(lot -> card(eventTitle, sale, lot))).collect(Collectors.joining());
+        String cards = sales.stream()
+                .flatMap(sale -> lots(sale).stream().map(lot -> card(eventTitle, sale, lot)))
+                .collect(Collectors.joining());
         return PrintedPage.html(words, words.text("print.lots.title"), STYLE, cards);
     }
 
@@ -78,7 +80,8 @@ public final class LotCards {
                 : eventTitle + " · " + sale.title();
         Optional<String> photo = photos.apply(sale, lot);
         int largeChars = photo.isPresent() ? LARGE_TITLE_BESIDE_PHOTO_CHARS_MAX : LARGE_TITLE_CHARS_MAX;
-        return "<section class=\"card\"><header><p class=\"number\">" + words.html("lot", "lot", PrintedPage.isolated(lot.lot()))
+        return "<section class=\"card\"><header><p class=\"number\">"
+                + words.html("lot", "lot", PrintedPage.isolated(lot.lot()))
                 + "</p>" + text("p", "event quiet", event) + "</header><div class=\"body\"><div>"
                 + text("h1", lot.title().length() > largeChars ? "long" : "", lot.title())
                 + text("p", "description", lot.description()) + "</div>"
@@ -88,13 +91,19 @@ public final class LotCards {
 
     private String scan(SaleInfo sale, LotInfo lot) {
         return web.map(links -> "<div class=\"scan\">" + PrintedPage.code(links.lot(sale.saleId(), lot.lot()))
-                + text("p", "", words.text("print.scanToBid")) + "</div>").orElse("");
+                        + text("p", "", words.text(lot.hasFixedPrice() ? "print.scanToBuy" : "print.scanToBid"))
+                        + "</div>")
+                .orElse("");
     }
 
     private String facts(SaleInfo sale, LotInfo lot) {
-        String value = lot.valueCents() == null ? "" : PrintedPage.label(words, "statedValue")
-                + text("p", "value", words.amounts().display(lot.valueCents(), sale.currency()));
-        String seller = lot.seller() == null ? "" : PrintedPage.label(words, "print.lots.from") + text("p", "seller", lot.seller());
+        String value = lot.valueCents() == null
+                ? ""
+                : PrintedPage.label(words, "statedValue")
+                        + text("p", "value", words.amounts().display(lot.valueCents(), sale.currency()));
+        String seller = lot.seller() == null
+                ? ""
+                : PrintedPage.label(words, "print.lots.from") + text("p", "seller", lot.seller());
         return "<div class=\"facts\">" + value + seller + "</div>";
     }
 
@@ -117,6 +126,7 @@ public final class LotCards {
     private String price(String key, long cents, SaleInfo sale) {
         return cents == 0
                 ? ""
-                : PrintedPage.label(words, key) + text("p", "amount", words.amounts().display(cents, sale.currency()));
+                : PrintedPage.label(words, key)
+                        + text("p", "amount", words.amounts().display(cents, sale.currency()));
     }
 }

@@ -66,7 +66,8 @@ public final class PaddleCards {
     }
 
     /** Returns the document, with a stub on each card whose paddle has a sign-in. */
-    static String html(GuestLanguage words, String eventTitle, List<Card> cards, Map<Integer, SignIn> signIns, WebLinks web) {
+    static String html(
+            GuestLanguage words, String eventTitle, List<Card> cards, Map<Integer, SignIn> signIns, WebLinks web) {
         StringBuilder body = new StringBuilder();
         for (Card card : cards) {
             SignIn signIn = signIns.get(card.paddle());
@@ -79,7 +80,8 @@ public final class PaddleCards {
     }
 
     private static String face(GuestLanguage words, String eventTitle, Card card) {
-        return "<div class=\"face\">" + text("p", "event quiet", eventTitle.isEmpty() ? words.text("paddleWord") : eventTitle)
+        return "<div class=\"face\">"
+                + text("p", "event quiet", eventTitle.isEmpty() ? words.text("paddleWord") : eventTitle)
                 + "<p class=\"" + (card.paddle() > LARGE_PADDLE_MAX ? "number wide" : "number") + "\">" + card.paddle()
                 + "</p>" + (card.name().isEmpty() ? "<p class=\"name blank\"></p>" : text("p", "name", card.name()))
                 + "</div>";

@@ -36,8 +36,9 @@ final class PrintedPage {
     private PrintedPage() {}
 
     /** Returns a document. The title is plain text, and the body is HTML. */
-    static String html(GuestLanguage words, String title, String style, String body) { return START.replace("%s", words.code()) + MARK + "<title>" + Markup.escaped(title) + "</title>\n<style>\n" + STYLE + style
-                + "</style></head><body>\n" + body + "</body></html>\n";
+    static String html(GuestLanguage words, String title, String style, String body) {
+        return START.replace("%s", words.code()) + MARK + "<title>" + Markup.escaped(title) + "</title>\n<style>\n"
+                + STYLE + style + "</style></head><body>\n" + body + "</body></html>\n";
     }
 
     /** Returns an element that holds plain text in any writing direction, or nothing if the text is empty. */
@@ -65,6 +66,7 @@ final class PrintedPage {
 
     static boolean isStartOfPage(String head) {
         String anyLanguage = head.replaceFirst("lang=\"[a-z]+\"", "lang=\"%s\"");
- return anyLanguage.startsWith(START + MARK) || anyLanguage.startsWith(START + UNMARKED_TITLE) && head.contains(UNMARKED_STYLE);
+        return anyLanguage.startsWith(START + MARK)
+                || anyLanguage.startsWith(START + UNMARKED_TITLE) && head.contains(UNMARKED_STYLE);
     }
 }

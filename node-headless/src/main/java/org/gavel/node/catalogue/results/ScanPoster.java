@@ -19,7 +19,8 @@ import org.gavel.protocol.web.WebDirectory;
  * @param directory has the name of the Wi-Fi and the join code
  * @param wifiCode a second code, which joins the Wi-Fi
  */
-public record ScanPoster(GuestLanguage words, String eventTitle, String subject, WebDirectory directory, Optional<WifiCode> wifiCode) {
+public record ScanPoster(
+        GuestLanguage words, String eventTitle, String subject, WebDirectory directory, Optional<WifiCode> wifiCode) {
     private static final String STYLE =
             """
             main{height:250mm;display:flex;flex-direction:column;align-items:center;justify-content:space-between;
@@ -47,15 +48,25 @@ public record ScanPoster(GuestLanguage words, String eventTitle, String subject,
      */
     public String html(String link, String address, List<String> candidates) {
         String joinCode = directory.joinCode();
-        String spare = spare(link, candidates).map(url -> "<br>" + words.html("print.poster.spare", "address", text("b", "", url))).orElse("");
-        return PrintedPage.html(words, words.text("print.scanToBid"), STYLE,
+        String spare = spare(link, candidates)
+                .map(url -> "<br>" + words.html("print.poster.spare", "address", text("b", "", url)))
+                .orElse("");
+        return PrintedPage.html(
+                words,
+                words.text("print.scanToBid"),
+                STYLE,
                 "<main><div>" + text("p", "event", eventTitle) + "<h1>" + words.html("print.scanToBid") + "</h1>"
-                + text("p", "event quiet", subject) + "</div>" + PrintedPage.code(link)
-                + "<ol><li>" + wifi() + "</li><li>" + words.html("print.poster.scan") + "</li><li>" + words.html("print.poster.type") + "</li></ol>"
-                + text("p", "typed", words.text("print.poster.noInternet"))
-                + "<p class=\"typed quiet\">" + words.html("print.poster.open", "address", text("b", "", address))
-                + (joinCode.isEmpty() ? "" : "<br>" + words.html("print.poster.joinCode", "code", text("b", "", joinCode))) + spare
-                + "</p></main>\n");
+                        + text("p", "event quiet", subject) + "</div>" + PrintedPage.code(link)
+                        + "<ol><li>" + wifi() + "</li><li>" + words.html("print.poster.scan") + "</li><li>"
+                        + words.html("print.poster.type") + "</li></ol>"
+                        + text("p", "typed", words.text("print.poster.noInternet"))
+                        + "<p class=\"typed quiet\">"
+                        + words.html("print.poster.open", "address", text("b", "", address))
+                        + (joinCode.isEmpty()
+                                ? ""
+                                : "<br>" + words.html("print.poster.joinCode", "code", text("b", "", joinCode)))
+                        + spare
+                        + "</p></main>\n");
     }
 
     private String wifi() {
@@ -65,8 +76,10 @@ public record ScanPoster(GuestLanguage words, String eventTitle, String subject,
         }
         return words.html("print.poster.wifi", "name", text("b", "", name))
                 + wifiCode.map(code -> PrintedPage.code(code.content())).orElse("")
-                + wifiCode.map(WifiCode::password).filter(password -> !password.isEmpty())
-                    .map(password -> words.html("print.poster.password", "password", text("b", "", password))).orElse("");
+                + wifiCode.map(WifiCode::password)
+                        .filter(password -> !password.isEmpty())
+                        .map(password -> words.html("print.poster.password", "password", text("b", "", password)))
+                        .orElse("");
     }
 
     /** Another node on the same computer would fail together with the first. */

@@ -15,13 +15,16 @@ public record WifiCode(String network, String password) {
             throw new IllegalArgumentException("the code needs the Wi-Fi's name; set it with 'event set --wifi NAME'");
         }
         if (!password.isEmpty() && (password.length() < PASSWORD_CHARS_MIN || password.length() > PASSWORD_CHARS_MAX)) {
-            throw new IllegalArgumentException("a Wi-Fi password has 8 to 64 characters, not " + password.length() + "; check it against the router");
+            throw new IllegalArgumentException("a Wi-Fi password has 8 to 64 characters, not " + password.length()
+                    + "; check it against the router");
         }
     }
 
     /** Returns the content of the QR code. */
     String content() {
-        return password.isEmpty() ? "WIFI:T:nopass;S:" + escaped(network) + ";;" : "WIFI:T:WPA;S:" + escaped(network) + ";P:" + escaped(password) + ";;";
+        return password.isEmpty()
+                ? "WIFI:T:nopass;S:" + escaped(network) + ";;"
+                : "WIFI:T:WPA;S:" + escaped(network) + ";P:" + escaped(password) + ";;";
     }
 
     private static String escaped(String text) {

@@ -59,10 +59,16 @@ final class EventSettingsCommand extends BidderCommand {
             description = "what check-in asks for: none, phone, email or either")
     ContactRequest contact;
 
-    @Option(names = "--language", paramLabel = "TAG", description = "the language and region of print and the projector, such as de or fr-CA")
+    @Option(
+            names = "--language",
+            paramLabel = "TAG",
+            description = "the language and region of print and the projector, such as de or fr-CA")
     String language;
 
-    @Option(names = "--winners", paramLabel = "KIND", description = "what the projector shows of winners: names (with prices) or paddles")
+    @Option(
+            names = "--winners",
+            paramLabel = "KIND",
+            description = "what the projector shows of winners: names (with prices) or paddles")
     Winners winners;
 
     /** What the projector shows of the winners. */
@@ -75,14 +81,17 @@ final class EventSettingsCommand extends BidderCommand {
     public int run(AuctionHouse house) {
         EventSettings before = await(EventSettings.read(house));
         EventSettings wanted;
- try { wanted = new EventSettings(
-                Objects.requireNonNullElse(title, before.title()),
-                Objects.requireNonNullElse(currency, before.currency()),
-                Objects.requireNonNullElse(organisation, before.organisation()),
-                Objects.requireNonNullElse(goalCents, before.goalCents()),
-                Objects.requireNonNullElse(paymentNote, before.paymentNote()),
-                Objects.requireNonNullElse(wifi, before.wifi()),
-                Objects.requireNonNullElse(contact, before.contact()), language == null ? before.locale() : EventLocales.parse(language), winners == null ? before.paddlesOnly() : winners == Winners.PADDLES);
+        try {
+            wanted = new EventSettings(
+                    Objects.requireNonNullElse(title, before.title()),
+                    Objects.requireNonNullElse(currency, before.currency()),
+                    Objects.requireNonNullElse(organisation, before.organisation()),
+                    Objects.requireNonNullElse(goalCents, before.goalCents()),
+                    Objects.requireNonNullElse(paymentNote, before.paymentNote()),
+                    Objects.requireNonNullElse(wifi, before.wifi()),
+                    Objects.requireNonNullElse(contact, before.contact()),
+                    language == null ? before.locale() : EventLocales.parse(language),
+                    winners == null ? before.paddlesOnly() : winners == Winners.PADDLES);
             wanted.check(before);
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
@@ -94,15 +103,26 @@ final class EventSettingsCommand extends BidderCommand {
 
     private void show(EventSettings event) {
         Winners shown = event.paddlesOnly() ? Winners.PADDLES : Winners.NAMES;
- if (json()) {
+        if (json()) {
             out(GSON.toJson(Json.object(
-                    "title", event.title(),
-                    "currency", event.currency(),
-                    "organisation", event.organisation(),
-                    "goalCents", event.goalCents(),
-                    "paymentNote", event.paymentNote(),
-                    "wifi", event.wifi(),
-                    "contact", event.contact().word(), "language", event.locale().toLanguageTag(), "winners", shown.word())));
+                    "title",
+                    event.title(),
+                    "currency",
+                    event.currency(),
+                    "organisation",
+                    event.organisation(),
+                    "goalCents",
+                    event.goalCents(),
+                    "paymentNote",
+                    event.paymentNote(),
+                    "wifi",
+                    event.wifi(),
+                    "contact",
+                    event.contact().word(),
+                    "language",
+                    event.locale().toLanguageTag(),
+                    "winners",
+                    shown.word())));
             return;
         }
         line("Title", event.title());
@@ -112,8 +132,8 @@ final class EventSettingsCommand extends BidderCommand {
         line("Payment note", event.paymentNote().replace("\n", " / "));
         line("Wi-Fi", event.wifi());
         line("Contact details", event.contact().word());
- line("Language", event.locale().toLanguageTag() + ", " + EventLocales.name(event.locale()));
- line("Winners on the projector", shown.word());
+        line("Language", event.locale().toLanguageTag() + ", " + EventLocales.name(event.locale()));
+        line("Winners on the projector", shown.word());
     }
 
     private void line(String name, String value) {

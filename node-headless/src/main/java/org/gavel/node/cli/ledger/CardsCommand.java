@@ -81,20 +81,21 @@ public final class CardsCommand extends PersonalCommand {
         files.check(context, lots, ExportFile.Kind.PAGE);
         files.check(context, paddles, ExportFile.Kind.PAGE);
         WebDirectory directory = await(house.webDirectory());
- Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(directory));
+        Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(directory));
         Set<String> notes = new LinkedHashSet<>();
         if (lots != null) {
             notes.addAll(save(lots, "lot card", CardPage.ofLots(directory, ledger.title(), sales, web)));
         }
         if (paddles != null) {
             GuestLanguage words = GuestLanguage.of(directory.event().locale());
- notes.addAll(save(paddles, "paddle card", await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
+            notes.addAll(
+                    save(paddles, "paddle card", await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
         }
         web.ifPresent(links -> await(PrintedAddress.record(house, links)));
         if (noCodes) {
- notes.remove(CardPage.NO_WEB_NODE);
-}
- notes.forEach(context.lines()::err);
+            notes.remove(CardPage.NO_WEB_NODE);
+        }
+        notes.forEach(context.lines()::err);
         return ExitCode.DONE;
     }
 

@@ -120,7 +120,8 @@ public final class CorrectCommand extends EntryCommand {
         reason = reason.isBlank() ? PaperBids.REASON : reason;
         Ledger after = await(house.ledger());
         // Another desk may have entered a higher bid while the question was open.
-        for (Change change : PaperBids.read(sheets, after, sale, AmountNotation.TERMINAL).changes()) {
+        for (Change change :
+                PaperBids.read(sheets, after, sale, AmountNotation.TERMINAL).changes()) {
             after = recordAndShow(house, change);
         }
         return after;

@@ -67,7 +67,10 @@ public final class WebAddressCommand extends PersonalCommand {
             description = "save a 'Scan to bid' poster as an .html file to print")
     Path poster;
 
-    @Option(names = "--wifi-password", paramLabel = "TEXT", description = "with --save: add a code that joins the event's Wi-Fi; an empty text for an open one")
+    @Option(
+            names = "--wifi-password",
+            paramLabel = "TEXT",
+            description = "with --save: add a code that joins the event's Wi-Fi; an empty text for an open one")
     String wifiPassword;
 
     @Mixin
@@ -83,12 +86,13 @@ public final class WebAddressCommand extends PersonalCommand {
         List<String> living = living(directory);
         WebLinks links = new WebLinks(living.get(0), directory.joinCode());
         GuestLanguage words = GuestLanguage.of(directory.event().locale());
- Target target = target(house, words);
+        Target target = target(house, words);
         files.check(context, poster, ExportFile.Kind.PAGE);
         SignIn signIn = paddle == null ? null : signIn(house);
         String link = links.link(target.saleId(), target.lot(), signIn == null ? null : signIn.token());
         if (poster != null) {
-            String page = new ScanPoster(words, await(house.ledger()).title(), target.title(), directory, wifiCode(directory))
+            String page = new ScanPoster(
+                            words, await(house.ledger()).title(), target.title(), directory, wifiCode(directory))
                     .html(link, links.url(), living);
             files.save(context, poster, () -> ExportFile.writePage(poster, page));
             await(PrintedAddress.record(house, links));
@@ -106,7 +110,8 @@ public final class WebAddressCommand extends PersonalCommand {
 
     private Optional<WifiCode> wifiCode(WebDirectory directory) {
         try {
-            return Optional.ofNullable(wifiPassword).map(password -> new WifiCode(directory.event().get(EventField.WIFI), password));
+            return Optional.ofNullable(wifiPassword)
+                    .map(password -> new WifiCode(directory.event().get(EventField.WIFI), password));
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }

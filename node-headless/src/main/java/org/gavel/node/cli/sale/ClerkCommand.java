@@ -325,7 +325,9 @@ public final class ClerkCommand extends BidderCommand {
             LotInfo lot = lotOf(command, now);
             boolean oneOfMany = command.action() == SaleAction.BUY_NOW && lot != null && lot.hasFixedPrice();
             refuse((oneOfMany ? "paddle " + command.paddle() + ": " : "")
-                    + (result.reason() == null ? "the command was refused" : SaleSentences.rejection(result.outcome().why(), Money::format)));
+                    + (result.reason() == null
+                            ? "the command was refused"
+                            : SaleSentences.rejection(result.outcome().why(), Money::format)));
             lateRemedy(command, now).ifPresent(this::refuse);
         } else if (command.action() == SaleAction.PADDLE) {
             ledger.settleName(now, command).forEach(note -> context.lines().err(Tables.plain(note)));
@@ -353,7 +355,8 @@ public final class ClerkCommand extends BidderCommand {
         }
         if (json()) {
             long soldCents = now.lots().stream().mapToLong(LotInfo::soldCents).sum();
-            out(Json.object("type", "closed", "result", "accepted", "priceCents", soldCents).toString());
+            out(Json.object("type", "closed", "result", "accepted", "priceCents", soldCents)
+                    .toString());
         } else {
             print(currentLot(now));
         }

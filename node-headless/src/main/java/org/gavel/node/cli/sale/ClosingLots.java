@@ -34,11 +34,13 @@ final class ClosingLots {
     }
 
     private static boolean waitsForLots(SaleWord command, SaleInfo sale) {
-        Stream<LotInfo> concerned = switch (command.action()) {
-            case END -> sale.lots().stream();
-            case ACCEPT, REOFFER -> Stream.ofNullable(command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot()));
-            default -> Stream.empty();
-        };
+        Stream<LotInfo> concerned =
+                switch (command.action()) {
+                    case END -> sale.lots().stream();
+                    case ACCEPT, REOFFER ->
+                        Stream.ofNullable(command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot()));
+                    default -> Stream.empty();
+                };
         List<LotInfo> open = concerned.filter(LotInfo::isOpen).toList();
         return sale.phase() == SalePhase.RUNNING
                 && !open.isEmpty()

@@ -43,7 +43,7 @@ public final class Enrolment {
     private String title;
     private String currency;
     private Locale locale = Locale.ENGLISH;
- private long checks;
+    private long checks;
     private boolean listed;
     private List<Uid> retired = List.of();
 
@@ -145,13 +145,17 @@ public final class Enrolment {
     private CompletableFuture<Void> describe(AuctionHouse house) {
         return house.ledger()
                 .thenCompose(ledger -> ledger.title().isEmpty()
-                        ? setLocale(house).thenCompose(nothing -> house.record(ledger.changes().title(title), ""))
+                        ? setLocale(house)
+                                .thenCompose(
+                                        nothing -> house.record(ledger.changes().title(title), ""))
                         : completedFuture(ledger))
                 .thenCompose(ledger -> house.changeEvent(new EventChange.SetField(EventField.CURRENCY, currency)));
     }
 
     private CompletableFuture<Void> setLocale(AuctionHouse house) {
-        return locale.equals(Locale.ENGLISH) ? completedFuture(null) : house.changeEvent(new EventChange.SetField(EventField.LANGUAGE, locale.toLanguageTag()));
+        return locale.equals(Locale.ENGLISH)
+                ? completedFuture(null)
+                : house.changeEvent(new EventChange.SetField(EventField.LANGUAGE, locale.toLanguageTag()));
     }
 
     private CompletableFuture<Void> list(AuctionHouse house) {

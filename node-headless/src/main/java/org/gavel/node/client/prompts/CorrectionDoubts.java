@@ -76,7 +76,8 @@ public final class CorrectionDoubts {
      *
      * @param lot the lot as its sale shows it, or null if that is not available
      */
-    public static List<String> beforeRunnerUp(Ledger ledger, ResultRow row, Change change, LotInfo lot, AmountNotation notation) {
+    public static List<String> beforeRunnerUp(
+            Ledger ledger, ResultRow row, Change change, LotInfo lot, AmountNotation notation) {
         List<String> doubts = new ArrayList<>(before(ledger, row, change, notation));
         if (row.runnerUp() == null || lot == null || lot.reserveMet() == null) {
             return doubts;

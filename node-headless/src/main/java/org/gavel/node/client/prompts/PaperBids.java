@@ -160,7 +160,8 @@ public record PaperBids(List<Line> lines) {
             doubts.add(row.buyer().label() + " has already been to the checkout.");
         }
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
-        return new Line(offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, offer.change);
+        return new Line(
+                offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, offer.change);
     }
 
     /**

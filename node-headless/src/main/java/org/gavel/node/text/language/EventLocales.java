@@ -23,7 +23,9 @@ public final class EventLocales {
     /** Returns the closest match for a computer's regional setting. */
     public static Locale closestTo(Locale setting) {
         List<Locale> known = ofLanguage(setting.getLanguage());
-        return known.contains(plain(setting)) ? plain(setting) : known.stream().findFirst().orElse(Locale.ENGLISH);
+        return known.contains(plain(setting))
+                ? plain(setting)
+                : known.stream().findFirst().orElse(Locale.ENGLISH);
     }
 
     /**

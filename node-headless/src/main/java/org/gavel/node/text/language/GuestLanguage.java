@@ -54,8 +54,11 @@ public record GuestLanguage(Locale locale, Map<String, String> messages) {
         for (int i = 0; i < namesAndValues.length; i += 2) {
             values.put(namesAndValues[i], namesAndValues[i + 1]);
         }
-        return PLACEHOLDER.matcher(message).replaceAll(found -> Matcher.quoteReplacement(
-                Objects.requireNonNull(values.get(found.group(1)), found.group()).toString()));
+        return PLACEHOLDER
+                .matcher(message)
+                .replaceAll(found ->
+                        Matcher.quoteReplacement(Objects.requireNonNull(values.get(found.group(1)), found.group())
+                                .toString()));
     }
 
     public AmountFormat amounts() {
@@ -70,7 +73,9 @@ public record GuestLanguage(Locale locale, Map<String, String> messages) {
 
     /** Writes a date with the name of its month, so that day and month cannot be confused. */
     public String date(LocalDate day) {
-        return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG).withLocale(locale).format(day);
+        return DateTimeFormatter.ofLocalizedDate(FormatStyle.LONG)
+                .withLocale(locale)
+                .format(day);
     }
 
     /** Writes a time of day, with its date unless that is today. */
@@ -83,7 +88,9 @@ public record GuestLanguage(Locale locale, Map<String, String> messages) {
 
     /** Returns a guest's name with their paddles, or only the paddles of a guest without a name. */
     public String guest(Guest guest) {
-        return guest.name().isEmpty() && !guest.paddles().isEmpty() ? text("paddle", "paddle", paddles(guest)) : guest.label();
+        return guest.name().isEmpty() && !guest.paddles().isEmpty()
+                ? text("paddle", "paddle", paddles(guest))
+                : guest.label();
     }
 
     /** Returns the numbers of a guest's paddles. */

@@ -21,8 +21,9 @@ final class GuestRoutes {
             Map.of("amountCents", BidKind.BID, "maximumCents", BidKind.MAXIMUM, "buyNowCents", BidKind.BUY_NOW);
     private static final List<String> OFFER_FIELDS =
             OFFERS.keySet().stream().sorted().toList();
-    private static final List<String> BID_FIELDS =
-            Stream.concat(OFFER_FIELDS.stream(), Stream.of("count", "onlyRepeat")).toList();
+    private static final List<String> BID_FIELDS = Stream.concat(
+                    OFFER_FIELDS.stream(), Stream.of("count", "onlyRepeat"))
+            .toList();
     private static final int KEY_CHARS_MAX = 255;
 
     private final WebModel model;

@@ -105,7 +105,8 @@ final class PageFiles {
 
     /** Returns the index for a browser with this {@code Accept-Language} header, which may be null. */
     Reply index(String accepted, Locale event) {
-        return Reply.of(200, TYPES.get("html"), indexes.get(PageLanguages.choose(accepted, event))).cacheFor(INDEX_SECONDS);
+        return Reply.of(200, TYPES.get("html"), indexes.get(PageLanguages.choose(accepted, event)))
+                .cacheFor(INDEX_SECONDS);
     }
 
     /** A cached index from before an upgrade asks for another version. It gets the present files, but not to keep. */

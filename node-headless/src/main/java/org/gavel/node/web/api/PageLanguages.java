@@ -45,6 +45,10 @@ final class PageLanguages {
     }
 
     private static String html(String code, String key) {
-        return Languages.messages(code).get(key).replace("&", "&amp;").replace("<", "&lt;").replace("\"", "&quot;");
+        return Languages.messages(code)
+                .get(key)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace("\"", "&quot;");
     }
 }

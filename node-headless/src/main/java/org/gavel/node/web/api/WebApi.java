@@ -94,7 +94,8 @@ public final class WebApi {
     }
 
     private Reply index(Call call) {
-        return page.index(call.header("Accept-Language"), model.event().welcome().locale());
+        return page.index(
+                call.header("Accept-Language"), model.event().welcome().locale());
     }
 
     private Reply event() {

@@ -41,7 +41,8 @@ final class GuestBids {
     private static RuntimeException notArrived(SaleView sale) {
         if (sale.state().equals(SalePhase.FINISHED.word())) {
             return new GuestRefusal(
-                    GuestRefusal.Kind.SALE_OVER, ReasonCode.AUCTION_OVER.with(sale.saleId()).sentence());
+                    GuestRefusal.Kind.SALE_OVER,
+                    ReasonCode.AUCTION_OVER.with(sale.saleId()).sentence());
         }
         return sale.connected()
                 ? new GuestRefusal(

@@ -22,7 +22,7 @@ export async function startHandover(
     !messages.isRecent &&
     !dialog.isOpen &&
     !router.isSigningIn &&
-    !outbox.bids.length &&
+    outbox.isEmpty &&
     ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
   const link = () => {
     const { token, joinCode } = session.credentials;

@@ -69,7 +69,10 @@ export class Language {
       const code = codeOf(tags.words);
       const messages = code === this.#shown ? locale.messages : await load(servers.current, code, attempt);
       if (messages) {
-        Object.assign(locale, tags, { messages });
+        Object.assign(locale, tags, {
+          messages,
+          isMixed: codeOf(tags.amounts) !== codeOf(navigator.languages[0] ?? code),
+        });
         if (code !== this.#shown) this.#show(code);
         break;
       }
@@ -88,7 +91,6 @@ export class Language {
       if (part.matches(".error")) setText(part, "");
     }
     inputById("search").placeholder = t("list.search");
-    this.#page.messages.clear();
   }
 }
 

@@ -3,8 +3,16 @@
 /** A lot with less time than this is ending soon, and its countdown shows seconds. */
 export const SOON_MS = 5 * 60_000;
 
-/** The language in use: its messages, and the language tags for its words and for amounts. */
-export const locale = { messages: /** @type {Record<string, string>} */ ({}), words: "en", amounts: "en" };
+/**
+ * The language in use: its messages, and the language tags for its words and for amounts. It is mixed after a switch
+ * away from the browser's language, when it is unknown how the reader marks thousands. A space then does that.
+ */
+export const locale = {
+  messages: /** @type {Record<string, string>} */ ({}),
+  words: "en",
+  amounts: "en",
+  isMixed: false,
+};
 
 /** Creating a format is slow. The table has one entry for each of the page's few styles in each language used. */
 const formats = new Map();

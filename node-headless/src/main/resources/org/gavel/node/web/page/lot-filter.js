@@ -49,7 +49,8 @@ export function isEndingSoon(sales, lot) {
 /**
  * Returns a test for the lots that contain every word of a query. It remembers its verdicts.
  * @param {string} query
- * @returns {(lot: Lot) => number} 2 for the lot with that very number, 1 for another match, and 0 for none
+ * @returns {(lot: Lot) => number} 3 for the lot with that very number, 2 for a match of the texts, 1 for the lot whose
+ *   number ends the query, and 0 for no match
  */
 export function searchFor(query) {
   const wanted = fold(query).replace(/^(lot\b|#) */, "");
@@ -62,11 +63,9 @@ export function searchFor(query) {
     if (!verdicts.has(lot)) {
       const written = [lot.lot, ...LOT_TEXTS.map((name) => lot[name])].join(" ");
       const text = `${fold(written)} ${fold(written, "e")}`;
-      const isItsNumber = numbers.some((number) => fold(lot.lot).replace(/^0+/, "") === number.replace(/^0+/, ""));
-      verdicts.set(
-        lot,
-        isItsNumber ? 2 : Number(spellings.some((words) => words.every((word) => text.includes(word)))),
-      );
+      const asNumber = numbers.findIndex((number) => fold(lot.lot).replace(/^0+/, "") === number.replace(/^0+/, ""));
+      const hasWords = spellings.some((words) => words.every((word) => text.includes(word)));
+      verdicts.set(lot, asNumber === 0 ? 3 : hasWords ? 2 : Number(asNumber > 0));
     }
     return verdicts.get(lot);
   };

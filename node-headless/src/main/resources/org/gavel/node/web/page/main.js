@@ -22,6 +22,9 @@ const RENDER_GAP_MS = 100;
 let timer = 0;
 let renderedAtMs = 0;
 
+// An index that was cached before version 0.6 lacks parts that these scripts need. A reload replaces it.
+if (!document.getElementById("language")) location.reload();
+
 const store = new Store(() => localStorage);
 const page = /** @type {Page} */ ({ render });
 page.servers = new Servers(location.origin, store);

@@ -17,7 +17,9 @@ function partsOf(whole) {
     Intl.NumberFormat,
     { style: "currency", currency: "GBP", currencyDisplay: "narrowSymbol", useGrouping: true, numberingSystem: "latn" },
     locale.amounts,
-  ).formatToParts(whole);
+  )
+    .formatToParts(whole)
+    .map((part) => (locale.isMixed && part.type === "group" ? { ...part, value: SPACE } : part));
 }
 
 /**

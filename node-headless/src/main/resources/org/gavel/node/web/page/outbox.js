@@ -33,6 +33,11 @@ export class Outbox {
     this.#onAnswer = onAnswer;
   }
 
+  /** Dismissed bids count too, because their outcome is still to be reported. */
+  get isEmpty() {
+    return !this.#stored().length;
+  }
+
   /** @param {Lot} lot */
   pendingOn(lot) {
     return this.bids.find((bid) => bid.saleId === lot.sale.saleId && bid.lot === lot.lot);
@@ -105,7 +110,9 @@ export class Outbox {
       if (onlyRepeat && !find()) break;
       if (status === 401) {
         session.noteRefusal();
-      } else if (onlyRepeat ? status === 200 || body.code === "sale-over" : !isUnanswered(status)) {
+      } else if (
+        onlyRepeat ? status === 200 || /^(sale-over|no-such-(sale|lot))$/.test(body.code) : !isUnanswered(status)
+      ) {
         await this.#onAnswer(bid, body);
         this.#replace(key, []);
         break;

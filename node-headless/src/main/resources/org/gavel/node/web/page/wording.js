@@ -1,6 +1,7 @@
 // Says what the state of a lot and the answer to a bid mean for a guest.
-import { formatDuration, formatTime, sentences, t } from "./locale.js";
+import { formatDuration, formatTime, sentences, t, formatPercent } from "./locale.js";
 import { formatMoney } from "./money.js";
+import { isStale } from "./outbox.js";
 import { isOver, isSold, isSoldOut } from "./sales.js";
 import { isolate, shorten } from "./text.js";
 
@@ -172,7 +173,12 @@ export function standingMessage(lot, standing, priceCents = lot.priceCents) {
     name: bidderName({ name: lot.leaderName, paddle: lot.paddle }),
   };
   const [tone, title, text] = news;
-  return { tone, title: t(title, values), text: t(text, values), standing };
+  return {
+    tone,
+    title: t(title, values),
+    text: standing === "won" ? wonText(values.price, lot) : t(text, values),
+    standing,
+  };
 }
 
 /**
@@ -186,7 +192,7 @@ export function answerMessage(bid, answer, lot, standing) {
   const price = formatMoney(lot?.priceCents ?? answer.priceCents ?? bid.cents, bid.money);
   const amount = formatMoney(bid.cents * (bid.count ?? 1), bid.money);
   const { title } = bid;
-  if (answer.code === "sale-over") {
+  if (answer.code === "sale-over" || (answer.code === "no-such-sale" && isStale(bid))) {
     // An earlier attempt may have arrived in time.
     if (lot && standing === "won") return /** @type {Message} */ (standingMessage(lot, standing));
     return {
@@ -203,7 +209,7 @@ export function answerMessage(bid, answer, lot, standing) {
     return { tone: "good", title: t("news.bought", { title: times(bid.count, title) }), text };
   }
   if (bid.kind === "buyNowCents") {
-    return { tone: "good", title: t("news.bought", { title }), text: t("news.wonText", { price }), standing };
+    return { tone: "good", title: t("news.bought", { title }), text: wonText(price, lot), standing };
   }
   if (!answer.winning && (!standing || standing === "outbid" || standing === "partner")) {
     const text = t("news.atOnceText", { price });
@@ -236,3 +242,12 @@ function rejection(bid, { reasonCode, code, minimumCents }) {
 
 /** Words a server's refusal by its code, because the server's own sentence is always English. */
 export const refusal = (code = "") => t(REJECTIONS.find(([codes]) => codes.test(code))?.[1] ?? "refusal.other");
+
+/**
+ * @param {string} price
+ * @param {Lot} [lot]
+ */
+function wonText(price, lot) {
+  const premium = lot?.sale.premiumPermille;
+  return premium ? t("news.wonPremium", { price, percent: formatPercent(premium) }) : t("news.wonText", { price });
+}

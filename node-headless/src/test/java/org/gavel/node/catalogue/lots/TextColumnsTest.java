@@ -23,14 +23,26 @@ class TextColumnsTest {
     @Test
     void shouldTurnTabsIntoSpacesAndKeepEveryKindOfLineBreak() throws Exception {
         String text = "Red\tsilk\013Large\u2028New";
-        Lot lot = read("Title,Description,Start price", "\"" + text + "\",\"" + text + "\",5").lots().get(0);
+        Lot lot = read("Title,Description,Start price", "\"" + text + "\",\"" + text + "\",5")
+                .lots()
+                .get(0);
 
         assertThat(lot.title()).isEqualTo("Red silk Large New");
         assertThat(lot.description()).isEqualTo("Red silk\nLarge\nNew").isEqualTo(TypedCells.lines(text));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Category", "Kategorie", "Catégorie", "Categoría", "Categoria", "Categorie", "KATEGORİ", "Item category"})
+    @ValueSource(
+            strings = {
+                "Category",
+                "Kategorie",
+                "Catégorie",
+                "Categoría",
+                "Categoria",
+                "Categorie",
+                "KATEGORİ",
+                "Item category"
+            })
     void shouldKeepACategory(String header) throws Exception {
         assertThat(read(header + ",Title,Start price", "Toys,Kite,5", ",Jam,2").lots())
                 .extracting(Lot::category)
@@ -39,7 +51,11 @@ class TextColumnsTest {
 
     @Test
     void shouldNeverRefuseAListBecauseOfACategory() throws Exception {
-        LotList list = read("Title,Category,Start price", "Kite,\"Toys\nand games\",5", "Jam," + "x".repeat(251) + ",2", "Pin,#N/A,1");
+        LotList list = read(
+                "Title,Category,Start price",
+                "Kite,\"Toys\nand games\",5",
+                "Jam," + "x".repeat(251) + ",2",
+                "Pin,#N/A,1");
 
         assertThat(list.lots()).extracting(Lot::category).containsExactly("Toys and games", null, null);
         assertThat(list.notes()).singleElement().asString().contains("category", "rows 3, 4");
@@ -47,7 +63,8 @@ class TextColumnsTest {
 
     @Test
     void shouldNotPublishTheNotesOfASecondTableAsCategories() throws Exception {
-        assertThat(read("Title,Category,Start price", "Kite,Toys,5", "Title,Notes,Start price", "Jam,Ask Ben,2").lots())
+        assertThat(read("Title,Category,Start price", "Kite,Toys,5", "Title,Notes,Start price", "Jam,Ask Ben,2")
+                        .lots())
                 .extracting(Lot::category)
                 .containsExactly(null, null);
     }

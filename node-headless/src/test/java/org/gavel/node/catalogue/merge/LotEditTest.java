@@ -121,7 +121,8 @@ class LotEditTest {
                 "2",
                 null,
                 Map.of(LotPart.TITLE, "Ticket", LotPart.FIXED_PRICE, "€5 each", LotPart.QUANTITY, "40"),
-                "€", AmountNotation.TERMINAL);
+                "€",
+                AmountNotation.TERMINAL);
 
         assertThat(save(ben, tickets)).isEqualTo(save(ben, tickets));
         assertThat(read(clara).listed()).extracting(SaleLot::quantity).containsExactly(0, 40);

@@ -26,6 +26,7 @@ class LotCardsTest {
     private static String cards(LotInfo lot) {
         SaleInfo sale = new SaleInfo(
                 "fair-1", "Fair", "silent", "open", 1, 0, null, 100, "", List.of(), "", List.of(lot), List.of());
-        return new LotCards(GuestLanguage.of(Locale.ENGLISH), Optional.empty(), (any, one) -> Optional.empty()).html("", List.of(sale));
+        return new LotCards(GuestLanguage.of(Locale.ENGLISH), Optional.empty(), (any, one) -> Optional.empty())
+                .html("", List.of(sale));
     }
 }

@@ -18,16 +18,27 @@ class PrintLanguagesTest {
     @Test
     void shouldLeaveNoEnglishOnAnyPage() {
         PseudoMessages messages = new PseudoMessages(Languages.messages("en"));
-        PrintSamples print = new PrintSamples(new GuestLanguage(PseudoMessages.LOCALE, messages), PseudoMessages::translate);
+        PrintSamples print =
+                new PrintSamples(new GuestLanguage(PseudoMessages.LOCALE, messages), PseudoMessages::translate);
 
-        List<String> pages = List.of(print.poster(true), print.poster(false), print.paddleCards(), print.lotCards(Optional.empty()), print.bills(), print.noBills());
+        List<String> pages = List.of(
+                print.poster(true),
+                print.poster(false),
+                print.paddleCards(),
+                print.lotCards(Optional.empty()),
+                print.bills(),
+                print.noBills());
 
-        assertThat(pages).map(PrintLanguagesTest::visibleText).allSatisfy(text -> assertThat(text).doesNotContainPattern("[A-Za-z]"));
+        assertThat(pages).map(PrintLanguagesTest::visibleText).allSatisfy(text -> assertThat(text)
+                .doesNotContainPattern("[A-Za-z]"));
         assertThat(messages.unusedKeys("print.")).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             de-DE | 1.800 € | 12,5 % | 1.387,50 € | 4. März 2027
             tr-TR | €1.800  | %12,5  | €1.387,50  | 4 Mart 2027
             en    | €1,800  | 12.5%  | €1,387.50  | March 4, 2027

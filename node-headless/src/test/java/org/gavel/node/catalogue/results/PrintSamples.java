@@ -41,28 +41,50 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
     }
 
     private EventProfile event() {
-        return new EventProfile(Map.of(EventField.WIFI, typed.apply("Aula"), EventField.PAYMENT_NOTE, typed.apply("IBAN 1234 5678")), List.of());
+        return new EventProfile(
+                Map.of(EventField.WIFI, typed.apply("Aula"), EventField.PAYMENT_NOTE, typed.apply("IBAN 1234 5678")),
+                List.of());
     }
 
     String poster(boolean withWifi) {
-        WebDirectory directory = WebDirectory.empty(LINKS.joinCode()).with(new DirectoryPage(new DirectoryPage.Position(1, 1, 1), false, List.of(), List.of(), List.of(), List.of(), withWifi ? event() : EventProfile.NONE));
+        WebDirectory directory = WebDirectory.empty(LINKS.joinCode())
+                .with(new DirectoryPage(
+                        new DirectoryPage.Position(1, 1, 1),
+                        false,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        withWifi ? event() : EventProfile.NONE));
         Optional<WifiCode> code = Optional.of(new WifiCode("Aula", "12345678")).filter(any -> withWifi);
-        return new ScanPoster(words, title(), "", directory, code).html(LINKS.event(), LINKS.url(), List.of("http://192.168.1.21:8080"));
+        return new ScanPoster(words, title(), "", directory, code)
+                .html(LINKS.event(), LINKS.url(), List.of("http://192.168.1.21:8080"));
     }
 
     String paddleCards() {
-        return PaddleCards.html(words, "", List.of(new PaddleCards.Card(47, typed.apply("Zoë")), new PaddleCards.Card(48, "")), Map.of(47, new SignIn(47, "", "a".repeat(32), "234-567")), LINKS);
+        return PaddleCards.html(
+                words,
+                "",
+                List.of(new PaddleCards.Card(47, typed.apply("Zoë")), new PaddleCards.Card(48, "")),
+                Map.of(47, new SignIn(47, "", "a".repeat(32), "234-567")),
+                LINKS);
     }
 
     String lotCards(Optional<String> photo) {
-        List<LotInfo> lots = List.of(lot("12", "Espresso", null), lot("13", "Tombola ".repeat(20), new FixedPriceInfo(500, null, 0, List.of(), List.of())));
-        SaleInfo sale = new SaleInfo("fair-1", title(), "silent", "open", 1, 0, null, 125, "€", List.of(), "", lots, List.of());
+        List<LotInfo> lots = List.of(
+                lot("12", "Espresso", null),
+                lot("13", "Tombola ".repeat(20), new FixedPriceInfo(500, null, 0, List.of(), List.of())));
+        SaleInfo sale =
+                new SaleInfo("fair-1", title(), "silent", "open", 1, 0, null, 125, "€", List.of(), "", lots, List.of());
         return new LotCards(words, Optional.of(LINKS), (any, lot) -> photo).html("", List.of(sale));
     }
 
     private LotInfo lot(String number, String title, FixedPriceInfo offer) {
-        LotTexts texts = LotTexts.of(typed.apply(title), typed.apply("Lorem ipsum dolor sit amet. ".repeat(12))).with(LotField.SELLER, typed.apply("Café Central"));
-        return new LotInfo(number, texts, "open", null, 1_000_00, 1_000_00, 0, null, null, 0, 0, 0, null, 0, 2_500_00L, null, 1_800_00L, offer);
+        LotTexts texts = LotTexts.of(typed.apply(title), typed.apply("Lorem ipsum dolor sit amet. ".repeat(12)))
+                .with(LotField.SELLER, typed.apply("Café Central"));
+        return new LotInfo(
+                number, texts, "open", null, 1_000_00, 1_000_00, 0, null, null, 0, 0, 0, null, 0, 2_500_00L, null,
+                1_800_00L, offer);
     }
 
     String noBills() {
@@ -71,7 +93,15 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
 
     String bills() {
         List<SaleResult> sales = List.of(
-                new SaleResult("fair-1", title(), "€", 100, false, true, List.of(), List.of(sold("fair-1", 1, "Zoë"), sold("fair-1", 2, ""))),
+                new SaleResult(
+                        "fair-1",
+                        title(),
+                        "€",
+                        100,
+                        false,
+                        true,
+                        List.of(),
+                        List.of(sold("fair-1", 1, "Zoë"), sold("fair-1", 2, ""))),
                 new SaleResult("lamp-2", "2", "", 0, true, true, List.of(), List.of(sold("lamp-2", 3, "Noa"))));
         List<Function<Ledger, Change>> steps = List.of(
                 now -> now.changes().charge(now.guests(1).get(0), typed.apply("Menu"), 12_50, "€"),
@@ -82,7 +112,13 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
                 now -> now.changes().charge(now.guests(1).get(0), typed.apply("Taxi"), 5_00, ""));
         List<LedgerEntry> entries = new ArrayList<>();
         for (Function<Ledger, Change> step : steps) {
-            entries.add(new LedgerEntry(entries.size() + 1, new Uid(7), "clerk", 0, "", step.apply(Ledger.of(sales, List.copyOf(entries)))));
+            entries.add(new LedgerEntry(
+                    entries.size() + 1,
+                    new Uid(7),
+                    "clerk",
+                    0,
+                    "",
+                    step.apply(Ledger.of(sales, List.copyOf(entries)))));
         }
         Ledger ledger = Ledger.of(sales, entries).withGaps(List.of("A sale does not answer."));
         return new BillsPage(words).document(ledger, event(), ledger.bills(), DAY);

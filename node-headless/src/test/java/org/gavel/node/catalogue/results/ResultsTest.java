@@ -105,7 +105,8 @@ class ResultsTest {
         }
         for (String page : List.of(
                 BillsPage.html(evening(), EventProfile.NONE, evening().bills(), LocalDate.EPOCH),
-                PaddleCards.html(GuestLanguage.of(Locale.GERMAN), FORMULA, List.of(new PaddleCards.Card(1, FORMULA))))) {
+                PaddleCards.html(
+                        GuestLanguage.of(Locale.GERMAN), FORMULA, List.of(new PaddleCards.Card(1, FORMULA))))) {
             assertThat(page).contains("=HYPERLINK(&quot;x&quot;)&lt;b&gt;").doesNotContain("<b>");
         }
     }
@@ -114,7 +115,8 @@ class ResultsTest {
     void shouldRecogniseItsOwnFilesIncludingThoseOfEarlierVersions() throws IOException {
         ResultsFile.write(folder.resolve("new.csv"), evening(), Locale.US);
         ResultsFile.write(folder.resolve("new.XLSX"), evening(), Locale.US);
-        ExportFile.writePage(folder.resolve("new.html"), PaddleCards.html(GuestLanguage.of(Locale.GERMAN), "", List.of()));
+        ExportFile.writePage(
+                folder.resolve("new.html"), PaddleCards.html(GuestLanguage.of(Locale.GERMAN), "", List.of()));
         Files.writeString(folder.resolve("old.csv"), "\ufeffitem;title;bidder;price;premium;to pay;seller\r\n");
         Files.writeString(
                 folder.resolve("old.html"),

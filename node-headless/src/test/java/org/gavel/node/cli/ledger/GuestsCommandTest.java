@@ -257,7 +257,8 @@ class GuestsCommandTest {
     }
 
     private String importKims(int exitCode, String... details) throws IOException {
-        Files.writeString(folder.resolve("kims.csv"), "Name,Email,Phone\nKim Lee," + String.join("\nKim Lee,", details));
+        Files.writeString(
+                folder.resolve("kims.csv"), "Name,Email,Phone\nKim Lee," + String.join("\nKim Lee,", details));
         return terminal.run(exitCode, "guests --import @kims.csv --number-guests");
     }
 }

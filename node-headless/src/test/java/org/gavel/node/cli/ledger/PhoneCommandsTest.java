@@ -169,7 +169,8 @@ class PhoneCommandsTest {
         assertThat(terminal.run(2, save + "password")).contains("event set --wifi");
         assertThat(terminal.run(2, "event set --language German")).contains("de-CH");
         assertThat(terminal.run("event set --language pl")).contains("Polish formats with English texts");
-        assertThat(terminal.run("event set --wifi Hall;2 --language de_ch --winners paddles --json")).contains("\"language\":\"de-CH\",\"winners\":\"paddles\"");
+        assertThat(terminal.run("event set --wifi Hall;2 --language de_ch --winners paddles --json"))
+                .contains("\"language\":\"de-CH\",\"winners\":\"paddles\"");
         assertThat(terminal.run(2, save + "short")).contains("8 to 64 characters");
 
         terminal.run(save + "<b>a:b,cd");
@@ -177,7 +178,9 @@ class PhoneCommandsTest {
         terminal.run("cards --lots @lots.html");
 
         assertThat(codesIn("poster.html")).containsExactly(url + "/", "WIFI:T:WPA;S:Hall\\;2;P:<b>a\\:b\\,cd;;");
-        assertThat(folder.resolve("poster.html")).content(StandardCharsets.UTF_8).contains("lang=\"de\"", "Kein Internet", "&lt;b&gt;a:b,cd");
+        assertThat(folder.resolve("poster.html"))
+                .content(StandardCharsets.UTF_8)
+                .contains("lang=\"de\"", "Kein Internet", "&lt;b&gt;a:b,cd");
         assertThat(folder.resolve("lots.html")).content(StandardCharsets.UTF_8).contains("Startpreis");
     }
 
@@ -187,10 +190,18 @@ class PhoneCommandsTest {
         String url = "http://10.0.0.1:8080";
         List<String> urls = List.of(url, "http://10.0.0.1:8081", "http://127.0.0.1:8080", "http://10.0.0.2:8080");
 
-        assertThat(new ScanPoster(GuestLanguage.of(Locale.ENGLISH), "<i>Gala", "", house.currentWebDirectory().join(), Optional.empty()).html(url, url, urls))
+        assertThat(new ScanPoster(
+                                GuestLanguage.of(Locale.ENGLISH),
+                                "<i>Gala",
+                                "",
+                                house.currentWebDirectory().join(),
+                                Optional.empty())
+                        .html(url, url, urls))
                 .contains("&lt;i&gt;Gala", "&lt;b&gt;Hall", "Camera app", "http://10.0.0.2:8080")
                 .doesNotContain(":8081", "127.0.0.1", "join code");
-        assertThat(new ScanPoster(GuestLanguage.of(Locale.ENGLISH), "", "", WebDirectory.empty("K7PQ2"), Optional.empty()).html(url, url, List.of(url)))
+        assertThat(new ScanPoster(
+                                GuestLanguage.of(Locale.ENGLISH), "", "", WebDirectory.empty("K7PQ2"), Optional.empty())
+                        .html(url, url, List.of(url)))
                 .contains("join code", "K7PQ2")
                 .doesNotContain("does not answer");
     }

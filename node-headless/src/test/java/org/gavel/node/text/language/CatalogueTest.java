@@ -41,7 +41,10 @@ class CatalogueTest {
         assertThat(Languages.messages(code).keySet()).containsExactlyInAnyOrderElementsOf(expected.keySet());
         Languages.messages(code).forEach((key, message) -> {
             assertThat(find(PLACEHOLDER, message)).as(key).isEqualTo(expected.get(key));
-            assertThat(PLACEHOLDER.matcher(message).replaceAll("x")).as(key).isNotBlank().doesNotContain("{", "}");
+            assertThat(PLACEHOLDER.matcher(message).replaceAll("x"))
+                    .as(key)
+                    .isNotBlank()
+                    .doesNotContain("{", "}");
         });
     }
 
@@ -60,7 +63,9 @@ class CatalogueTest {
                 .toList();
         for (Path file : files("web/page")) {
             if (file.toString().matches(".*\\.(js|html)")) {
-                assertThat(find(USED_KEY, Files.readString(file))).as("%s", file).isSubsetOf(keys);
+                assertThat(find(USED_KEY, Files.readString(file)))
+                        .as("%s", file)
+                        .isSubsetOf(keys);
             }
         }
     }

@@ -21,7 +21,8 @@ public record RegionalAmount(String tag, String currency, long cents, boolean bi
     public static List<RegionalAmount> samples() {
         SplittableRandom random = new SplittableRandom(SEED);
         List<RegionalAmount> samples = new ArrayList<>();
-        for (String tag : Stream.concat(Languages.codes().stream(), Stream.of(REGIONS.split(" "))).toList()) {
+        for (String tag : Stream.concat(Languages.codes().stream(), Stream.of(REGIONS.split(" ")))
+                .toList()) {
             for (String currency : CURRENCIES) {
                 for (long cents : List.of(0L, 1_250_00L, Money.AMOUNT_CENTS_MAX - 1)) {
                     samples.add(new RegionalAmount(tag, currency, cents, false));

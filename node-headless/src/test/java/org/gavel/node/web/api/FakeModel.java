@@ -68,7 +68,10 @@ final class FakeModel implements WebModel {
         return new LotView(
                 number,
                 new LotView.Text(
-                        LotTexts.of("Lamp <b>\n" + number, "Brass").with(LotField.SELLER, "Ben").with(LotField.CATEGORY, "Home"), "f".repeat(32)),
+                        LotTexts.of("Lamp <b>\n" + number, "Brass")
+                                .with(LotField.SELLER, "Ben")
+                                .with(LotField.CATEGORY, "Home"),
+                        "f".repeat(32)),
                 new LotView.Status(
                         "open",
                         priceCents,

@@ -29,10 +29,17 @@ class PageFilesTest {
     @Test
     void shouldWordTheIndexInTheBrowsersLanguageOrElseInTheEvents() throws Exception {
         try (ApiServer server = new ApiServer("", Limits.STANDARD)) {
-            assertThat(server.stranger.with("Accept-Language", "pl, TR-tr;q=0.9,en;q=0.8").get("/").text())
+            assertThat(server.stranger
+                            .with("Accept-Language", "pl, TR-tr;q=0.9,en;q=0.8")
+                            .get("/")
+                            .text())
                     .contains("<html lang=\"tr\"", "Bu tarayıcı çok eski.")
                     .doesNotContain("{{");
-            assertThat(server.stranger.with("Accept-Language", "pl,;,-").get("/").text()).contains("<html lang=\"de\"");
+            assertThat(server.stranger
+                            .with("Accept-Language", "pl,;,-")
+                            .get("/")
+                            .text())
+                    .contains("<html lang=\"de\"");
         }
     }
 

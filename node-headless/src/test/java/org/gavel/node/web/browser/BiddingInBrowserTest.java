@@ -34,7 +34,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitAnnounced("Your bid of €20 was accepted.");
 
         venue.cluster.command(sale, SaleWord.closeLots(lot));
-        page.awaitIn("region", "Message", "You won " + title, "It is yours for €20.");
+        page.awaitIn("region", "Message", "You won " + title, "It is yours for €20, plus 10% buyer’s premium.");
         page.tap("link", "Paddle *");
         page.awaitIn("main", "*", "You won 1 lot", title, "Buyer’s premium (10%) €2.00", "Total so far €22.00");
         assertBids("Anna 1000", "Mika 1900", "Anna 2000");
@@ -91,7 +91,7 @@ class BiddingInBrowserTest extends SharedSale {
         assertThat(venue.bidKeys()).isEmpty();
         page.tap("Buy for €500");
 
-        page.awaitAnnounced("You bought " + title + ". It is yours for €500.");
+        page.awaitAnnounced("You bought " + title + ". It is yours for €500, plus 10% buyer’s premium.");
         page.awaitIn("article", title, "Won", "Sold for €500");
         page.awaitIn("region", "Bidding", "Bidding on this lot has ended.");
         assertBids("Dana 50000");

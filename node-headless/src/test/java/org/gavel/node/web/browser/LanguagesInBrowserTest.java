@@ -71,17 +71,22 @@ class LanguagesInBrowserTest extends SharedSale {
         venue.browser.setTheme("light");
         return new TranslatedEvening(this, tag, (state, ignored) -> {
             Files.write(folder.resolve(state + ".png"), venue.browser.screenshot());
-            softly.assertThat(Legibility.cutWords(page, "body")).as("cut words in %s, %s", state, tag).isEmpty();
-            softly.assertThat(Legibility.violations(page)).as("axe-core in %s, %s", state, tag).isEmpty();
+            softly.assertThat(Legibility.cutWords(page, "body"))
+                    .as("cut words in %s, %s", state, tag)
+                    .isEmpty();
+            softly.assertThat(Legibility.violations(page))
+                    .as("axe-core in %s, %s", state, tag)
+                    .isEmpty();
         });
     }
 
     @Test
     void shouldWriteAndReadAmountsAsJavaDoes() {
         List<RegionalAmount> samples = RegionalAmount.samples();
-        String json = new Gson().toJson(samples.stream()
-                .map(one -> List.of(one, Money.decimals(one.currency()), one.written()))
-                .toList());
+        String json = new Gson()
+                .toJson(samples.stream()
+                        .map(one -> List.of(one, Money.decimals(one.currency()), one.written()))
+                        .toList());
         page.follow(venue.east.url());
         List<?> ofPage = (List<?>) page.script(WRITE_AND_READ, json);
 

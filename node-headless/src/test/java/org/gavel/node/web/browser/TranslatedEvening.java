@@ -54,7 +54,8 @@ final class TranslatedEvening {
         page.tap(text("bid.other"));
         page.type("textbox", text("bid.field", 100_00), "5k" + Keys.ENTER);
         at("other-amount", text("bid.text"));
-        page.type("textbox", text("bid.field", 100_00), (money(1_250_00).contains(",") ? "1.250" : "1,250") + Keys.ENTER);
+        page.type(
+                "textbox", text("bid.field", 100_00), (money(1_250_00).contains(",") ? "1.250" : "1,250") + Keys.ENTER);
         at("ambiguous", text("amount.ambiguous", 1_250_00).replaceFirst("1.250", "1250"));
         page.tap(text("page.cancel"));
         page.type("textbox", text("bid.field", 100_00), "150" + Keys.ENTER);
@@ -101,7 +102,8 @@ final class TranslatedEvening {
 
     private void at(String state, String text) throws Exception {
         page.awaitText(text);
-        page.until("no button is pale from a tap", () -> (Boolean) page.script("return !document.querySelector('button:active')"));
+        page.until("no button is pale from a tap", () ->
+                (Boolean) page.script("return !document.querySelector('button:active')"));
         visitor.visit(state, shared.venue);
     }
 

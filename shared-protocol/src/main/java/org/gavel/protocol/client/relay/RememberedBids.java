@@ -23,12 +23,16 @@ final class RememberedBids {
         for (int i = 0; i < leads.size(); i++) {
             Standing standing = leads.get(i).standing();
             RunnerUp second = leads.get(i).runnerUp();
-            long placed = standing.bids() - (i + 1 < leads.size() ? leads.get(i + 1).standing().bids() : 0);
+            long placed = standing.bids()
+                    - (i + 1 < leads.size() ? leads.get(i + 1).standing().bids() : 0);
             if (placed > 0) {
                 bids.add(bid(state, standing.leader(), standing.leaderName(), standing.priceCents()));
             }
             // A command that meets a maximum places two bids, and the lower one becomes the runner-up.
-            if (placed > 1 && !second.equals(RunnerUp.NONE)) {
+            boolean isListedNext = i + 1 < leads.size()
+                    && leads.get(i + 1).standing().priceCents() == second.amountCents()
+                    && leads.get(i + 1).standing().leader().equals(second.bidder());
+            if (placed > 1 && !second.equals(RunnerUp.NONE) && !isListedNext) {
                 bids.add(bid(state, second.bidder(), "", second.amountCents()));
             }
         }
