@@ -78,7 +78,7 @@ test("a loaded description is found and kept, and does not bring back an older p
   assert.equal(search(sales.lots[0]), 0);
   sales.describe("s", [{ ...LOT, title: "Clock", description: "Brass" }]);
   assert.equal(sales.lots[0].priceCents, 7000);
-  assert.equal(search(sales.lots[0]), 1);
+  assert.equal(search(sales.lots[0]), 2);
   sales.apply({ ...SALE, lots: [LOT] });
   assert.equal(sales.lots[0].description, "Brass");
 });

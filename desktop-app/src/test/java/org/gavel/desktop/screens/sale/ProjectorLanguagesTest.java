@@ -3,8 +3,10 @@ package org.gavel.desktop.screens.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -37,7 +39,9 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.PseudoMessages;
+import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.EventField;
+import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +52,7 @@ import org.testfx.api.FxToolkit;
 
 class ProjectorLanguagesTest {
     private static final long MINUTE_MS = 60_000;
+ private static final WebDirectory WIFI = WebDirectory.EMPTY.with(new DirectoryPage(new DirectoryPage.Position(1, 1, 1), false, List.of(), List.of(), List.of(), List.of(), new EventProfile(Map.of(EventField.WIFI, "2027"), List.of())));
 
     @BeforeAll
     static void startToolkit() throws TimeoutException {
@@ -56,11 +61,14 @@ class ProjectorLanguagesTest {
 
     @Test
     void shouldLeaveNoEnglishInAnyState() {
-        PseudoMessages messages = new PseudoMessages(Languages.messages("en"));
+        // Each message keeps only its placeholders, after a number of its own. Russian dates have no Latin letters.
+ Map<String, String> pseudo = new HashMap<>(Languages.messages("en"));
+ pseudo.replaceAll((key, message) -> key.hashCode() + message.replaceAll("(\\{\\{\\w+}})|.", "$1"));
 
-        assertThat(texts(new GuestLanguage(PseudoMessages.LOCALE, messages)))
-                .allSatisfy(text -> assertThat(text).doesNotContainPattern("[A-Za-z]"));
-        assertThat(messages.unusedKeys("projector.")).isEmpty();
+        String shown = String.join(" ", texts(new GuestLanguage(Locale.forLanguageTag("ru"), pseudo)));
+
+assertThat(shown).doesNotContainPattern("[A-Za-z]");
+ assertThat(pseudo.keySet()).filteredOn(key -> key.startsWith("projector.")).allMatch(key -> shown.contains(String.valueOf(key.hashCode())));
     }
 
     @Test
@@ -120,7 +128,7 @@ class ProjectorLanguagesTest {
                             new PhoneStatus(
                                     PhoneStatus.State.SERVED,
                                     Optional.of(new WebLinks(url, "2745")),
-                                    WebDirectory.EMPTY),
+                                    WIFI),
                             ledger,
                             totals,
                             0);

@@ -2,13 +2,14 @@ package org.gavel.node.catalogue.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.text.language.EventLocales;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.node.text.language.Languages;
-import org.gavel.protocol.text.PseudoMessages;
 import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,9 +18,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PrintLanguagesTest {
     @Test
     void shouldLeaveNoEnglishOnAnyPage() {
-        PseudoMessages messages = new PseudoMessages(Languages.messages("en"));
+        // Each message keeps only its placeholders, after a number of its own. Russian dates have no Latin letters.
+ Map<String, String> pseudo = new HashMap<>(Languages.messages("en"));
+ pseudo.replaceAll((key, message) -> key.hashCode() + message.replaceAll("(\\{\\{\\w+}})|.", "$1"));
         PrintSamples print =
-                new PrintSamples(new GuestLanguage(PseudoMessages.LOCALE, messages), PseudoMessages::translate);
+                new PrintSamples(new GuestLanguage(Locale.forLanguageTag("ru"), pseudo), typed -> "ж".repeat(typed.length()));
 
         List<String> pages = List.of(
                 print.poster(true),
@@ -29,9 +32,9 @@ class PrintLanguagesTest {
                 print.bills(),
                 print.noBills());
 
-        assertThat(pages).map(PrintLanguagesTest::visibleText).allSatisfy(text -> assertThat(text)
-                .doesNotContainPattern("[A-Za-z]"));
-        assertThat(messages.unusedKeys("print.")).isEmpty();
+        String shown = visibleText(String.join(" ", pages));
+assertThat(shown).doesNotContainPattern("[A-Za-z]");
+ assertThat(pseudo.keySet()).filteredOn(key -> key.startsWith("print.")).allMatch(key -> shown.contains(String.valueOf(key.hashCode())));
     }
 
     @ParameterizedTest
