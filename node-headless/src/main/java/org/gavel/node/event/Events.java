@@ -166,7 +166,7 @@ public final class Events {
         return new EventException(
                 EventException.Kind.UNREACHABLE,
                 network.isFallback(network.availableBind())
-                        ? LocalChecks.NO_NETWORK
+                        ? LocalChecks.noNetwork()
                         : "The event " + event + " does not answer. Check that it is running on another computer of"
                                 + " this network, and that the firewall there allows Gavel.",
                 cause);

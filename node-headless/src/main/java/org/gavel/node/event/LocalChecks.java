@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.web.Computer;
 
 /** Finds what on this computer keeps an event from running well. */
 public final class LocalChecks {
-    static final String NO_NETWORK =
+    private static final String NO_NETWORK =
             "This computer is not connected to a network. Connect it to the event's router by Wi-Fi or cable; the internet is not needed.";
 
     /** Describes a computer for which {@link EventFolder#hasOldCopies} is true. */
@@ -83,7 +84,7 @@ public final class LocalChecks {
                     .ifPresent(problems::add);
         }
         if (event.network().isFallback(folder.bind())) {
-            problems.add(NO_NETWORK + " Until then, no phone or other computer can reach it.");
+            problems.add(noNetwork() + " Until then, no phone or other computer can reach it.");
         } else if (state.filter(
                         it -> it.phase() == ServiceState.Phase.NOT_ADMITTED && it.problem() != NodeProblem.CANNOT_SEND)
                 .isPresent()) {
@@ -170,5 +171,12 @@ public final class LocalChecks {
         } catch (IOException e) {
             return Long.MAX_VALUE; // The size is unknown, and a write that fails is reported anyway.
         }
+    }
+
+    /** Says why this computer has no address that others can reach. */
+    static String noNetwork() {
+        return BindAddress.lackOfIpv4("lan")
+                .map(cause -> "Gavel needs IPv4, but " + cause + ".")
+                .orElse(NO_NETWORK);
     }
 }

@@ -85,6 +85,18 @@ class LaptopNetworksIT {
     }
 
     @Test
+    void shouldSayThatANetworkOffersOnlyIpv6() throws Exception {
+        lan.ip(1, "addr flush dev eth0");
+        lan.ip(1, "addr add 192.0.0.2/32 dev eth0");
+
+        for (String line : List.of("node --bind lan --no-data", "status --bind eth0", "event join Fair")) {
+            ProcessCluster.Ended ended = lan.run(1, line);
+            assertThat(ended.exitCode()).isNotZero();
+            assertThat(ended.err()).contains("eth0 (192.0.0.2) offers only IPv6", "use a network with IPv4");
+        }
+    }
+
+    @Test
     void shouldNotTakeAVirtualAdapterOrASelfAssignedAddressForALan() throws Exception {
         lan.address(1, "169.254.7.1");
         lan.ip(1, "link add vboxnet0 type veth peer name guest");

@@ -67,9 +67,14 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
         }
         List<Nic> cards = NetworkInterfaces.all();
         return cards.stream().filter(card -> card.isCalled(text) || card.address().getHostAddress().equals(text)).findFirst()
-            .map(card -> of(text, card, List.of(), card.isSelfAssigned())).orElseThrow(() -> new IllegalArgumentException(mistake(text) + "; this machine has "
+            .map(card -> of(text, card, List.of(), card.isSelfAssigned())).orElseThrow(() -> new IllegalArgumentException(lackOfIpv4(text).orElseGet(() -> mistake(text)) + "; this machine has "
                 + (cards.isEmpty() ? "no active network interface" : cards.stream().map(Nic::toString).collect(Collectors.joining(", ")))
                 + ". Use --bind with loopback, lan, an interface name or one of these addresses."));
+    }
+
+    /** Returns the cause and the remedy if the text names a network that offers only IPv6. */
+    public static Optional<String> lackOfIpv4(String text) {
+        return NetworkInterfaces.lackOfIpv4(text);
     }
 
     private static String mistake(String text) {

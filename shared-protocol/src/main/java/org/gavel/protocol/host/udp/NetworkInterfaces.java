@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -83,6 +84,11 @@ final class NetworkInterfaces {
             return address.isLinkLocalAddress();
         }
 
+        /** On a network without IPv4, a system gives itself an address in 192.0.0.0/29 for translation (RFC 7335). */
+        boolean isTranslated() {
+            return address.getHostAddress().matches("192\\.0\\.0\\.[0-7]");
+        }
+
         @Override
         public String toString() {
             return device.getName() + " (" + address.getHostAddress() + ")";
@@ -98,8 +104,25 @@ final class NetworkInterfaces {
                 || TUNNEL.matcher(names.toLowerCase(Locale.ROOT)).find();
     }
 
-    /** Returns every IPv4 address of every interface that is up. Self-assigned addresses come last. */
+    /** Returns the usable IPv4 addresses of every interface that is up. Self-assigned addresses come last. */
     static List<Nic> all() {
+        return listed().stream().filter(nic -> !nic.isTranslated()).toList();
+    }
+
+    /** Says why an interface that the text can mean is left out, if it is on a network without IPv4. */
+    static Optional<String> lackOfIpv4(String wanted) {
+        return listed().stream()
+                .filter(Nic::isTranslated)
+                .filter(nic -> wanted.equals("lan")
+                        || nic.isCalled(wanted)
+                        || nic.address.getHostAddress().equals(wanted))
+                .findFirst()
+                .map(
+                        nic -> "the network of " + nic
+                                + " offers only IPv6, so no other machine can reach that address; use a network with IPv4, such as that of your own router");
+    }
+
+    private static List<Nic> listed() {
         List<Nic> found = new ArrayList<>();
         try {
             for (NetworkInterface device : NetworkInterface.networkInterfaces().collect(Collectors.toList())) {
