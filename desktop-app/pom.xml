@@ -153,6 +153,11 @@
                       <zipfileset src="${project.build.directory}/gavel-desktop.jar" excludes="${dist.foreign}"/>
                     </jar>
                     <copy todir="${dist.folder}/program"><fileset dir="${licences.folder}"/></copy>
+                    <exec executable="${java.home}/bin/java" failonerror="true">
+                      <arg file="packaging/RuntimeNotice.java"/>
+                      <arg file="${java.home}"/>
+                      <arg file="${dist.folder}/program/java-runtime.txt"/>
+                    </exec>
                     <exec executable="${java.home}/bin/jdeps" outputproperty="dist.modules" logError="true" failonerror="true">
                       <arg line="--print-module-deps --ignore-missing-deps --multi-release 17"/>
                       <arg file="${dist.folder}/program/gavel.jar"/>

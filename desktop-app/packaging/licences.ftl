@@ -8,6 +8,7 @@ JavaFX and Monocle grant the Classpath Exception to the GPL, whose text is at ht
 Ikonli's Feather pack has the Feather icons, which are copyright Cole Bemis and under the MIT licence.
 
 A package with its own Java runtime also includes OpenJDK, whose licences are in the runtime's folder "legal".
+The file java-runtime.txt, beside gavel.jar, names its build and its source, and any files that were changed.
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()/>
 
