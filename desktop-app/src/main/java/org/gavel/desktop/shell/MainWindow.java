@@ -16,12 +16,14 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.input.InputEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.PhoneStatus;
@@ -59,6 +61,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
     private final Pump pump = new Pump(Platform::runLater, this::onTick, this::onPumpFailure);
     private final ObjectProperty<Preferences> preferences;
     private final Rail rail = new Rail(this::open);
+    private final TickPace pace = new TickPace();
     private final Toasts toasts = new Toasts();
     private final RewindController lookBack = new RewindController(this, toasts, Platform::runLater);
     private final LeaveConfirmation departure = new LeaveConfirmation(this, Platform::runLater);
@@ -114,6 +117,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         preferences.addListener((property, before, now) -> onPreferences(now));
         letters.px().addListener(change -> dress());
         dress();
+        stage.addEventFilter(InputEvent.ANY, input -> pace.onActivity());
         Keys.install(scene, this, presentation);
         showTitle();
         AppIcon.install(stage);
@@ -217,7 +221,17 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         } else {
             start.tick();
         }
+        setPace(tick);
         afterTick.run();
+    }
+
+    /** Simulations, replays and lessons move by themselves, without an event of the live cluster. */
+    private void setPace(Tick tick) {
+        boolean plays = feed().mode() != FeedMode.LIVE || inFront().id() == ScreenId.LEARN || lookBack.frontRoot().isPresent();
+        if (plays || tick.reset() || !tick.events().isEmpty() || tick.view().elections().scene().isShown()) {
+            pace.onActivity();
+        }
+        pump.setPauseMs(pace.nextMs(stage.isIconified()));
     }
 
     private void showTitle() {

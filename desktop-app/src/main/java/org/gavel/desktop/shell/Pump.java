@@ -18,7 +18,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.replay.ReplayControls;
 
 /**
- * The only way onto the FX thread: 20 times a second it takes the feed's newest frame, makes a picture of it on a thread of its own, and hands
+ * The only way onto the FX thread: up to 20 times a second it takes the feed's newest frame, makes a picture of it on a thread of its own, and hands
  * that over together with whatever futures have completed. While the FX thread is busy with one tick no other is sent: what comes meanwhile
  * waits in the feed's bounded buffer, and what does not fit there is counted as dropped.
  */
@@ -34,6 +34,7 @@ public final class Pump implements Executor, AutoCloseable {
     private final AtomicBoolean underWay = new AtomicBoolean();
     private final Thread thread;
     private volatile boolean closed;
+    private volatile long pauseMs = PERIOD_MS;
     private volatile ClusterFeed feed;
     private ClusterFeed modelled;
     private ClusterModel model;
@@ -54,6 +55,11 @@ public final class Pump implements Executor, AutoCloseable {
 
     public void start() {
         thread.start();
+    }
+
+    /** Sets the pause between later ticks. */
+    void setPauseMs(long ms) {
+        pauseMs = ms;
     }
 
     /** From the next tick on, another feed. */
@@ -77,7 +83,7 @@ public final class Pump implements Executor, AutoCloseable {
     private void run() {
         while (!closed) {
             beat();
-            LockSupport.parkNanos(PERIOD_MS * 1_000_000);
+            LockSupport.parkNanos(pauseMs * 1_000_000);
         }
     }
 

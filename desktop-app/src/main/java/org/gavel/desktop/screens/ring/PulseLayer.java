@@ -129,8 +129,7 @@ final class PulseLayer extends Group {
         return new Pulse(heart, seating.direct(link.from(), link.to()), startMs);
     }
 
-    /** Moves the hearts, and returns whether any is still travelling. */
-    boolean move(long clockMs) {
+    void move(long clockMs) {
         pulses.values().removeIf(pulse -> {
             double progress = (now(clockMs) - pulse.startMs()) / (double) TRAVEL_MS;
             if (progress < 0 || progress >= 1) {
@@ -141,7 +140,6 @@ final class PulseLayer extends Group {
             pulse.heart().setTranslateY(pulse.route().y(still ? RESTING : progress));
             return false;
         });
-        return !pulses.isEmpty();
     }
 
     boolean isBeating(Uid node) {

@@ -21,6 +21,7 @@ import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import javafx.scene.layout.Pane;
+import javafx.stage.Stage;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.Failure;
@@ -42,7 +43,8 @@ import org.gavel.protocol.identity.Uid;
 
 /**
  * Draws a {@link ClusterView} as a ring. A tick changes only what differs from the last one. A frame only moves the
- * messages in flight, and the frame timer runs only while there are any.
+ * messages in flight, and the frame timer runs only while there are any. Heartbeats never end, so they do not start it,
+ * and move with the ticks instead.
  */
 public final class RingPane extends Pane {
     static final String STYLE_SHEET = RingPane.class.getResource("ring.css").toExternalForm();
@@ -473,10 +475,16 @@ public final class RingPane extends Pane {
 
     private void move() {
         long clockMs = clockMs();
-        boolean pulsing = pulses.move(clockMs);
+        pulses.move(clockMs);
         boolean electing = tokens.move(clockMs);
         boolean bidding = bids.move(clockMs);
-        setAnimating((pulsing || electing || bidding) && !still && getScene() != null && Visibility.isVisible(this));
+        setAnimating((electing || bidding) && !still && isOnScreen());
+    }
+
+    private boolean isOnScreen() {
+        return getScene() != null
+                && Visibility.isVisible(this)
+                && !(getScene().getWindow() instanceof Stage stage && stage.isIconified());
     }
 
     private void setAnimating(boolean wanted) {

@@ -206,7 +206,7 @@ class RingPicturesTest {
     }
 
     @Test
-    void shouldAnimateOnlyWhileSomethingMovesInSight() {
+    void shouldShowHeartbeatsWithoutTheFrameTimer() {
         WatchedWorld watched = new WatchedWorld(1);
         watched.world().startNodes(5);
         watched.run(8_000, tick -> {});
@@ -214,9 +214,10 @@ class RingPicturesTest {
             ring.dress(14, false);
             assertThat(ring.isAnimating()).as("before the first heartbeat").isFalse();
             watched.run(6_000, tick -> ring.show(tick.view(), "", List.of()));
-            assertThat(ring.isAnimating()).isTrue();
+            assertThat(ring.lookupAll(".pulse")).isNotEmpty();
+            assertThat(ring.isAnimating()).isFalse();
             ring.rest();
-            assertThat(ring.isAnimating()).as("at rest").isFalse();
+            assertThat(ring.lookupAll(".pulse")).as("at rest").noneMatch(Node::isVisible);
             ring.dress(14, true);
             watched.run(6_000, tick -> ring.show(tick.view(), "", List.of()));
             assertThat(ring.isAnimating()).as("with reduced motion").isFalse();
