@@ -1,9 +1,12 @@
 package org.gavel.desktop.screens.ledger;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextField;
@@ -62,10 +65,10 @@ public final class EventSettingsDialog {
                 shown.contact(),
                 EventSettingsDialog::words);
         form.pairLastTwo();
-        ChoiceBox<Locale> locale = languageAndRegion(form, shown);
+        ComboBox<Locale> locale = languageAndRegion(form, shown);
         ChoiceBox<Boolean> paddlesOnly = form.choice(
                 "winners",
-                "The projector shows the winners'",
+                "Winners on the projector",
                 List.of(false, true),
                 shown.paddlesOnly(),
                 only -> only ? "Paddles only" : "Names, paddles and prices");
@@ -82,6 +85,8 @@ public final class EventSettingsDialog {
                     case WIFI -> wifi;
                 });
         form.show(desk, "Save", () -> {
+            // The list has no value while it is refilled for another language.
+            Locale chosen = Objects.requireNonNullElse(locale.getValue(), shown.locale());
             EventSettings wanted = new EventSettings(
                     title.getText(),
                     currency.getText(),
@@ -90,11 +95,11 @@ public final class EventSettingsDialog {
                             ? 0
                             : goal.getText().equals(shownGoal)
                                     ? shown.goalCents()
-                                    : new AmountFormat(locale.getValue()).parse(goal.getText(), currency.getText()),
+                                    : new AmountFormat(chosen).parse(goal.getText(), currency.getText()),
                     note.getText(),
                     wifi.getText(),
                     contact.getValue(),
-                    locale.getValue(),
+                    chosen,
                     paddlesOnly.getValue());
             wanted.check(before);
             return () -> desk.feeds().withClerkName(() -> save(desk, before, wanted));
@@ -102,19 +107,20 @@ public final class EventSettingsDialog {
     }
 
     /** Adds both choices, and returns that of the region, whose value includes the language. */
-    private static ChoiceBox<Locale> languageAndRegion(FormDialog form, EventSettings shown) {
+    private static ComboBox<Locale> languageAndRegion(FormDialog form, EventSettings shown) {
         String current = shown.locale().getLanguage();
         ChoiceBox<String> language = form.choice(
                 "language",
                 "Language of print and the projector",
                 Stream.concat(Languages.codes().stream(), Stream.of(current))
                         .distinct()
+                        .sorted(Comparator.comparing(code -> EventLocales.name(Locale.forLanguageTag(code))))
                         .toList(),
                 current,
                 code -> EventLocales.name(Locale.forLanguageTag(code)));
-        ChoiceBox<Locale> region = form.choice(
+        ComboBox<Locale> region = form.longChoice(
                 "region",
-                "Region, for amounts and dates",
+                "Its region, for amounts and dates",
                 EventLocales.ofLanguage(current),
                 shown.locale(),
                 locale -> (locale.getCountry().isEmpty() ? "None" : locale.getDisplayCountry(Locale.ENGLISH)) + ": "

@@ -9,6 +9,7 @@ import javafx.collections.FXCollections;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Control;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
@@ -62,7 +63,23 @@ public final class FormDialog {
     /** Adds a list to choose from. */
     public <T> ChoiceBox<T> choice(String name, String label, List<T> options, T chosen, Function<T, String> words) {
         ChoiceBox<T> box = new ChoiceBox<>(FXCollections.observableArrayList(options));
-        box.setConverter(new StringConverter<>() {
+        box.setConverter(converter(words));
+        box.setValue(chosen);
+        box.setMaxWidth(Double.MAX_VALUE);
+        return add(name, label, box, box.valueProperty());
+    }
+
+    /** Adds a list that is long enough to need a scroll bar. */
+    public <T> ComboBox<T> longChoice(String name, String label, List<T> options, T chosen, Function<T, String> words) {
+        ComboBox<T> box = new ComboBox<>(FXCollections.observableArrayList(options));
+        box.setConverter(converter(words));
+        box.setValue(chosen);
+        box.setMaxWidth(Double.MAX_VALUE);
+        return add(name, label, box, box.valueProperty());
+    }
+
+    private static <T> StringConverter<T> converter(Function<T, String> words) {
+        return new StringConverter<>() {
             @Override
             public String toString(T option) {
                 return option == null ? "" : words.apply(option);
@@ -72,10 +89,7 @@ public final class FormDialog {
             public T fromString(String text) {
                 throw new UnsupportedOperationException("a choice cannot be typed");
             }
-        });
-        box.setValue(chosen);
-        box.setMaxWidth(Double.MAX_VALUE);
-        return add(name, label, box, box.valueProperty());
+        };
     }
 
     /** Adds a line of text that the caller updates, such as a preview of what accepting does. */
@@ -93,6 +107,7 @@ public final class FormDialog {
         List<Node> pair = List.copyOf(last);
         last.clear();
         for (Node field : pair) {
+            ((VBox) field).setMinWidth(0);
             ((VBox) field).setPrefWidth(0);
             HBox.setHgrow(field, Priority.ALWAYS);
         }

@@ -39,6 +39,7 @@ final class ProjectorTable extends VBox {
     private final FittedLabel caption = new FittedLabel("room-caption", 2, 50);
     private final Label bidderHeading = Labels.untruncated("", "room-caption");
     private final Label priceHeading = Labels.untruncated("", "room-caption");
+    private final StackPane headingCell = priceCell(priceHeading);
     private final List<LotLine> rows =
             Stream.generate(LotLine::new).limit(ProjectorPage.LINES).toList();
     private double scale = 1;
@@ -46,7 +47,7 @@ final class ProjectorTable extends VBox {
     ProjectorTable() {
         getStyleClass().addAll("room-card", "room-table");
         HBox.setHgrow(caption, Priority.ALWAYS);
-        HBox head = new HBox(caption, bidderHeading, priceCell(priceHeading));
+        HBox head = new HBox(caption, bidderHeading, headingCell);
         head.getStyleClass().addAll("room-row", "room-headings");
         head.setMinHeight(USE_PREF_SIZE);
         getChildren().add(head);
@@ -69,8 +70,8 @@ final class ProjectorTable extends VBox {
         rows.forEach(row -> row.sizePhoto(rows.get(0).getHeight() * PHOTO_SHARE * scale * scale));
     }
 
-    /** A strut gives the column its usual width, and a longer price widens its own cell instead of being cut. */
-    private static Node priceCell(Node... parts) {
+    /** A strut gives the column its usual width, and a longer price widens it instead of being cut. */
+    private static StackPane priceCell(Node... parts) {
         HBox price = new HBox(parts);
         price.getStyleClass().add("room-price-cell");
         price.setMaxHeight(USE_PREF_SIZE);
@@ -98,6 +99,20 @@ final class ProjectorTable extends VBox {
         }
     }
 
+    /** Gives all prices the width of the longest, so that no paddle seems to belong to an amount. */
+    @Override
+    protected void layoutChildren() {
+        double width = rows.stream()
+                .filter(Node::isVisible)
+                .flatMap(row -> row.cell.getChildren().stream())
+                .mapToDouble(part -> Math.ceil(part.prefWidth(-1)))
+                .max()
+                .orElse(0);
+        headingCell.setPrefWidth(width);
+        rows.forEach(row -> row.cell.setPrefWidth(width));
+        super.layoutChildren();
+    }
+
     /** One row. All rows share the table's height equally. */
     private static final class LotLine extends HBox {
         private static final long RETRY_MS = 2_000;
@@ -118,6 +133,7 @@ final class ProjectorTable extends VBox {
         private final Label bidder = Labels.of("", "room-cell-paddle");
         private final Label prefix = Labels.untruncated("", "room-cell-prefix");
         private final Label price = Labels.untruncated("", "room-cell-price");
+        private final StackPane cell = priceCell(prefix, price);
         private ProjectorPage.Line shown;
         private long freshUntilMs;
         private Photo photo = Photo.NONE;
@@ -134,7 +150,7 @@ final class ProjectorTable extends VBox {
             frame.setClip(corners);
             frame.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
             frame.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-            getChildren().addAll(frame, number, clock, title, bidder, priceCell(prefix, price));
+            getChildren().addAll(frame, number, clock, title, bidder, cell);
         }
 
         void sizePhoto(double height) {
