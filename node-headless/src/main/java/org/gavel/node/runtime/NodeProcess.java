@@ -384,6 +384,13 @@ public final class NodeProcess {
             onMonitored(false);
         }
 
+        @Override
+        public void onRingChanged() {
+            if (web != null) {
+                web.onRingChanged();
+            }
+        }
+
         /** Rare events are always traced. Single messages are costly, and are traced only while a monitor watches. */
         @Override
         public void onMonitored(boolean byAnyone) {

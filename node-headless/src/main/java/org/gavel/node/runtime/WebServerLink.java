@@ -63,6 +63,10 @@ final class WebServerLink implements AutoCloseable {
         host.schedule(ADDRESS_PERIOD_MS, this::passOnAddress);
     }
 
+    void onRingChanged() {
+        web.onRingChanged();
+    }
+
     boolean isForPhones() {
         return web.isForPhones();
     }

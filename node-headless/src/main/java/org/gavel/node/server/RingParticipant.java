@@ -37,6 +37,7 @@ final class RingParticipant implements CurrentRing {
 
     private final Auctions auctions;
     private final List<Item> items;
+    private final NodeControl control;
     private final Runnable onStatusChanged;
     private final Membership membership;
     private final RingBorder border;
@@ -56,6 +57,7 @@ final class RingParticipant implements CurrentRing {
 
         this.auctions = auctions;
         this.items = List.copyOf(items);
+        this.control = control;
         this.onStatusChanged = onStatusChanged;
         membership = new Membership(context, new MembershipListener(), control);
         border = new RingBorder(context, this);
@@ -259,6 +261,7 @@ final class RingParticipant implements CurrentRing {
     void onRingChanged() {
         storedRing.onChanged(session.ring());
         auctions.onRingChanged();
+        control.onRingChanged();
         onRolesChanged();
     }
 

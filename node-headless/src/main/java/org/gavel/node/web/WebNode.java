@@ -2,6 +2,8 @@ package org.gavel.node.web;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -16,7 +18,12 @@ import org.slf4j.LoggerFactory;
  * its port, so that phones move to another node, and starts again; the node itself is not affected.
  */
 public final class WebNode implements AutoCloseable {
-    private static final long CHECK_MS = 100;
+    /** The pause between checks while the ring does not list this node's address. */
+    private static final long ANNOUNCING_CHECK_MS = 100;
+
+    /** A new address, a phone's arrival and a change of the directory bring the next check forward. */
+    private static final long CHECK_MS = 5_000;
+
     private static final long RESTART_MS = 5_000;
 
     private final WebSettings settings;
@@ -32,6 +39,8 @@ public final class WebNode implements AutoCloseable {
 
     private volatile WebAddressing addressing;
     private String lastFailure;
+    private Future<?> nextCheck = CompletableFuture.completedFuture(null);
+    private volatile Runnable check = () -> {};
 
     private WebNode(WebSettings settings, Address nodeAddress, Consumer<String> onUrl, Consumer<String> onNotice)
             throws IOException {
@@ -71,23 +80,30 @@ public final class WebNode implements AutoCloseable {
             onNotice.accept("phones cannot reach the bidding page at a loopback address, so no QR code will lead to "
                     + "this node; give --web only a port to use the node's own address");
         }
-        keeper.execute(() -> keepServing(node, dataFolder));
+        check = () -> keepServing(node, dataFolder);
+        checkNow();
+    }
+
+    private void checkNow() {
+        keeper.execute(check);
     }
 
     private synchronized void keepServing(Uid node, Path dataFolder) {
         if (keeper.isShutdown()) {
             return;
         }
-        long nextMs = CHECK_MS;
+        nextCheck.cancel(false);
+        long nextMs;
         try {
             serve(node, dataFolder);
             lastFailure = null;
+            nextMs = addressing.isForPhones() && !session.isListed() ? ANNOUNCING_CHECK_MS : CHECK_MS;
         } catch (IOException | RuntimeException | LinkageError e) {
             stopServing();
             report(e);
             nextMs = RESTART_MS;
         }
-        keeper.schedule(() -> keepServing(node, dataFolder), nextMs, TimeUnit.MILLISECONDS);
+        nextCheck = keeper.schedule(check, nextMs, TimeUnit.MILLISECONDS);
     }
 
     private void serve(Uid node, Path dataFolder) throws IOException {
@@ -99,7 +115,7 @@ public final class WebNode implements AutoCloseable {
         }
         if (session == null) {
             String url = addressing.url(portNumber);
-            session = new WebSession(settings, node, nodeAddress, dataFolder, port, url);
+            session = new WebSession(settings, node, nodeAddress, dataFolder, port, url, this::checkNow);
             port.start(session.routes());
             onUrl.accept(url);
         }
@@ -139,7 +155,18 @@ public final class WebNode implements AutoCloseable {
 
     /** Reports the node's present address. It returns at once. */
     public void onNodeAddress(Address address) {
-        nodeAddress = address;
+        if (!address.equals(nodeAddress)) {
+            nodeAddress = address;
+            checkNow();
+        }
+    }
+
+    /** Reports that the node's replica of the ring has changed. It returns at once. */
+    public void onRingChanged() {
+        WebSession running = session;
+        if (running != null) {
+            running.onRingChanged();
+        }
     }
 
     /** Falls silent for this time, as the frozen node does. It returns at once. */

@@ -16,6 +16,7 @@ import org.gavel.node.web.http.HttpRoute;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.pictures.WebPictures;
 import org.gavel.node.web.view.LiveModel;
+import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
@@ -25,6 +26,7 @@ import org.gavel.protocol.seal.JoinCode;
 /** Holds the parts that serve phones: a client of the cluster, its model, and the routes. They end together. */
 final class WebSession implements AutoCloseable {
     private final GavelClient client;
+    private final String url;
     private final LiveModel model;
     private final WebPictures pictures;
     private final Announcer announcer;
@@ -32,8 +34,17 @@ final class WebSession implements AutoCloseable {
     private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
     private final List<HttpRoute> routes = new ArrayList<>();
 
-    WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port, String url)
+    /** @param onChange is told when {@link #announce} may have something to do */
+    WebSession(
+            WebSettings settings,
+            Uid node,
+            Address nodeAddress,
+            Path dataFolder,
+            HttpPort port,
+            String url,
+            Runnable onChange)
             throws IOException {
+        this.url = url;
         Uid uid = new Uid(new SecureRandom().nextLong() | 1);
         ClientSettings clientSettings = new ClientSettings(
                 settings.cluster(),
@@ -49,15 +60,37 @@ final class WebSession implements AutoCloseable {
         client = GavelClient.open(
                 bind, settings.discoveryPort(), peers, clientSettings, settings.admission(), news -> {});
         model = LiveModel.start(client);
+        model.onRingChanged();
         announcer = new Announcer(url, () -> client.announceWebAddress(node, url));
         phones = new PhoneArrivals(url, client::changeEvent);
         String joinCode = JoinCode.of(settings.admission().key());
         WebApi api = new WebApi(
-                model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phones::onAdmitted);
+                model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phone -> {
+                    if (phones.onAdmitted(phone)
+                            && model.directory().event().isEvent()
+                            && !model.directory().isReachedByPhone()) {
+                        onChange.run();
+                    }
+                });
 
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
         routes.addAll(api.routes(pictures::storedIds));
         routes.addAll(pictures.routes());
+        model.addListener(new WebModel.Listener() {
+            @Override
+            public void onEvent() {
+                pictures.onDirectoryChanged();
+                onChange.run();
+            }
+        });
+    }
+
+    void onRingChanged() {
+        model.onRingChanged();
+    }
+
+    boolean isListed() {
+        return model.event().servers().contains(url);
     }
 
     private static BindAddress presentAddress(BindAddress atStart, Address nodeAddress) throws IOException {

@@ -42,6 +42,7 @@ final class SimulatedCluster {
         final List<String> refusals = new ArrayList<>();
         final List<String> otherVersions = new ArrayList<>();
         boolean servesPhones = true;
+        Runnable onRingChanged = () -> { };
 
         Running(SimulatedHost host, NodeSettings settings, List<Item> items, long startLagMs) {
             this.host = host;
@@ -54,6 +55,11 @@ final class SimulatedCluster {
                 @Override
                 public void pause(long ms) {
                     host.pause(ms);
+                }
+
+                @Override
+                public void onRingChanged() {
+                    onRingChanged.run();
                 }
 
                 @Override

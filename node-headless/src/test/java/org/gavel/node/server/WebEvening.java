@@ -71,7 +71,9 @@ final class WebEvening {
     /** Starts the model of a web node, and waits until it has loaded the sales. */
     WebModel webNode() {
         Bidder node = cluster.bidder("web-" + ++webNodes);
-        WebModel model = LiveModel.start(new ConfinedClient(node.host, node.client, "closed"));
+        LiveModel model = LiveModel.start(new ConfinedClient(node.host, node.client, "closed"));
+        cluster.nodes.get(webNodes % cluster.nodes.size()).onRingChanged = model::onRingChanged;
+        model.onRingChanged();
         cluster.await("a loaded web node", () -> !model.event().instance().isEmpty(), 10_000);
         return model;
     }

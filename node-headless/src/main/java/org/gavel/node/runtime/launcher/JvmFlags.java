@@ -9,12 +9,15 @@ import java.util.stream.Stream;
 
 /** The JVM options of each kind of process, and the rules by which they give way to the user's own. */
 public final class JvmFlags {
+    /** Java would wake 20 times a second to update the counters that jstat reads. */
+    private static final String NO_COUNTERS = "-XX:-UsePerfData";
+
     /**
      * Lets many nodes share a machine, at about 50 MB each. It names the initial heap too, because a larger one from
      * the environment would keep Java from starting.
      */
-    public static final List<String> SMALL_FOOTPRINT = List.of(
-            "-Xms64m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-XX:-UsePerfData");
+    public static final List<String> SMALL_FOOTPRINT =
+            List.of("-Xms64m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", NO_COUNTERS);
 
     /** A demo's nodes start together and have little to do, so they do not compile code that runs only at the start. */
     public static final List<String> DEMO_NODE = Stream.concat(
@@ -27,7 +30,7 @@ public final class JvmFlags {
      * does. The node keeps the optimising compiler, without which encryption is several times slower.
      */
     public static final List<String> NODE =
-            List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=96m");
+            List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=96m", NO_COUNTERS);
 
     /**
      * For an event's background service. It does little, and nobody waits for it during a collection. It calls Windows
@@ -40,6 +43,7 @@ public final class JvmFlags {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=10",
+            NO_COUNTERS,
             "--enable-native-access=ALL-UNNAMED");
 
     /**
@@ -53,7 +57,8 @@ public final class JvmFlags {
             "-XX:MaxNewSize=20m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
-            "-XX:MetaspaceSize=96m");
+            "-XX:MetaspaceSize=96m",
+            NO_COUNTERS);
 
     /**
      * For the desktop app, where a ring of 100 nodes uses up to 179 MB of heap. The initial sizes spare the start a
@@ -68,7 +73,7 @@ public final class JvmFlags {
             "-XX:MaxHeapFreeRatio=40",
             "-XX:MetaspaceSize=96m",
             "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData");
+            NO_COUNTERS);
 
     /** For a node whose jar nobody replaces, so that it need not read the jar into memory first. */
     public static final String PRIVATE_JAR = "-D" + ProgramInMemory.PRIVATE_JAR + "=true";

@@ -37,6 +37,9 @@ public interface NodeControl {
         return true;
     }
 
+    /** Reports that the ring's state has changed, so that the rest of the process need not poll for that. */
+    default void onRingChanged() {}
+
     /** Reports whether any monitor is subscribed. Traces of single messages are worth producing only then. */
     default void onMonitored(boolean byAnyone) {}
 

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -30,7 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class WebPictures implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebPictures.class);
     private static final String PATH = "/api/v1/pictures/{id}";
-    private static final long TICK_MS = 500;
+
+    /** The first pass after a change waits this long, so that a burst of changes shares it. */
+    private static final long SETTLE_MS = 500;
     /** One thread makes the passes, and two fetch what phones are waiting for. */
     private static final int THREADS = 3;
     /** A browser has six connections to a host and needs one for bids, so a picture must not hold one for long. */
@@ -42,7 +45,8 @@ public final class WebPictures implements AutoCloseable {
     private final PictureSync sync;
     private final AuctionHouse house;
     private final Supplier<WebDirectory> directory;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(THREADS, WebPictures::thread);
+    private final Semaphore changes = new Semaphore(0);
+    private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, WebPictures::thread);
     /** Requests for the same picture share one fetch, so this has at most one entry for each ID in the ring. */
     private final Map<String, CompletableFuture<Void>> fetches = new ConcurrentHashMap<>();
 
@@ -78,9 +82,26 @@ public final class WebPictures implements AutoCloseable {
                 : PictureStore.inDataFolder(dataFolder);
         WebPictures pictures = new WebPictures(store, house, directory, ownUrl);
         pictures.threads.execute(() -> pictures.attempt(store::repair));
-        pictures.threads.scheduleWithFixedDelay(
-                () -> pictures.attempt(pictures.sync::tick), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+        pictures.threads.execute(pictures::keepInSync);
         return pictures;
+    }
+
+    /** Brings the next pass forward. It returns at once. */
+    public void onDirectoryChanged() {
+        changes.release();
+    }
+
+    private void keepInSync() {
+        try {
+            while (!threads.isShutdown()) {
+                Thread.sleep(SETTLE_MS);
+                changes.drainPermits();
+                attempt(sync::tick);
+                changes.tryAcquire(PictureSync.PASS_INTERVAL_MS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     public List<HttpRoute> routes() {

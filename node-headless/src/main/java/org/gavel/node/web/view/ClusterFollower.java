@@ -30,6 +30,12 @@ final class ClusterFollower {
      */
     private static final long LEDGER_PAUSE_PER_GUEST_MS = 3;
 
+    /** While nothing changes, the directory is read this often, to see that the cluster still responds. */
+    static final long DIRECTORY_REST_MS = 2_000;
+
+    /** The list and the ledger are then read only in case the own node has missed a change of the ring. */
+    static final long REST_MS = 8_000;
+
     /** Slow answers lengthen these pauses by up to this factor. */
     private static final int STRETCH_MAX = 8;
     /** The directory's answers are small, and they show that the cluster is responding. */
@@ -48,6 +54,7 @@ final class ClusterFollower {
 
     private final AuctionClient client;
     private final Host host;
+    private final PollTimer polls;
     private final List<WebModel.Listener> listeners;
     private final FollowedSales sales;
     private final Set<FollowedSale> changedSales = new LinkedHashSet<>();
@@ -77,6 +84,7 @@ final class ClusterFollower {
         this.client = client;
         this.listeners = listeners;
         host = client.host();
+        polls = new PollTimer(host);
         sales = new FollowedSales(client, sale -> {
             changedSales.add(sale);
             publishSoon();
@@ -84,19 +92,34 @@ final class ClusterFollower {
     }
 
     void start() {
-        new RepeatedRequest<>(client, () -> POLL_MS, DIRECTORY_STRETCH_MAX, client.web()::directory, this::onDirectory)
+        new RepeatedRequest<>(
+                        client,
+                        polls,
+                        () -> POLL_MS,
+                        DIRECTORY_REST_MS,
+                        DIRECTORY_STRETCH_MAX,
+                        client.web()::directory,
+                        this::onDirectory)
                 .start();
     }
 
     /** Sales and bills are read once the directory is there, because it has their pictures and paddles. */
     private void startOtherPolls() {
         started = true;
-        new RepeatedRequest<>(client, () -> POLL_MS, STRETCH_MAX, client::recentAuctions, this::onAuctions).start();
-        new RepeatedRequest<>(client, () -> ledgerPauseMs, STRETCH_MAX, this::readLedger, this::onLedger).start();
+        new RepeatedRequest<>(
+                        client, polls, () -> POLL_MS, REST_MS, STRETCH_MAX, client::recentAuctions, this::onAuctions)
+                .start();
+        new RepeatedRequest<>(
+                        client, polls, () -> ledgerPauseMs, REST_MS, STRETCH_MAX, this::readLedger, this::onLedger)
+                .start();
         host.schedule(LOADING_MS, () -> {
             loaded = true;
             publishSoon();
         });
+    }
+
+    void onRingChanged() {
+        polls.onRingChanged();
     }
 
     WebDirectory directory() {
@@ -168,7 +191,7 @@ final class ClusterFollower {
         if (silence != null) {
             silence.cancel();
         }
-        silence = host.schedule(SILENCE_MS, () -> {
+        silence = host.schedule(SILENCE_MS + (polls.isCalm() ? DIRECTORY_REST_MS - POLL_MS : 0), () -> {
             silence = null;
             publishSoon();
         });
@@ -177,6 +200,7 @@ final class ClusterFollower {
                 || latest.position().isOfEarlierGeneration(before.position())) {
             directory = latest;
             sales.setDirectory(latest);
+            polls.onChange();
             boolean hasNewNote = !latest.event()
                     .get(EventField.PAYMENT_NOTE)
                     .equals(before.event().get(EventField.PAYMENT_NOTE));
@@ -192,6 +216,9 @@ final class ClusterFollower {
 
     private void onAuctions(RecentAuctions recent) {
         sales.update(recent, host.nowMs());
+        if (sales.hasUnlisted(host.nowMs()) || sales.isLoading()) {
+            polls.onChange();
+        }
         listed = true;
         publishSoon();
     }
@@ -215,6 +242,7 @@ final class ClusterFollower {
         billedDirectory = directory;
         listedNames = new ListedNames(latest);
         sales.setLedger(latest);
+        polls.onChange();
         GuestBills before = bills;
         bills = before.next(latest, directory);
         changedAccounts.addAll(bills.changedSince(before));
@@ -284,6 +312,11 @@ final class ClusterFollower {
         for (FollowedSale sale : changedSales) {
             SaleView before = sale.view();
             if (sales.get(sale.listed().auctionId()).orElse(null) == sale && sale.publish(host.nowMs())) {
+                if (before == null
+                        || before.seq() != sale.view().seq()
+                        || !sale.view().connected()) {
+                    polls.onChange();
+                }
                 changedAccounts.addAll(sale.ownLots().publish());
                 reports.add(() -> listeners.forEach(listener -> listener.onSale(before, sale.view())));
             }

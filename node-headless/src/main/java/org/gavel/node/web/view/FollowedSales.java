@@ -62,6 +62,11 @@ final class FollowedSales {
         listedAtMs.keySet().retainAll(byId.keySet());
     }
 
+    /** Returns true if a sale was missing from the list of this time, and is not dropped yet. */
+    boolean hasUnlisted(long nowMs) {
+        return listedAtMs.values().stream().anyMatch(atMs -> atMs < nowMs);
+    }
+
     /** Drops the cancelled sales and keeps them out, and corrects the results of the others. */
     void setLedger(Ledger latest) {
         ledger = latest;

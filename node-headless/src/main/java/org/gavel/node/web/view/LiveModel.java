@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.protocol.client.AuctionClient;
@@ -20,6 +21,7 @@ public final class LiveModel implements WebModel {
     private final AuctionClient client;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final ClusterFollower follower;
+    private final AtomicBoolean ringChanged = new AtomicBoolean();
 
     private LiveModel(ConfinedClient house) {
         this.house = house;
@@ -32,6 +34,18 @@ public final class LiveModel implements WebModel {
         LiveModel model = new LiveModel(house);
         house.onClientThread(client -> model.follower.start());
         return model;
+    }
+
+    /** Reports a change of the ring, from any thread. After the first call, the model polls rarely between changes. */
+    public void onRingChanged() {
+        if (!ringChanged.getAndSet(true)) {
+            house.call(own -> {
+                        ringChanged.set(false);
+                        follower.onRingChanged();
+                        return CompletableFuture.completedFuture(null);
+                    })
+                    .exceptionally(refused -> ringChanged.getAndSet(false));
+        }
     }
 
     /** Returns the latest directory that this node has read. */

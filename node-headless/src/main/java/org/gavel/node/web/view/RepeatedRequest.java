@@ -10,12 +10,15 @@ import org.gavel.protocol.client.AuctionClient;
  * Repeats a request until the client is closed. A pause follows each answer or failure, so at most one is in flight.
  * The pause grows while answers are slow, which leaves an overloaded computer's time to the bids.
  *
+ * @param restMs the pause while nothing changes
  * @param stretchMax the factor by which the pause may grow
  * @param <T> the type of the answer
  */
 record RepeatedRequest<T>(
         AuctionClient client,
+        PollTimer timer,
         LongSupplier pauseMs,
+        long restMs,
         int stretchMax,
         Supplier<CompletableFuture<T>> request,
         Consumer<T> onAnswer) {
@@ -36,7 +39,10 @@ record RepeatedRequest<T>(
             long usualMs = pauseMs.getAsLong();
             // A single slow answer may be due to a failover.
             long wantedMs = PAUSE_PER_WAIT * Math.min(waitMs, previousWaitMs);
-            client.host().schedule(Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)), () -> send(waitMs));
+            if (failure != null) {
+                timer.onChange();
+            }
+            timer.schedule(Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)), restMs, () -> send(waitMs));
             if (failure == null) {
                 client.host().atEndOfPass(() -> report(answer)); // Here, the future would swallow an exception.
             }

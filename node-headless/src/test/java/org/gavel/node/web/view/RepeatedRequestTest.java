@@ -30,7 +30,9 @@ class RepeatedRequestTest {
         List<Long> sentMs = new ArrayList<>();
         RepeatedRequest<Void> poll = new RepeatedRequest<>(
                 client,
+                new PollTimer(host),
                 () -> 500,
+                0,
                 8,
                 () -> {
                     CompletableFuture<Void> answer = new CompletableFuture<>();

@@ -530,7 +530,7 @@ public final class FileStore implements Store, AutoCloseable {
     /** Collects writes until one of them is due. Returns none if it is time to verify the files of an idle store. */
     private List<Write> nextBatch() throws InterruptedException {
         // The first wait is short, so that a busy store's lazy writes need not wake this thread.
-        List<Write> batch = writes.take(LAZY_ENTRIES_DELAY_MS);
+        List<Write> batch = writtenSinceCheckpoint ? writes.take(LAZY_ENTRIES_DELAY_MS) : List.of();
         return batch.isEmpty() ? writes.take(writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS) : batch;
     }
 
