@@ -1,6 +1,6 @@
 package org.gavel.node.cli.releases;
 
-/** The differences that a recording may name. "Upgrades" in docs/operations.md lists the same ones. */
+/** The differences that a recording may name. CHANGELOG.md lists them. */
 enum AcceptedDifference {
     /** {@code winnerName} of a single auction includes the winner's paddle from a sale. */
     WINNER_NAME,
