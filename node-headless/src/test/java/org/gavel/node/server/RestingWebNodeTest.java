@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.web.view.GuestView;
@@ -25,7 +26,7 @@ class RestingWebNodeTest {
     }
 
     @Test
-    void shouldSendHalfTheDatagramsOnceItsNodeReportsChanges() {
+    void shouldSendAQuarterOfTheDatagramsOnceItsNodeReportsChanges() {
         SimulatedCluster.Bidder web = cluster.bidder("web");
         LiveModel model = LiveModel.start(new ConfinedClient(web.host, web.client, "closed"));
         AtomicInteger sent = new AtomicInteger();
@@ -39,7 +40,7 @@ class RestingWebNodeTest {
         sent.set(0);
         cluster.run(CALM_MS);
 
-        assertThat(sent.get()).isBetween(1, polling / 2);
+        assertThat(sent.get()).isBetween(1, polling / 4);
         assertThat(model.event().connected()).isTrue();
     }
 
@@ -69,5 +70,16 @@ class RestingWebNodeTest {
         evening.beginSale(2);
 
         cluster.await("the sale", () -> !web.sales().isEmpty(), 9_000);
+    }
+
+    @Test
+    void shouldSoonNoticeALostClusterDuringACalmSale() {
+        WebModel web = evening.webNode();
+        evening.beginSale(2);
+        cluster.run(CALM_MS);
+
+        List.copyOf(cluster.nodes).forEach(node -> node.host.powerOff());
+
+        cluster.await("the loss", () -> !web.event().connected(), 5_600);
     }
 }

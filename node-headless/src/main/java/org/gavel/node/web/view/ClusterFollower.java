@@ -30,10 +30,10 @@ final class ClusterFollower {
      */
     private static final long LEDGER_PAUSE_PER_GUEST_MS = 3;
 
-    /** While nothing changes, the directory is read this often, to see that the cluster still responds. */
+    /** During a sale, the directory is read at least this often, so that phones soon leave a node that is cut off. */
     static final long DIRECTORY_REST_MS = 2_000;
 
-    /** The list and the ledger are then read only in case the own node has missed a change of the ring. */
+    /** While nothing changes, everything is still read this often, in case the own node has missed a change of the ring. */
     static final long REST_MS = 8_000;
 
     /** Slow answers lengthen these pauses by up to this factor. */
@@ -95,8 +95,7 @@ final class ClusterFollower {
         new RepeatedRequest<>(
                         client,
                         polls,
-                        () -> POLL_MS,
-                        DIRECTORY_REST_MS,
+                        () -> POLL_MS, this::directoryRestMs,
                         DIRECTORY_STRETCH_MAX,
                         client.web()::directory,
                         this::onDirectory)
@@ -107,10 +106,10 @@ final class ClusterFollower {
     private void startOtherPolls() {
         started = true;
         new RepeatedRequest<>(
-                        client, polls, () -> POLL_MS, REST_MS, STRETCH_MAX, client::recentAuctions, this::onAuctions)
+                        client, polls, () -> POLL_MS, () -> REST_MS, STRETCH_MAX, client::recentAuctions, this::onAuctions)
                 .start();
         new RepeatedRequest<>(
-                        client, polls, () -> ledgerPauseMs, REST_MS, STRETCH_MAX, this::readLedger, this::onLedger)
+                        client, polls, () -> ledgerPauseMs, () -> REST_MS, STRETCH_MAX, this::readLedger, this::onLedger)
                 .start();
         host.schedule(LOADING_MS, () -> {
             loaded = true;
@@ -118,7 +117,11 @@ final class ClusterFollower {
         });
     }
 
-    void onRingChanged() {
+    private long directoryRestMs() {
+ return sales.shown().stream().allMatch(sale -> sale.view().isFinished()) ? REST_MS : DIRECTORY_REST_MS;
+}
+
+ void onRingChanged() {
         polls.onRingChanged();
     }
 
@@ -191,7 +194,7 @@ final class ClusterFollower {
         if (silence != null) {
             silence.cancel();
         }
-        silence = host.schedule(SILENCE_MS + (polls.isCalm() ? DIRECTORY_REST_MS - POLL_MS : 0), () -> {
+        silence = host.schedule(SILENCE_MS + (polls.isCalm() ? directoryRestMs() - POLL_MS : 0), () -> {
             silence = null;
             publishSoon();
         });

@@ -18,7 +18,7 @@ record RepeatedRequest<T>(
         AuctionClient client,
         PollTimer timer,
         LongSupplier pauseMs,
-        long restMs,
+        LongSupplier restMs,
         int stretchMax,
         Supplier<CompletableFuture<T>> request,
         Consumer<T> onAnswer) {
@@ -42,7 +42,7 @@ record RepeatedRequest<T>(
             if (failure != null) {
                 timer.onChange();
             }
-            timer.schedule(Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)), restMs, () -> send(waitMs));
+            timer.schedule(Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)), restMs.getAsLong(), () -> send(waitMs));
             if (failure == null) {
                 client.host().atEndOfPass(() -> report(answer)); // Here, the future would swallow an exception.
             }

@@ -31,8 +31,7 @@ class RepeatedRequestTest {
         RepeatedRequest<Void> poll = new RepeatedRequest<>(
                 client,
                 new PollTimer(host),
-                () -> 500,
-                0,
+                () -> 500, () -> 0,
                 8,
                 () -> {
                     CompletableFuture<Void> answer = new CompletableFuture<>();
