@@ -231,7 +231,7 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         if (plays || tick.reset() || !tick.events().isEmpty() || tick.view().elections().scene().isShown()) {
             pace.onActivity();
         }
-        pump.setPauseMs(pace.nextMs(stage.isIconified()));
+        pump.setPauseMs(pace.nextMs(Stage.getWindows().stream().allMatch(window -> window instanceof Stage shown && shown.isIconified())));
     }
 
     private void showTitle() {

@@ -59,7 +59,11 @@ public final class Pump implements Executor, AutoCloseable {
 
     /** Sets the pause between later ticks. */
     void setPauseMs(long ms) {
+        boolean shorter = ms < pauseMs;
         pauseMs = ms;
+        if (shorter) {
+            LockSupport.unpark(thread);
+        }
     }
 
     /** From the next tick on, another feed. */

@@ -5,7 +5,7 @@ final class TickPace {
     /** Heartbeats still travel visibly at this pace, and the first event is not noticeably late. */
     static final long CALM_MS = 100;
 
-    /** A projector view may be open, whose clock shows seconds. */
+    /** The models keep up while all windows are minimised, and JavaFX draws nothing then. */
     static final long HIDDEN_MS = 500;
 
     static final long CALM_AFTER_MS = 5_000;

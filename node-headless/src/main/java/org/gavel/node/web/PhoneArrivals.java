@@ -22,17 +22,11 @@ final class PhoneArrivals {
         ownAddress = URI.create(url).getHost();
     }
 
-    /**
-     * Notes a request with a valid join code or token. A browser on this computer says nothing about the Wi-Fi.
-     *
-     * @return true if that has made a check due
-     */
-    boolean onAdmitted(InetAddress client) {
+    /** Notes a request with a valid join code or token. A browser on this computer says nothing about the Wi-Fi. */
+    void onAdmitted(InetAddress client) {
         if (!arrived && !client.isLoopbackAddress() && !client.getHostAddress().equals(ownAddress)) {
             arrived = true;
-            return true;
         }
-        return false;
     }
 
     /** Sends the change if it is due. After a failure, the phone's next request makes it due again. */

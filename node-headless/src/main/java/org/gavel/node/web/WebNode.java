@@ -21,8 +21,8 @@ public final class WebNode implements AutoCloseable {
     /** The pause between checks while the ring does not list this node's address. */
     private static final long ANNOUNCING_CHECK_MS = 100;
 
-    /** A new address, a phone's arrival and a change of the directory bring the next check forward. */
-    private static final long CHECK_MS = 5_000;
+    /** The check notices a failed client, and a phone's first arrival. A new address brings it forward. */
+    private static final long CHECK_MS = 1_000;
 
     private static final long RESTART_MS = 5_000;
 
@@ -115,7 +115,7 @@ public final class WebNode implements AutoCloseable {
         }
         if (session == null) {
             String url = addressing.url(portNumber);
-            session = new WebSession(settings, node, nodeAddress, dataFolder, port, url, this::checkNow);
+            session = new WebSession(settings, node, nodeAddress, dataFolder, port, url);
             port.start(session.routes());
             onUrl.accept(url);
         }

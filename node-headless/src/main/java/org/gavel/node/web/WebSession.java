@@ -34,15 +34,7 @@ final class WebSession implements AutoCloseable {
     private final ScheduledThreadPoolExecutor streamThread = singleThread("web-streams");
     private final List<HttpRoute> routes = new ArrayList<>();
 
-    /** @param onChange is told when {@link #announce} may have something to do */
-    WebSession(
-            WebSettings settings,
-            Uid node,
-            Address nodeAddress,
-            Path dataFolder,
-            HttpPort port,
-            String url,
-            Runnable onChange)
+    WebSession(WebSettings settings, Uid node, Address nodeAddress, Path dataFolder, HttpPort port, String url)
             throws IOException {
         this.url = url;
         Uid uid = new Uid(new SecureRandom().nextLong() | 1);
@@ -65,13 +57,7 @@ final class WebSession implements AutoCloseable {
         phones = new PhoneArrivals(url, client::changeEvent);
         String joinCode = JoinCode.of(settings.admission().key());
         WebApi api = new WebApi(
-                model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phone -> {
-                    if (phones.onAdmitted(phone)
-                            && model.directory().event().isEvent()
-                            && !model.directory().isReachedByPhone()) {
-                        onChange.run();
-                    }
-                });
+                model, settings.cluster(), joinCode, Limits.STANDARD, streamThread, port::isPaused, phones::onAdmitted);
 
         pictures = WebPictures.open(dataFolder, client, model::directory, () -> url);
         routes.addAll(api.routes(pictures::storedIds));
@@ -80,7 +66,6 @@ final class WebSession implements AutoCloseable {
             @Override
             public void onEvent() {
                 pictures.onDirectoryChanged();
-                onChange.run();
             }
         });
     }

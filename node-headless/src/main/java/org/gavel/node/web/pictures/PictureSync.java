@@ -74,6 +74,11 @@ final class PictureSync {
         }
     }
 
+    /** Returns the time until a pass is due although nothing has changed. */
+    long untilNextPassMs() {
+        return passedIds == null ? PASS_INTERVAL_MS : passedAtMs + PASS_INTERVAL_MS - nowMs.getAsLong();
+    }
+
     private boolean isDue(WebDirectory current) {
         return !current.pictureIds().equals(passedIds)
                 || !current.urls().equals(passedUrls)

@@ -97,7 +97,7 @@ public final class WebPictures implements AutoCloseable {
                 Thread.sleep(SETTLE_MS);
                 changes.drainPermits();
                 attempt(sync::tick);
-                changes.tryAcquire(PictureSync.PASS_INTERVAL_MS, TimeUnit.MILLISECONDS);
+                changes.tryAcquire(sync.untilNextPassMs(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -30,10 +30,15 @@ final class ClusterFollower {
      */
     private static final long LEDGER_PAUSE_PER_GUEST_MS = 3;
 
-    /** During a sale, the directory is read at least this often, so that phones soon leave a node that is cut off. */
+    /**
+     * Once there is a guest or a sale, the directory is read at least this often, so that phones soon leave a node that
+     * is cut off.
+     */
     static final long DIRECTORY_REST_MS = 2_000;
 
-    /** While nothing changes, everything is still read this often, in case the own node has missed a change of the ring. */
+    /**
+     * While nothing changes, everything is still read this often, in case the own node has missed a change of the ring.
+     */
     static final long REST_MS = 8_000;
 
     /** Slow answers lengthen these pauses by up to this factor. */
@@ -95,7 +100,8 @@ final class ClusterFollower {
         new RepeatedRequest<>(
                         client,
                         polls,
-                        () -> POLL_MS, this::directoryRestMs,
+                        () -> POLL_MS,
+                        this::directoryRestMs,
                         DIRECTORY_STRETCH_MAX,
                         client.web()::directory,
                         this::onDirectory)
@@ -106,10 +112,22 @@ final class ClusterFollower {
     private void startOtherPolls() {
         started = true;
         new RepeatedRequest<>(
-                        client, polls, () -> POLL_MS, () -> REST_MS, STRETCH_MAX, client::recentAuctions, this::onAuctions)
+                        client,
+                        polls,
+                        () -> POLL_MS,
+                        () -> REST_MS,
+                        STRETCH_MAX,
+                        client::recentAuctions,
+                        this::onAuctions)
                 .start();
         new RepeatedRequest<>(
-                        client, polls, () -> ledgerPauseMs, () -> REST_MS, STRETCH_MAX, this::readLedger, this::onLedger)
+                        client,
+                        polls,
+                        () -> ledgerPauseMs,
+                        () -> REST_MS,
+                        STRETCH_MAX,
+                        this::readLedger,
+                        this::onLedger)
                 .start();
         host.schedule(LOADING_MS, () -> {
             loaded = true;
@@ -118,10 +136,10 @@ final class ClusterFollower {
     }
 
     private long directoryRestMs() {
- return sales.shown().stream().allMatch(sale -> sale.view().isFinished()) ? REST_MS : DIRECTORY_REST_MS;
-}
+        return directory.guests().isEmpty() && sales.shown().isEmpty() ? REST_MS : DIRECTORY_REST_MS;
+    }
 
- void onRingChanged() {
+    void onRingChanged() {
         polls.onRingChanged();
     }
 

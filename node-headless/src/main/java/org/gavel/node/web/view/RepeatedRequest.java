@@ -42,7 +42,10 @@ record RepeatedRequest<T>(
             if (failure != null) {
                 timer.onChange();
             }
-            timer.schedule(Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)), restMs.getAsLong(), () -> send(waitMs));
+            timer.schedule(
+                    Math.max(usualMs, Math.min(stretchMax * usualMs, wantedMs)),
+                    restMs.getAsLong(),
+                    () -> send(waitMs));
             if (failure == null) {
                 client.host().atEndOfPass(() -> report(answer)); // Here, the future would swallow an exception.
             }

@@ -31,7 +31,8 @@ class RepeatedRequestTest {
         RepeatedRequest<Void> poll = new RepeatedRequest<>(
                 client,
                 new PollTimer(host),
-                () -> 500, () -> 0,
+                () -> 500,
+                () -> 0,
                 8,
                 () -> {
                     CompletableFuture<Void> answer = new CompletableFuture<>();
