@@ -1,5 +1,6 @@
 package org.gavel.node.web.api;
 
+import com.google.gson.JsonObject;
 import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,12 @@ final class Reader {
     private final Map<String, SaleView> sentSales = new HashMap<>();
     private final Map<String, Long> resumeAfter;
     private List<String> sentSaleIds;
+    /** Is null unless the stream is lean. */
+    private Gathering gathering;
+
+    private String leanId;
+    private String sentBeatFacts;
+    private Account account;
     private Account sentAccount;
     private boolean accountDue;
     private boolean beatDue = true;
@@ -61,6 +68,22 @@ final class Reader {
         accountDue = owner != null;
     }
 
+    /** Makes the stream lean, under the ID that its client has chosen. This must precede the first round. */
+    void makeLean(String id) {
+        leanId = id;
+        gathering = new Gathering();
+    }
+
+    /** Returns null unless the stream is lean. */
+    String leanId() {
+        return leanId;
+    }
+
+    /** Sets the lot that the guest of a lean stream has open, or null. Any thread may call this. */
+    void open(Account.LotId lot) {
+        gathering.open(lot);
+    }
+
     EventSink sink() {
         return sink;
     }
@@ -77,6 +100,15 @@ final class Reader {
         if (saleIsGone || accountDue && !owner.isSignedIn().getAsBoolean()) {
             sink.close();
             return;
+        }
+        if (accountDue) {
+            account = round.account(owner.guest());
+            accountDue = false;
+        }
+        if (gathering != null && gathering.begin(round, account == null ? List.of() : account.lots())) {
+            // The prices go first. Beside an old price, a new lot in the account would look as if the guest were
+            // outbid.
+            step = 0;
         }
         int steps = round.sales().size() + OTHER_STEPS;
         for (int taken = 0; taken < steps; taken++) {
@@ -97,10 +129,12 @@ final class Reader {
         } else if (step <= sales.size()) {
             return sendSale(round, sales.get(step - 1));
         } else if (step == sales.size() + 1) {
-            sendAccount(round);
+            sendAccount();
         } else if (beatDue) {
             beatDue = false;
-            sink.send(round.beat());
+            Beat beat = round.beat();
+            sink.send(gathering != null && beat.facts().equals(sentBeatFacts) ? beat.tick() : beat.whole());
+            sentBeatFacts = beat.facts();
         }
         return true;
     }
@@ -116,25 +150,61 @@ final class Reader {
 
     private boolean sendSale(Round round, SaleView sale) {
         SaleView sent = sentSales.get(sale.saleId());
-        if (sent == sale || onlySale != null && !onlySale.equals(sale.saleId())) {
+        if (onlySale != null && !onlySale.equals(sale.saleId())) {
+            return true;
+        }
+        if (sent == sale) {
+            noteSent(sale);
+            return true;
+        }
+        PriceChanges prices = gathering == null || sent == null ? null : round.prices(sale, sent);
+        if (prices != null && prices.hasOnlyPrices()) {
+            sendPrices(round, sale, prices);
             return true;
         }
         Event event = sent == null
                 ? round.resumed(sale, resumeAfter.get(sale.saleId()), descriptions)
                 : round.changes(sale, sent, descriptions);
         if (event != null) {
-            sentSales.put(sale.saleId(), sale);
+            noteSent(sale);
             sink.send(event);
         }
         return event != null;
     }
 
-    private void sendAccount(Round round) {
-        Account account = accountDue ? round.account(owner.guest()) : sentAccount;
-        accountDue = false;
-        if (!Objects.equals(account, sentAccount)) {
-            sentAccount = account;
-            sink.send(new Event("me", null, Responses.account(account).toString()));
+    private void sendPrices(Round round, SaleView sale, PriceChanges prices) {
+        if (gathering.isDue(sale) || !prices.canWait()) {
+            noteSent(sale);
+            sink.send(prices.all());
+            return;
         }
+        round.noteHeldBack();
+        Event early = gathering.takeEarly(round, sale);
+        if (early != null) {
+            sink.send(early);
+        }
+    }
+
+    private void noteSent(SaleView sale) {
+        sentSales.put(sale.saleId(), sale);
+        if (gathering != null) {
+            gathering.onUpToDate(sale);
+        }
+    }
+
+    private void sendAccount() {
+        if (Objects.equals(account, sentAccount)) {
+            return;
+        }
+        JsonObject json = Responses.account(account);
+        Event event = gathering == null || sentAccount == null
+                ? new Event("me", null, json.toString())
+                : Event.dense(
+                        "me-changes",
+                        null,
+                        Responses.changedFields(Responses.account(sentAccount), json)
+                                .toString());
+        sentAccount = account;
+        sink.send(event);
     }
 }

@@ -104,6 +104,15 @@ final class Responses {
         return Json.add(fields(account), "paymentNote", note == null ? null : note(note));
     }
 
+    /** Returns the fields that differ, and the names of those that are gone. */
+    static JsonObject changedFields(JsonObject before, JsonObject after) {
+        JsonObject changed = after.deepCopy();
+        changed.entrySet().removeIf(field -> field.getValue().equals(before.get(field.getKey())));
+        JsonArray removed = new JsonArray();
+        before.keySet().stream().filter(name -> !after.has(name)).forEach(removed::add);
+        return Json.object("changed", changed, "removed", removed);
+    }
+
     private static JsonObject note(PaymentNote note) {
         return Json.object(
                 "parts",

@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.view.Account;
-import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
@@ -32,13 +31,16 @@ final class Round {
     private final WebModel model;
     private final Set<Integer> changedPaddles;
     private final boolean beatDue;
+    private final boolean releaseDue;
     private final List<SaleView> sales;
     private final List<String> saleIds;
     private final Map<Known, Event> events = new HashMap<>();
+    private final Map<Known, PriceChanges> prices = new HashMap<>();
+    private boolean heldBack;
     private int encodedLots;
     private boolean putOff;
     private Event saleIdsEvent;
-    private Event beat;
+    private Beat beat;
 
     /** Names what a reader knows of a sale: an earlier view, which is compared by identity, or else only a seq. */
     private record Known(String saleId, SaleView earlier, long seq, boolean descriptions) {
@@ -57,10 +59,11 @@ final class Round {
         }
     }
 
-    Round(WebModel model, Set<Integer> changedPaddles, boolean beatDue) {
+    Round(WebModel model, Set<Integer> changedPaddles, boolean beatDue, boolean releaseDue) {
         this.model = model;
         this.changedPaddles = changedPaddles;
         this.beatDue = beatDue;
+        this.releaseDue = releaseDue;
         sales = model.sales();
         saleIds = sales.stream().map(SaleView::saleId).toList();
     }
@@ -75,6 +78,26 @@ final class Round {
 
     boolean isBeatDue() {
         return beatDue;
+    }
+
+    /** Returns whether lean streams now get the prices that have been held back. */
+    boolean isReleaseDue() {
+        return releaseDue;
+    }
+
+    void noteHeldBack() {
+        heldBack = true;
+    }
+
+    /** Returns whether prices were held back, so that a release must follow. */
+    boolean hasHeldBack() {
+        return heldBack;
+    }
+
+    PriceChanges prices(SaleView sale, SaleView earlier) {
+        return prices.computeIfAbsent(
+                new Known(sale.saleId(), earlier, earlier.seq(), false),
+                known -> new PriceChanges(sale, earlier, model.timeMs(sale)));
     }
 
     boolean hasAccountChanged(GuestView guest) {
@@ -93,17 +116,9 @@ final class Round {
         return saleIdsEvent;
     }
 
-    Event beat() {
+    Beat beat() {
         if (beat == null) {
-            EventView event = model.event();
-            JsonObject json = Json.object(
-                    "connected", event.connected(),
-                    "servers", Json.array(event.servers(), Function.identity()),
-                    "sales", Json.array(sales, sale -> Responses.saleClock(sale, model.timeMs(sale))));
-            beat = new Event(
-                    "beat",
-                    null,
-                    Responses.addWelcome(json, event.welcome(), true).toString());
+            beat = Beat.of(model, sales);
         }
         return beat;
     }

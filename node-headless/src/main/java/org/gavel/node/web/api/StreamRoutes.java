@@ -6,11 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.web.http.Call;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.GuestView;
 
 /** Opens event streams, from the positions that their readers name. */
 final class StreamRoutes {
     private static final String SEQ = "[0-9]{1,18}";
+    private static final String LEAN_ID = "[\\w-]{16,64}";
 
     private final Cluster cluster;
     private final Credentials credentials;
@@ -45,6 +47,14 @@ final class StreamRoutes {
         });
     }
 
+    /** Needs no credentials, because only a stream's client knows its ID, and the answer reveals nothing. */
+    CompletableFuture<Reply> openLot(Call call) {
+        String saleId = call.query("saleId");
+        String lot = call.query("lot");
+        streams.open(call.param("streamId"), saleId == null || lot == null ? null : new Account.LotId(saleId, lot));
+        return CompletableFuture.completedFuture(Reply.empty(204));
+    }
+
     private static Map<String, Long> positions(String after) {
         Map<String, Long> positions = new HashMap<>();
         for (String position : after == null || after.isEmpty() ? new String[0] : after.split(",")) {
@@ -60,8 +70,18 @@ final class StreamRoutes {
     private Reply open(Call call, GuestView guest, String onlySale, Map<String, Long> positions) {
         Reader.Owner owner = guest == null ? null : new Reader.Owner(guest, credentials.staysValid(call));
         boolean descriptions = wantsDescriptions(call.query("descriptions"));
-        return Reply.events(
-                sink -> streams.add(new Reader(sink, call.address(), owner, onlySale, positions, descriptions)));
+        String leanId = onlySale == null ? call.query("lean") : null;
+        if (leanId != null && !leanId.matches(LEAN_ID)) {
+            throw Problem.badRequest(
+                    "The parameter 'lean' is malformed. Send 16 to 64 random characters of base64url.");
+        }
+        return Reply.events(sink -> {
+            Reader reader = new Reader(sink, call.address(), owner, onlySale, positions, descriptions);
+            if (leanId != null) {
+                reader.makeLean(leanId);
+            }
+            streams.add(reader);
+        });
     }
 
     private static boolean wantsDescriptions(String value) {

@@ -8,11 +8,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Problem;
+import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.slf4j.LoggerFactory;
@@ -23,6 +25,8 @@ final class Streams implements WebModel.Listener {
     private static final long BEAT_MS = 2_000;
     /** Changes within this time after a round share the next one, which bounds the work however fast bids come. */
     private static final long GAP_MS = 60;
+    /** Lean streams get the prices of lots that their guests do not follow this often, so within about a second. */
+    private static final long RELEASE_MS = 800;
 
     private final WebModel model;
     private final Limits limits;
@@ -31,11 +35,16 @@ final class Streams implements WebModel.Listener {
 
     private final Set<Reader> readers = new LinkedHashSet<>();
     private final Map<InetAddress, Integer> readersByAddress = new HashMap<>();
+    private final Map<String, Reader> leanReaders = new HashMap<>();
     private Set<Integer> changedPaddles = new HashSet<>();
     private boolean beatDue;
     private boolean roundPlanned;
     private long nextRoundNs = System.nanoTime();
-    /** Only the streams' thread uses this. */
+    private long nextReleaseNs = System.nanoTime();
+    private boolean releasePlanned;
+    /** Runs only while there are readers. */
+    private Future<?> beats;
+
     private String instance = "";
 
     /**
@@ -53,7 +62,6 @@ final class Streams implements WebModel.Listener {
 
     void start() {
         model.addListener(this);
-        thread.scheduleWithFixedDelay(this::onEvent, BEAT_MS, BEAT_MS, TimeUnit.MILLISECONDS);
     }
 
     /** Adds a reader, or throws a {@link Problem} if there are too many. */
@@ -62,13 +70,33 @@ final class Streams implements WebModel.Listener {
                 || readersByAddress.getOrDefault(reader.address(), 0) >= limits.streamsPerAddress()) {
             throw Problem.tooMany("too-many-streams", "This node has too many open event streams.", 5);
         }
+        if (readers.isEmpty()) {
+            instance = model.event().instance();
+            beats = thread.scheduleWithFixedDelay(this::onEvent, BEAT_MS, BEAT_MS, TimeUnit.MILLISECONDS);
+        }
+        if (reader.leanId() != null) {
+            leanReaders.put(reader.leanId(), reader);
+        }
         readers.add(reader);
         readersByAddress.merge(reader.address(), 1, Integer::sum);
         reader.sink().onChange(this::planRound);
     }
 
+    /** Sets the lot that the guest of a lean stream has open, or null. A stream that has ended is ignored. */
+    synchronized void open(String leanId, Account.LotId lot) {
+        Reader reader = leanReaders.get(leanId);
+        if (reader != null) {
+            reader.open(lot);
+            planRound();
+        }
+    }
+
     private synchronized void remove(Reader reader) {
         readers.remove(reader);
+        leanReaders.remove(reader.leanId(), reader);
+        if (readers.isEmpty()) {
+            beats.cancel(false);
+        }
         readersByAddress.computeIfPresent(reader.address(), (address, count) -> count == 1 ? null : count - 1);
     }
 
@@ -96,10 +124,22 @@ final class Streams implements WebModel.Listener {
     }
 
     private synchronized void planRound() {
-        if (!roundPlanned) {
+        if (!roundPlanned && !readers.isEmpty()) {
             roundPlanned = true;
             thread.schedule(this::runRound, nextRoundNs - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
+    }
+
+    private synchronized void planRelease() {
+        if (!releasePlanned) {
+            releasePlanned = true;
+            thread.schedule(this::onReleaseDue, nextReleaseNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private synchronized void onReleaseDue() {
+        releasePlanned = false;
+        planRound();
     }
 
     private void runRound() {
@@ -112,7 +152,11 @@ final class Streams implements WebModel.Listener {
                 return;
             }
             all = new ArrayList<>(readers);
-            round = new Round(model, changedPaddles, beatDue);
+            boolean releaseDue = System.nanoTime() - nextReleaseNs >= 0;
+            if (releaseDue) {
+                nextReleaseNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RELEASE_MS);
+            }
+            round = new Round(model, changedPaddles, beatDue, releaseDue);
             changedPaddles = new HashSet<>();
             beatDue = false;
         }
@@ -120,13 +164,16 @@ final class Streams implements WebModel.Listener {
         for (Reader reader : all) {
             serve(reader, round, newInstance);
         }
+        if (round.hasHeldBack()) {
+            planRelease();
+        }
         if (round.hasPutOff()) {
             planRound();
         }
     }
 
     /** In a cluster that is bootstrapped again, seqs start again and paddles belong to other guests. */
-    private boolean isNewInstance() {
+    private synchronized boolean isNewInstance() {
         String previous = instance;
         instance = model.event().instance();
         return !previous.isEmpty() && !previous.equals(instance);

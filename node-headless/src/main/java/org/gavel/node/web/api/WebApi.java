@@ -73,6 +73,7 @@ public final class WebApi {
                 new HttpRoute("GET", API + "/openapi.json", call -> completedFuture(Reply.json(200, openApi))),
                 new HttpRoute("GET", API + "/event", call -> completedFuture(event())),
                 new HttpRoute("GET", API + "/events", events::ofAll),
+                new HttpRoute("POST", API + "/events/{streamId}/open-lot", events::openLot),
                 new HttpRoute("GET", API + "/me", guests::me),
                 new HttpRoute("GET", API + "/pictures", call -> completedFuture(pictures(call, pictureIds))),
                 new HttpRoute("GET", API + "/me/short-code", arrivals::shortCode),

@@ -56,7 +56,7 @@ final class Gzip {
                 .array();
     }
 
-    private static byte[] deflated(byte[] plain) {
+    static byte[] deflated(byte[] plain) {
         Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
         try {
             deflater.setInput(plain);

@@ -1,5 +1,5 @@
-import { EventParser } from "./event-parser.js";
 import { open, sleep } from "./http.js";
+import { LeanStream } from "./lean-stream.js";
 
 /** A server sends a beat every 2 s. */
 const SILENCE_MAX_MS = 5000;
@@ -19,6 +19,8 @@ export class Connection {
   #instance = "";
   /** @type {Welcome | undefined} */
   #welcome;
+  /** @type {LeanStream | undefined} The latest stream that a server has accepted. */
+  #lean;
   #page;
   #onChange;
 
@@ -47,6 +49,11 @@ export class Connection {
   /** Whether the stream has ended, or its beat is late. */
   get isQuiet() {
     return performance.now() - this.#heardAtMs > LATE_BEAT_MS;
+  }
+
+  /** @param {Lot} [lot] the lot that the guest has open, whose prices must come without delay */
+  setOpenLot(lot) {
+    this.#lean?.setOpenLot(lot);
   }
 
   /** A browser allows six connections to a host over all tabs, so a hidden tab must not hold one. */
@@ -99,21 +106,22 @@ export class Connection {
     let isConnected = servers.event?.connected;
 
     try {
-      const path = "/events?descriptions=false" + (after && "&after=" + encodeURIComponent(after));
+      const lean = new LeanStream(server, stream.signal);
+      const path = `/events?descriptions=false&lean=${lean.id}` + (after && "&after=" + encodeURIComponent(after));
       const response = await open(server, path, session.credentials, stream.signal);
       if (response.status === 401 || response.status === 403) {
         sales.setMe(undefined);
         session.noteRefusal();
       }
       const reader = response.ok && response.body?.getReader();
-      const parser = new EventParser();
+      if (reader) this.#lean = lean;
       for (let poorBeats = 0; reader && poorBeats < POOR_BEATS_MAX;) {
         const { value } = await reader.read();
         if (!value || signal.aborted) break;
         this.#heardAtMs = performance.now();
         watchdogs.forEach(clearTimeout);
         watchdogs = watch();
-        for (const { type, data } of parser.push(value)) {
+        for (const { type, data } of lean.push(value)) {
           if (type === "beat") {
             isConnected = data.connected;
             poorBeats = this.#applyBeat(data) ? 0 : poorBeats + 1;
@@ -122,6 +130,8 @@ export class Connection {
           } else if (type === "me") {
             sales.setMe(data);
             session.confirm(data);
+          } else if (type === "prices" || type === "early") {
+            if (!sales.applyPrices(data, type === "early")) abort();
           } else if (type === "sale" && !sales.apply(data)) {
             abort();
           }

@@ -1,7 +1,7 @@
 // Sends requests with a timeout, because a browser waits for a silent server for 30 s or more.
 import { parseJson } from "./text.js";
 
-/** @typedef {Credentials & {key?: string, body?: object}} Options */
+/** @typedef {Credentials & {key?: string, body?: object, method?: string}} Options */
 
 const BACK_OFF_MS = 400;
 const BACK_OFF_MAX_MS = 2000;
@@ -39,14 +39,14 @@ export const bidsPath = ({ saleId, lot }) =>
  * @param {Options} options
  * @param {AbortSignal} signal
  */
-export function open(server, path, { token, joinCode, key, body }, signal) {
+export function open(server, path, { token, joinCode, key, body, method }, signal) {
   const headers = new Headers();
   if (token) headers.set("Authorization", "Bearer " + token);
   else if (joinCode) headers.set("Gavel-Join-Code", joinCode);
   if (key) headers.set("Idempotency-Key", key);
   if (body) headers.set("Content-Type", "application/json");
   return fetch(`${server}/api/v1${path}`, {
-    method: body ? "POST" : "GET",
+    method: method ?? (body ? "POST" : "GET"),
     headers,
     body: JSON.stringify(body),
     signal,
@@ -69,7 +69,7 @@ export async function send(server, path, options, timeoutMs, signal) {
   try {
     const response = await open(server, path, options, abort.signal);
     const retryMs = 1000 * Number(response.headers.get("Retry-After"));
-    return { status: response.status, body: parseJson(await response.text()), retryMs };
+    return { status: response.status, body: response.status === 204 ? {} : parseJson(await response.text()), retryMs };
   } catch {
     return { status: 0, body: {} };
   } finally {

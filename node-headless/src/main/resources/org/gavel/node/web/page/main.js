@@ -47,6 +47,8 @@ function render() {
   page.messages.render();
   screen.render();
   page.dialog.render();
+  const { sale, lot } = page.router.route;
+  page.connection.setOpenLot(lot ? page.sales.find(sale, lot) : undefined);
 }
 
 /** @param {number} delayMs */

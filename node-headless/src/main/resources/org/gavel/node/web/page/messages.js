@@ -70,7 +70,9 @@ export class Messages {
     const isAccepted = answer.result === "accepted";
     const find = () => {
       const lot = sales.me && sales.find(bid.saleId, bid.lot);
-      return lot && (lot.sale.state === "finished" || lot.sale.seq >= (answer.seq ?? 0)) ? lot : undefined;
+      return lot && (lot.sale.state === "finished" || (lot.early ?? lot.sale).seq >= (answer.seq ?? 0))
+        ? lot
+        : undefined;
     };
     for (let waitedMs = 0; isAccepted && waitedMs < CATCH_UP_MS; waitedMs += 50) {
       const lot = find();

@@ -1,3 +1,4 @@
+import { applyPrices, dropEarlyPrices } from "./prices.js";
 import { LOT_TEXTS } from "./text.js";
 
 /** Smaller differences between two readings of a sale's clock are network delay, and would make countdowns stutter. */
@@ -100,12 +101,24 @@ export class Sales {
     this.byId.set(sale.saleId, sale);
     this.setClock({ ...terms, timeMs, clockRunning });
     if (complete) sale.lots = new Map();
+    dropEarlyPrices(sale);
     for (const lot of lots) {
       const before = sale.lots.get(lot.lot);
       const kept = lot.title === undefined && Object.fromEntries(KEPT_FIELDS.map((name) => [name, before?.[name]]));
       sale.lots.set(lot.lot, { ...kept, ...lot, sale, key: lotKey(sale.saleId, lot.lot) });
     }
     return true;
+  }
+
+  /**
+   * Applies new prices, and returns false if the sale is unknown.
+   * @param {{saleId: string, seq: number, lots: any[][]}} event
+   * @param {boolean} isEarly
+   */
+  applyPrices(event, isEarly) {
+    const sale = this.byId.get(event.saleId);
+    if (sale) applyPrices(sale, event, isEarly);
+    return !!sale;
   }
 
   /**

@@ -79,7 +79,8 @@
 
 /**
  * A lot as the page keeps it. Every change replaces the object, and `key` is unique among all sales.
- * @typedef {LotFields & {sale: Sale, key: string}} Lot
+ * A lot whose prices are ahead of its sale has `early`, with their seq and the lot as it was at the sale's seq.
+ * @typedef {LotFields & {sale: Sale, key: string, early?: {seq: number, before: Lot}}} Lot
  */
 
 /**

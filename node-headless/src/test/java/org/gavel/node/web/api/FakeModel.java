@@ -44,6 +44,8 @@ final class FakeModel implements WebModel {
             new EventView.Welcome("Gala", ContactRequest.NONE, false, Locale.GERMANY));
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
     volatile long maximumCents = 50_00;
+    /** If this is set, it replaces the usual account. */
+    volatile Account account;
     /** If this is set, bids, check-ins and unknown tokens fail with it. */
     volatile RuntimeException failure;
     /** If this is set, they get no answer at all. */
@@ -177,6 +179,9 @@ final class FakeModel implements WebModel {
 
     @Override
     public Account account(GuestView guest) {
+        if (account != null) {
+            return account;
+        }
         Account.OwnBill bill = new Account.OwnBill(
                 "EUR",
                 2,

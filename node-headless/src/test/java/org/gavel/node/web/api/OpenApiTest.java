@@ -128,6 +128,14 @@ class OpenApiTest {
                 stream.await("beat");
             }
         }
+        String streamId = "s".repeat(16);
+        assertThat(server.guest.status(API + "/events?lean=short")).isEqualTo(400);
+        try (EventStream stream = server.guest.events(API + "/events?lean=" + streamId)) {
+            stream.await("beat");
+            server.stranger.post(API + "/events/" + streamId + "/open-lot?lot=2&saleId=" + SALE, "");
+            server.model.raise(0, "2", 20_00);
+            stream.await("prices");
+        }
         server.guest.bid(SALE, "1", "amountCents", 1).ok();
         server.guest.me();
         server.guest.get(API + "/me/short-code").ok();

@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.http.EventSink;
+import org.gavel.node.web.view.LotView;
+import org.gavel.node.web.view.SaleView;
 import org.junit.jupiter.api.Test;
 
 /** Checks what an event stream carries, without sockets or threads. */
@@ -88,7 +90,7 @@ class ReaderTest {
     }
 
     private Round round(Reader... readers) {
-        Round round = new Round(model, Set.of(GUEST.paddle()), false);
+        Round round = new Round(model, Set.of(GUEST.paddle()), false, false);
         List.of(readers).forEach(reader -> reader.catchUp(round));
         return round;
     }
@@ -199,6 +201,44 @@ class ReaderTest {
         round(readers);
 
         assertThat(sink.events).singleElement().isSameAs(other.events.get(0));
+    }
+
+    private Reader lean(Sink to) {
+        Reader reader = reader(to, null, Map.of());
+        reader.makeLean("id");
+        round(reader);
+        to.take();
+        return reader;
+    }
+
+    @Test
+    void shouldHoldBackOtherLotsFromLeanStreamsAndShareTheirEvents() {
+        Sink other = new Sink();
+        Reader[] readers = {lean(sink), lean(other)};
+        model.raise(0, "2", 20_00);
+        assertThat(round(readers).hasHeldBack()).isTrue();
+        assertThat(sink.events).isEmpty();
+
+        model.raise(0, "1", 20_00);
+        round(readers);
+        Round release = new Round(model, Set.of(), true, true);
+        List.of(readers).forEach(reader -> reader.catchUp(release));
+
+        assertThat(sink.events).isEqualTo(other.events);
+        assertThat(sink.take()).containsExactly("early", "prices", "tick");
+    }
+
+    @Test
+    void shouldNotHoldBackTheExtensionOfALotThatIsAboutToEnd() {
+        Reader reader = lean(sink);
+        SaleView sale = model.sales.get(0);
+        LotView lot = sale.lots().get(1);
+        LotView.Status extended = new LotView.Status("open", 1, 2, 1, 7, 0, 60_000, 0, 9, null, "Ben", null, null);
+        LotView later = new LotView("2", lot.text(), extended, lot.correction(), LIST_SEQ + 1, LIST_SEQ, List.of());
+        model.sales = List.of(FakeModel.sale(SALE, LIST_SEQ + 1, sale.lots().with(later)));
+        round(reader);
+
+        assertThat(sink.take()).containsExactly("prices");
     }
 
     @Test
