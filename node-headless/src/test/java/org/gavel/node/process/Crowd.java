@@ -44,10 +44,14 @@ final class Crowd implements AutoCloseable {
 
     /** Starts and begins the sale, and returns its ID. */
     static String startSale(AuctionHouse clerk) throws Exception {
+        return startSale(clerk, CATALOGUE);
+    }
+
+    static String startSale(AuctionHouse clerk, List<SaleLot> lots) throws Exception {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, PREMIUM_PERMILLE, "EUR", Steps.USUAL);
         String saleId =
                 await(clerk.startSale(SaleRequest.of("gala", "Gala", terms))).auctionId();
-        await(clerk.say(saleId, SaleWord.lots(CATALOGUE)));
+        await(clerk.say(saleId, SaleWord.lots(lots)));
         await(clerk.say(saleId, SaleWord.begin()));
         return saleId;
     }

@@ -27,6 +27,7 @@ final class PhoneConnection implements Closeable {
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final InputStream in;
     private volatile long receivedBytes;
+    private volatile long sentBytes;
 
     /** Holds a response whose body is decompressed as it is read. */
     record Response(int status, InputStream body) {
@@ -60,6 +61,10 @@ final class PhoneConnection implements Closeable {
         return receivedBytes;
     }
 
+    long sentBytes() {
+        return sentBytes;
+    }
+
     /** Sends a POST, or a GET if the body is null. The previous response must have been read. */
     Response request(String path, Map<String, String> headers, JsonObject body) throws IOException {
         StringBuilder request = new StringBuilder(body == null ? "GET " : "POST ");
@@ -71,7 +76,9 @@ final class PhoneConnection implements Closeable {
             request.append("Content-Type: application/json\r\n");
             request.append("Content-Length: " + content.getBytes(UTF_8).length + "\r\n");
         }
-        socket.getOutputStream().write((request + "\r\n" + content).getBytes(UTF_8));
+        byte[] bytes = (request + "\r\n" + content).getBytes(UTF_8);
+        sentBytes += bytes.length;
+        socket.getOutputStream().write(bytes);
         return response();
     }
 
@@ -82,7 +89,7 @@ final class PhoneConnection implements Closeable {
             String[] header = line.split(": *", 2);
             headers.put(header[0], header[1]);
         }
-        String length = headers.get("Content-Length");
+        String length = status == 204 ? "0" : headers.get("Content-Length");
         InputStream body = length == null ? new Body(0, true) : new Body(Integer.parseInt(length), false);
         return new Response(status, "gzip".equals(headers.get("Content-Encoding")) ? new GZIPInputStream(body) : body);
     }
