@@ -39,7 +39,7 @@ class OtherVersionTest {
     void shouldIgnoreTheRefusalWhenACompatibleNodeAnswersLater() {
         FakeHouse.Node manager = house.node("amber").manages();
         manager.replyBody = "{\"items\":[],\"auctions\":[]}";
-        manager.host.pause(500);
+        manager.host.pause(3_000); // A ring that is replacing its manager is as silent.
 
         assertThat(client.get(client.call(AuctionClient::list)).items()).isEmpty();
     }
@@ -55,10 +55,10 @@ class OtherVersionTest {
     }
 
     @Test
-    void shouldReportTheVersionSoonWhenNoCompatibleNodeAnswers() {
+    void shouldReportTheVersionWhenNoCompatibleNodeAnswers() {
         assertThat(client.failure(client.call(AuctionClient::list)))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("use the same version everywhere");
-        assertThat(network.nowMs()).isLessThan(2_000);
+        assertThat(network.nowMs()).isLessThan(ClientSettings.DISCOVERY_MS + 100);
     }
 }

@@ -42,8 +42,6 @@ public final class ServerCalls {
     public static final long OWN_RING_MS = 2_000;
     /** A node that has just turned this client away is not asked again for this long, or both would flood the network. */
     public static final long TURNED_AWAY_MS = 100;
-    /** After a refusal by another protocol version, a compatible node has this long to answer one of the first five lookups. */
-    static final long OTHER_VERSION_MS = 1_700;
     /** An error message names this many other clusters. */
     private static final int NAMED_MAX = 5;
     /** Requests that may safely go to a second ring. */
@@ -393,7 +391,7 @@ public final class ServerCalls {
         for (Call call : calls.values()) {
             if (call.versionRefusal == null) {
                 call.versionRefusal = refused.sentence();
-                host.schedule(OTHER_VERSION_MS, () -> failIfOnlyRefused(call));
+                host.schedule(settings.discoveryMs(), () -> failIfOnlyRefused(call));
             }
         }
     }
@@ -443,7 +441,7 @@ public final class ServerCalls {
     }
 
     private void onDiscoveryOver(Call call) {
-        if (!heard) {
+        if (!failIfOnlyRefused(call) && !heard) {
             finish(call, null, noCluster());
         }
     }
