@@ -50,9 +50,9 @@ final class RuntimeNotice {
 
     private static String makersSource(String maker, String feature) {
         if (maker.startsWith("Azul")) {
- return "Azul supplies the source of this very build on request, at azul_openjdk@azul.com.";
-}
- return maker.equals("Debian") || maker.equals("Ubuntu")
+            return "Azul supplies the source of this very build on request, at azul_openjdk@azul.com.";
+        }
+        return maker.equals("Debian") || maker.equals("Ubuntu")
                 ? "The source of this very build is " + maker + "'s source package openjdk-" + feature + "."
                 : "The source of this very build, with any changes of its maker, is available from that maker.";
     }
