@@ -169,7 +169,7 @@ final class AccountReader {
         return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
     }
 
-    /** Only a node that is heard shows that its machine is still connected to the others. */
+    /** Only a responding node shows that its machine is still connected to the others. */
     private boolean mayBeUnplugged(GroupMember member) {
         if (member.presence() != NodePresence.DOWN) {
             return true;

@@ -20,7 +20,7 @@ public record MoneyFormat(String currency) {
         notation = AmountNotation.of(locale);
     }
 
-    /** Returns the present notation. Whoever keeps formatted amounts must write them again when it differs. */
+    /** Returns the present notation. A model that keeps formatted amounts must write them again when it differs. */
     public static AmountNotation notation() {
         return notation;
     }

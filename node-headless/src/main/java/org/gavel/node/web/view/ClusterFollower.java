@@ -37,7 +37,7 @@ final class ClusterFollower {
     static final long DIRECTORY_REST_MS = 2_000;
 
     /**
-     * While nothing changes, everything is still read this often, in case the own node has missed a change of the ring.
+     * While nothing changes, everything is still read this often, in case this node has missed a change of the ring.
      */
     static final long REST_MS = 8_000;
 

@@ -16,8 +16,8 @@ class PollingTest {
     }
 
     @Test
-    void shouldSleepAt800DatagramsASecondAndThroughAShortBurst() {
-        waits(1_000, 1_250_000);
+    void shouldSleepAt4000DatagramsASecondAndThroughAShortBurst() {
+        waits(1_000, 250_000);
         waits(Polling.SHORT_WAITS - 1, 50_000);
 
         assertThat(polling.shouldPoll(nowNs)).isFalse();
