@@ -100,7 +100,7 @@ class HostedEventIT {
         host.read(".*130.*17.*|.*17.*130.*");
         host.press("s");
         host.click("Overview");
-        host.read("150.00.?EUR"); // The total includes the leading bid of 20.
+        host.read("EUR.?150.00"); // The total includes the leading bid of 20.
         host.click("Projector view");
         host.awaitText("Scan to bid");
         host.awaitText("Paddle 17");
@@ -149,7 +149,7 @@ class HostedEventIT {
         }
         // The first computer was unplugged when the bill was paid.
         Laptop first = laptops.get(0);
-        first.read("20.00.?EUR");
+        first.read("EUR.?20.00");
         showBill(first, "Paid");
         first.quit();
     }

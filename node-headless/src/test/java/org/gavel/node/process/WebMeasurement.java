@@ -123,6 +123,9 @@ class WebMeasurement {
                         .filter(path -> !paths.contains(path))
                         .forEach(paths::add);
             }
+            String assets = paths.get(paths.size() - 1).replaceAll("[^/]*$", "");
+            paths.add(assets + "en.json");
+            browser.request(assets + "en.json", Map.of(), null).text();
             long pageBytes = browser.receivedBytes();
             browser.request(API + "/event", Map.of(), null).text();
             long callBytes = browser.receivedBytes() - pageBytes + guest.checkInBytes();

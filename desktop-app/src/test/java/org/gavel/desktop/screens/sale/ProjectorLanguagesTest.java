@@ -52,7 +52,14 @@ import org.testfx.api.FxToolkit;
 
 class ProjectorLanguagesTest {
     private static final long MINUTE_MS = 60_000;
- private static final WebDirectory WIFI = WebDirectory.EMPTY.with(new DirectoryPage(new DirectoryPage.Position(1, 1, 1), false, List.of(), List.of(), List.of(), List.of(), new EventProfile(Map.of(EventField.WIFI, "2027"), List.of())));
+    private static final WebDirectory WIFI = WebDirectory.EMPTY.with(new DirectoryPage(
+            new DirectoryPage.Position(1, 1, 1),
+            false,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            new EventProfile(Map.of(EventField.WIFI, "2027"), List.of())));
 
     @BeforeAll
     static void startToolkit() throws TimeoutException {
@@ -62,13 +69,15 @@ class ProjectorLanguagesTest {
     @Test
     void shouldLeaveNoEnglishInAnyState() {
         // Each message keeps only its placeholders, after a number of its own. Russian dates have no Latin letters.
- Map<String, String> pseudo = new HashMap<>(Languages.messages("en"));
- pseudo.replaceAll((key, message) -> key.hashCode() + message.replaceAll("(\\{\\{\\w+}})|.", "$1"));
+        Map<String, String> pseudo = new HashMap<>(Languages.messages("en"));
+        pseudo.replaceAll((key, message) -> key.hashCode() + message.replaceAll("(\\{\\{\\w+}})|.", "$1"));
 
         String shown = String.join(" ", texts(new GuestLanguage(Locale.forLanguageTag("ru"), pseudo)));
 
-assertThat(shown).doesNotContainPattern("[A-Za-z]");
- assertThat(pseudo.keySet()).filteredOn(key -> key.startsWith("projector.")).allMatch(key -> shown.contains(String.valueOf(key.hashCode())));
+        assertThat(shown).doesNotContainPattern("[A-Za-z]");
+        assertThat(pseudo.keySet())
+                .filteredOn(key -> key.startsWith("projector."))
+                .allMatch(key -> shown.contains(String.valueOf(key.hashCode())));
     }
 
     @Test
@@ -125,10 +134,7 @@ assertThat(shown).doesNotContainPattern("[A-Za-z]");
                 for (int frame = 0; frame < 2; frame++) {
                     pane.show(
                             sale,
-                            new PhoneStatus(
-                                    PhoneStatus.State.SERVED,
-                                    Optional.of(new WebLinks(url, "2745")),
-                                    WIFI),
+                            new PhoneStatus(PhoneStatus.State.SERVED, Optional.of(new WebLinks(url, "2745")), WIFI),
                             ledger,
                             totals,
                             0);

@@ -19,10 +19,10 @@ class PrintLanguagesTest {
     @Test
     void shouldLeaveNoEnglishOnAnyPage() {
         // Each message keeps only its placeholders, after a number of its own. Russian dates have no Latin letters.
- Map<String, String> pseudo = new HashMap<>(Languages.messages("en"));
- pseudo.replaceAll((key, message) -> key.hashCode() + message.replaceAll("(\\{\\{\\w+}})|.", "$1"));
-        PrintSamples print =
-                new PrintSamples(new GuestLanguage(Locale.forLanguageTag("ru"), pseudo), typed -> "ж".repeat(typed.length()));
+        Map<String, String> pseudo = new HashMap<>(Languages.messages("en"));
+        pseudo.replaceAll((key, message) -> key.hashCode() + message.replaceAll("(\\{\\{\\w+}})|.", "$1"));
+        PrintSamples print = new PrintSamples(
+                new GuestLanguage(Locale.forLanguageTag("ru"), pseudo), typed -> "ж".repeat(typed.length()));
 
         List<String> pages = List.of(
                 print.poster(true),
@@ -33,8 +33,10 @@ class PrintLanguagesTest {
                 print.noBills());
 
         String shown = visibleText(String.join(" ", pages));
-assertThat(shown).doesNotContainPattern("[A-Za-z]");
- assertThat(pseudo.keySet()).filteredOn(key -> key.startsWith("print.")).allMatch(key -> shown.contains(String.valueOf(key.hashCode())));
+        assertThat(shown).doesNotContainPattern("[A-Za-z]");
+        assertThat(pseudo.keySet())
+                .filteredOn(key -> key.startsWith("print."))
+                .allMatch(key -> shown.contains(String.valueOf(key.hashCode())));
     }
 
     @ParameterizedTest

@@ -218,7 +218,7 @@ class LedgerCommandsTest {
                 .containsSubsequence("Gala", ">7<", "Bo Lind", ">47<", "Anna Berger");
         assertThat(folder.resolve("lots.html"))
                 .content()
-                .contains("Sofa", "100.00 EUR")
+                .contains("Sofa", "EUR\u00a0100.00")
                 .doesNotContain("777");
     }
 
