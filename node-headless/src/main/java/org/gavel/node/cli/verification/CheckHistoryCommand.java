@@ -125,8 +125,8 @@ public final class CheckHistoryCommand implements Callable<Integer> {
     private void tell(AuctionVerdict v) {
         String counted = v.operations() + (v.operations() == 1 ? " operation, " : " operations, ") + v.unanswered() + " of them without an answer";
         switch (v.verdict()) {
-            case OK -> context.lines().out(v.operations() == 0 ? v.auction() + ": ok, no request was carried out or answered" : v.auction()
-                + ": ok, one order explains every answer (" + counted + ")");
+            case OK -> context.lines().out(v.operations() == 0 && v.unchecked().isEmpty() ? v.auction() + ": ok, no request was carried out or answered" : v.auction()
+                + ": ok, one order explains every answer" + (v.unchecked().isEmpty() ? "" : " that was checked") + " (" + counted + ")");
             case UNKNOWN -> context.lines().out(v.auction() + ": unknown, which counts as a failure: " + v.sentence() + " (" + counted + ")");
             case VIOLATION -> {
                 context.lines().out(v.auction() + ": VIOLATION: " + v.sentence() + " (" + counted + ")");
@@ -136,12 +136,13 @@ public final class CheckHistoryCommand implements Callable<Integer> {
                 v.stuck().stream().skip(1).forEach(sentence -> context.lines().out("    " + sentence));
             }
         }
+        v.unchecked().forEach(sentence -> context.lines().out("  " + sentence));
     }
 
     private static JsonObject toJson(AuctionVerdict v) {
         boolean violation = v.verdict() == AuctionVerdict.Verdict.VIOLATION;
         return Json.object("auctionId", v.auction(), "verdict", v.verdict().name().toLowerCase(Locale.ROOT), "operations", v.operations(), "unanswered", v.unanswered(),
             "sentence", v.sentence().isEmpty() ? null : v.sentence(), "shortestPrefix", violation ? v.shortestPrefix() : null, "stuck", violation ? v.stuck() : null,
-            "contradiction", violation ? v.contradiction().sentence() : null);
+            "contradiction", violation ? v.contradiction().sentence() : null, "unchecked", v.unchecked().isEmpty() ? null : v.unchecked());
     }
 }

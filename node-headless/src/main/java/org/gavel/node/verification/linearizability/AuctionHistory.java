@@ -9,10 +9,11 @@ import java.util.List;
  * @param operations in the order of their calls, those that certainly did not take effect left out
  * @param notes      for sentences
  * @param sale       of a lot of a sale: how it goes; else null
+ * @param unchecked  in a sale's own history, one sentence for each lot that cannot be checked in full
  */
-record AuctionHistory(String auction, Terms terms, List<Operation> operations, LineDetails notes, SaleRules sale) {
+record AuctionHistory(String auction, Terms terms, List<Operation> operations, LineDetails notes, SaleRules sale, List<String> unchecked) {
     AuctionHistory(String auction, Terms terms, List<Operation> operations, LineDetails notes) {
-        this(auction, terms, operations, notes, null);
+        this(auction, terms, operations, notes, null, List.of());
     }
 
     /** One that no file holds. */
@@ -27,7 +28,7 @@ record AuctionHistory(String auction, Terms terms, List<Operation> operations, L
     }
 
     AuctionHistory with(List<Operation> others) {
-        return new AuctionHistory(auction, terms, others, notes, sale);
+        return new AuctionHistory(auction, terms, others, notes, sale, unchecked);
     }
 
     /** What was known at an earlier line. */

@@ -66,11 +66,13 @@ public final class HistoryChecker {
 
     /** Of a sale that is right one verdict stands for all its lots; else each that is not has its own. */
     private static Stream<AuctionVerdict> ofSale(String saleId, List<AuctionVerdict> all) {
-        if (all.size() == 1 || !all.stream().allMatch(AuctionVerdict::isOk)) {
-            return all.stream().filter(one -> all.size() == 1 || !one.isOk());
+        List<String> unchecked = all.stream().flatMap(one -> one.unchecked().stream()).toList();
+        List<AuctionVerdict> separate = all.stream().filter(one -> all.size() == 1 || !one.isOk()).toList();
+        if (!separate.isEmpty()) {
+            return Stream.concat(Stream.of(separate.get(0).withUnchecked(unchecked)), separate.stream().skip(1));
         }
         return Stream.of(new AuctionVerdict(saleId, Verdict.OK, all.stream().mapToInt(AuctionVerdict::operations).sum(), all.stream().mapToInt(AuctionVerdict::unanswered).sum(), "", 0,
-            List.of(), null));
+            List.of(), null, unchecked));
     }
 
     AuctionVerdict check(AuctionHistory history) {
@@ -148,7 +150,7 @@ public final class HistoryChecker {
             }
         }
         return new AuctionVerdict(history.auction(), Verdict.VIOLATION, history.operations().size(), unanswered(history), sentence, fails,
-            sentences(failing, new OperationText(history.notes())), contradiction(history, fails, numbered));
+            sentences(failing, new OperationText(history.notes())), contradiction(history, fails, numbered), history.unchecked());
     }
 
     private Contradiction contradiction(AuctionHistory history, int fails, boolean numbered) {
@@ -186,7 +188,7 @@ public final class HistoryChecker {
     }
 
     private static AuctionVerdict verdict(AuctionHistory history, Verdict verdict, String sentence) {
-        return new AuctionVerdict(history.auction(), verdict, history.operations().size(), unanswered(history), sentence, 0, List.of(), null);
+        return new AuctionVerdict(history.auction(), verdict, history.operations().size(), unanswered(history), sentence, 0, List.of(), null, history.unchecked());
     }
 
     private static int unanswered(AuctionHistory history) {

@@ -65,7 +65,7 @@ record HistoryEvent(Long timeMicros, String process, Type type, Op op, String au
     static HistoryEvent parse(String line, ClientIds parties, HistoryClock clock) throws MalformedException {
         JsonFields in = JsonFields.ofFile(json(line), "the line");
         Type type = type(in);
-        Long micros = clock.micros(in.raw("time"));
+        Long micros = clock.micros(in.raw("time"), line);
         HistoryValue fields = new HistoryValue(in, parties);
         String auction = in.textOr("auction", HistoryValue.NAME_CHARS_MAX, null);
         if (type == Type.TERMS) {

@@ -9,6 +9,8 @@ import java.util.List;
 import org.gavel.node.cli.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract of {@code check-history}: lines and exit codes. */
 class CheckHistoryCommandTest {
@@ -74,6 +76,54 @@ class CheckHistoryCommandTest {
         String refused = RIGHT.get(1).replace("invoke", "fail").replace("\"amountCents\":4000", "\"reason\":\"there is no auction 'lamp-1'\"");
         assertThat(program.run("check-history", file(List.of(RIGHT.get(1), refused)))).isZero();
         assertThat(program.out).containsExactly("lamp-1: ok, no request was carried out or answered");
+    }
+
+    private String sale(String op, int paddle) throws IOException {
+        String lines = """
+            {"type":"terms","auction":"fair-1","way":"silent","rules":11}
+            {"client":"clara","type":"invoke","op":"lots","auction":"fair-1","lots":[{"lot":"7","fixedPrice":5}]}
+            {"client":"clara","type":"ok","result":"accepted"}
+            {"client":"clara","type":"invoke","op":"OP","auction":"fair-1/7","paddle":PADDLE}
+            """;
+        return file(List.of(lines.replace("OP", op).replace("PADDLE", String.valueOf(paddle))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"amend, 0, fair-1/7 was not checked", "undo, 501, fair-1/7 was only partly checked"})
+    void shouldSayWhatItDidNotCheck(String op, int paddle, String notice) throws IOException {
+        assertThat(program.run("check-history", sale(op, paddle))).isZero();
+        assertThat(program.out).hasSize(2);
+        assertThat(program.out.get(0)).startsWith("fair-1: ok, one order explains every answer that was checked");
+        assertThat(program.out.get(1)).contains(notice, "line 4");
+        program.out.clear();
+        assertThat(program.run("check-history", sale(op, paddle), "--json")).isZero();
+        assertThat(program.out).singleElement().asString().contains("\"verdict\":\"ok\"", "\"unchecked\":[\"" + notice);
+    }
+
+    @Test
+    void shouldFullyCheckAnUndoForAPaddleInTheRoom() throws IOException {
+        assertThat(program.run("check-history", sale("undo", 500))).isZero();
+        assertThat(program.out).singleElement().asString().doesNotContain("checked");
+    }
+
+    private static String at(String time, String line) {
+        return line.replaceFirst("\"time\":\\d", "\"time\":" + time);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.0, 4.5, 4.500", "1.0, 4.0, 4.000", "5000.0, 5000.5, 5000.500", "1.5, 4, 4.000", "1, 4000, 0.004", "250.0, 4000.0, 0.004"})
+    void shouldInferTheUnitOfRelativeTimes(String first, String last, String seconds) throws IOException {
+        List<String> lines = wrong().stream().map(line -> at(line.contains("invoke") ? first : last, line)).toList();
+        assertThat(program.run("check-history", file(lines))).isEqualTo(4);
+        assertThat(program.out.get(1)).contains("was told at " + seconds + " s");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.0, 2.5, 0", "1.0, 2, 0", "1.0, 0.5, 4", "1, 2.5, 2"})
+    void shouldMergeRelativeTimesUnlessTheirUnitsDiffer(String accepted, String rejected, int exitCode) throws IOException {
+        String one = file(List.of(RIGHT.get(0), at(accepted, RIGHT.get(1)), at(accepted, RIGHT.get(3))));
+        Path other = Files.write(folder.resolve("other.jsonl"), List.of(at(rejected, RIGHT.get(2)), at(rejected, RIGHT.get(4))));
+        assertThat(program.run("check-history", one, other.toString())).isEqualTo(exitCode);
     }
 
     @Test
