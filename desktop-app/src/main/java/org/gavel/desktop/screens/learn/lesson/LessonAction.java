@@ -14,6 +14,11 @@ interface LessonAction {
         return true;
     }
 
+    /** Returns whether the step waits for something that may never happen, so that it needs a time limit. */
+    default boolean canTimeOut() {
+        return true;
+    }
+
     /** Describes the result of the finished step, or returns an empty string if there is nothing to report. */
     default String outcome(LessonCluster cluster) {
         return "";

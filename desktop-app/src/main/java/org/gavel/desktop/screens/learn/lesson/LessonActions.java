@@ -253,15 +253,7 @@ final class LessonActions {
 
     /** Restarts nodes. 'all nodes' means all that are switched off, and '2 nodes' means the first two of those. */
     private static LessonAction switchOn(String text) {
-        Matcher some = Pattern.compile("(?i)(\\d{1,2}|all) nodes?").matcher(text);
-        boolean counted = some.matches();
-        NodeSelector selector = counted ? null : selector(text);
-        long count = !counted || some.group(1).equalsIgnoreCase("all") ? Long.MAX_VALUE : Long.parseLong(some.group(1));
-        return toNodes(
-                " started again.",
-                cluster -> (counted ? cluster.world().nodes() : selector.in(cluster))
-                        .stream().filter(node -> !node.isAlive()).limit(count).toList(),
-                LessonCluster::switchOn);
+        return toNodes(" started again.", selector(text)::stoppedIn, LessonCluster::switchOn);
     }
 
     /**
@@ -387,7 +379,22 @@ final class LessonActions {
     }
 
     private static LessonAction forMs(boolean fastForward, long ms) {
-        return until(fastForward, (cluster, begunMs) -> cluster.world().nowMs() >= begunMs + ms);
+        return new Wait() {
+            @Override
+            public boolean isDone(LessonCluster cluster, long begunMs) {
+                return cluster.world().nowMs() >= begunMs + ms;
+            }
+
+            @Override
+            public boolean canTimeOut() {
+                return false;
+            }
+
+            @Override
+            public boolean canFastForward() {
+                return fastForward;
+            }
+        };
     }
 
     private static LessonAction auction() {
@@ -401,10 +408,12 @@ final class LessonActions {
 
             @Override
             public boolean isDone(LessonCluster cluster, long begunMs) {
+                // Neither the manager nor the auctioneer can be a follower.
+                int available = cluster.world().livingNodes().size() - 2;
                 return cluster.auction()
                                 .filter(state -> state.phase() == AuctionPhase.RUNNING)
                                 .isPresent()
-                        && cluster.world().followers(cluster.auctionId()).size() >= FOLLOWERS;
+                        && cluster.world().followers(cluster.auctionId()).size() >= Math.min(FOLLOWERS, available);
             }
         };
     }

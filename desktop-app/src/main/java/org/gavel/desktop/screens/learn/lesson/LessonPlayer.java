@@ -31,7 +31,7 @@ import org.gavel.protocol.monitor.TraceEvent;
  * simulation's.
  */
 public final class LessonPlayer {
-    /** A waiting step gives up after this much simulated time. */
+    /** A step that waits for a condition gives up after this much simulated time. */
     static final long STEP_MS_MAX = 60_000;
     /** Every node reports its status within this time, after which the picture is up to date. */
     private static final long SETTLE_MS = 2_500;
@@ -183,7 +183,7 @@ public final class LessonPlayer {
         long now = cluster.world().nowMs();
         if (doneMs < 0) {
             boolean done = step.action().isDone(cluster, stepMs);
-            if (!done && now < stepMs + STEP_MS_MAX) {
+            if (!done && (now < stepMs + STEP_MS_MAX || !step.action().canTimeOut())) {
                 return false;
             }
             doneMs = now;

@@ -22,7 +22,7 @@ final class NodeSelector {
     private static final Map<String, String> SYNONYMS = Map.of("inm", "manager", "active", "auctioneer");
 
     private interface Picker {
-        List<SimulatedNode> of(LessonCluster cluster);
+        List<SimulatedNode> of(LessonCluster cluster, boolean stopped);
     }
 
     private final Picker picker;
@@ -44,8 +44,8 @@ final class NodeSelector {
         }
         List<NodeSelector> all = parts.stream().map(Optional::orElseThrow).toList();
         return Optional.of(new NodeSelector(
-                cluster -> all.stream()
-                        .flatMap(selector -> selector.in(cluster).stream())
+                (cluster, stopped) -> all.stream()
+                        .flatMap(selector -> selector.picker.of(cluster, stopped).stream())
                         .distinct()
                         .toList(),
                 false,
@@ -54,10 +54,10 @@ final class NodeSelector {
 
     private static Optional<NodeSelector> one(String text) {
         if (text.equalsIgnoreCase("them") || text.equalsIgnoreCase("it")) {
-            return Optional.of(new NodeSelector(LessonCluster::chosen, text.equalsIgnoreCase("it"), false));
+            return Optional.of(new NodeSelector((cluster, stopped) -> cluster.chosen(), text.equalsIgnoreCase("it"), false));
         }
         if (text.equalsIgnoreCase("the manager's successor")) {
-            return Optional.of(new NodeSelector(NodeSelector::managersSuccessor, true, false));
+            return Optional.of(new NodeSelector((cluster, stopped) -> managersSuccessor(cluster), true, false));
         }
         Matcher phrase = PHRASE.matcher(text);
         return phrase.matches() ? of(phrase) : Optional.empty();
@@ -76,8 +76,8 @@ final class NodeSelector {
         long count = one.equals("all") ? Long.MAX_VALUE : many ? Long.parseLong(one) : 1;
         Comparator<SimulatedNode> order = Comparator.comparing(SimulatedNode::uid);
         return Optional.of(new NodeSelector(
-                cluster -> {
-                    List<SimulatedNode> all = all(kind, cluster);
+                (cluster, stopped) -> {
+                    List<SimulatedNode> all = all(kind, cluster, stopped);
                     return (size.isEmpty()
                                     ? all.stream()
                                     : all.stream().sorted(size.equals("largest") ? order.reversed() : order))
@@ -96,7 +96,7 @@ final class NodeSelector {
                 .toList();
     }
 
-    private static List<SimulatedNode> all(String kind, LessonCluster cluster) {
+    private static List<SimulatedNode> all(String kind, LessonCluster cluster, boolean stopped) {
         World world = cluster.world();
         return switch (kind) {
             case "manager" -> Optional.ofNullable(world.manager()).stream().toList();
@@ -107,12 +107,17 @@ final class NodeSelector {
                         .filter(node -> node.inside().auctionId() == null
                                 && !node.inside().isManager())
                         .toList();
-            default -> world.livingNodes();
+            default -> stopped ? world.nodes().stream().filter(node -> !node.isAlive()).toList() : world.livingNodes();
         };
     }
 
     List<SimulatedNode> in(LessonCluster cluster) {
-        return picker.of(cluster);
+        return picker.of(cluster, false);
+    }
+
+    /** Selects among the stopped nodes. They have no role, so a phrase such as 'a follower' selects none. */
+    List<SimulatedNode> stoppedIn(LessonCluster cluster) {
+        return picker.of(cluster, true).stream().filter(node -> !node.isAlive()).toList();
     }
 
     /** Returns whether the phrase selects at most one node. */

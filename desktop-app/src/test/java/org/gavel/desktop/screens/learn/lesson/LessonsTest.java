@@ -141,6 +141,26 @@ class LessonsTest {
         assertThat(summaries).isPositive();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"wait", "skip"})
+    void shouldLetMoreThanAMinutePass(String verb) throws LessonFormatException {
+        play(LessonReader.read("# Long\n\nNodes: 3\n\nDo: " + verb + " 90 s"), 1);
+        assertThat(world.nowMs()).isGreaterThan(90_000);
+    }
+
+    @Test
+    void shouldStartAnAuctionOnFourNodes() throws LessonFormatException {
+        play(LessonReader.read("# Four\n\nNodes: 4\n\nDo: start an auction\nDo: bid 120\nDo: wait for the answer"), 1);
+        assertThat(texts).anyMatch(text -> text.endsWith("was accepted."));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a node", "1 node", "the largest node"})
+    void shouldSwitchOnOneStoppedNode(String who) throws LessonFormatException {
+        play(LessonReader.read("# Back\n\nDo: switch off 2 idle nodes\nDo: switch on " + who), 1);
+        assertThat(world.livingNodes()).hasSize(4);
+    }
+
     private void play(Lesson lesson, int seed) {
         player = new LessonPlayer(lesson, seed, new LessonPlayer.Simulator() {
             @Override
