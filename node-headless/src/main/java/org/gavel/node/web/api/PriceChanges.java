@@ -17,6 +17,8 @@ import org.gavel.protocol.wire.Json;
 final class PriceChanges {
     /** The extension of a lot that would end within this time cannot wait, or its countdown would reach zero. */
     private static final long ENDING_MS = 3_000;
+    /** The page ignores a smaller correction of a sale's clock. */
+    private static final long CLOCK_TOLERANCE_MS = 400;
 
     private final SaleView sale;
     private final SaleView earlier;
@@ -32,6 +34,7 @@ final class PriceChanges {
         lots = sale.lots().changedSince(earlier.lots());
         onlyPrices = sale.lots().hasSameLots(earlier.lots())
                 && terms(sale).equals(terms(earlier))
+                && !hasJumped(earlier.clock(), sale.clock())
                 && lots.stream().allMatch(this::fitsInRow);
         canWait = onlyPrices
                 && !sale.way().equals(SaleWay.LIVE.word())
@@ -46,6 +49,15 @@ final class PriceChanges {
     /** Returns whether a guest who follows none of the changed lots may learn of them later. */
     boolean canWait() {
         return canWait;
+    }
+
+    int lotCount() {
+        return lots.size();
+    }
+
+    /** Returns whether {@link #all} costs nothing more. */
+    boolean isEncoded() {
+        return all != null;
     }
 
     /** Returns the event with all changed lots, after which a stream can be resumed. */
@@ -71,6 +83,10 @@ final class PriceChanges {
                         lots.stream()
                                 .filter(lot -> followed.contains(lot.lot()))
                                 .toList()));
+    }
+
+    private static boolean hasJumped(SaleView.Clock before, SaleView.Clock after) {
+        return Math.abs(before.at(after.readAtMs()) - after.timeMs()) > CLOCK_TOLERANCE_MS;
     }
 
     private static JsonObject terms(SaleView view) {

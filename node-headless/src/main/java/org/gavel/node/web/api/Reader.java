@@ -6,12 +6,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.http.EventSink;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.SaleView;
+import org.gavel.node.web.view.WebModel;
 
 /**
  * Remembers what one event stream has received, and sends it the difference to the present. There is no queue, so a
@@ -36,7 +38,6 @@ final class Reader {
     private String sentBeatFacts;
     private Account account;
     private Account sentAccount;
-    private boolean accountDue;
     private boolean beatDue = true;
     /** Says where {@link #catchUp} resumes after a wait, so that one busy sale cannot crowd out the rest. */
     private int step;
@@ -65,7 +66,6 @@ final class Reader {
         this.onlySale = onlySale;
         this.descriptions = descriptions;
         this.resumeAfter = new HashMap<>(resumeAfter);
-        accountDue = owner != null;
     }
 
     /** Makes the stream lean, under the ID that its client has chosen. This must precede the first round. */
@@ -92,18 +92,25 @@ final class Reader {
         return address;
     }
 
-    /** Sends what is new, for as long as the client takes it without a wait. */
-    void catchUp(Round round) {
-        accountDue |= owner != null && round.hasAccountChanged(owner.guest());
-        beatDue |= round.isBeatDue();
-        boolean saleIsGone = onlySale != null && !round.saleIds().contains(onlySale);
-        if (saleIsGone || accountDue && !owner.isSignedIn().getAsBoolean()) {
-            sink.close();
+    /** Reads the owner's account if it may have changed, and ends the stream of a token that has been revoked. */
+    void readAccount(WebModel model, Set<Integer> changedPaddles) {
+        if (owner == null
+                || account != null && !changedPaddles.contains(owner.guest().paddle())) {
             return;
         }
-        if (accountDue) {
-            account = round.account(owner.guest());
-            accountDue = false;
+        if (owner.isSignedIn().getAsBoolean()) {
+            account = model.account(owner.guest());
+        } else {
+            sink.close();
+        }
+    }
+
+    /** Sends what is new, for as long as the client takes it without a wait. */
+    void catchUp(Round round) {
+        beatDue |= round.isBeatDue();
+        if (onlySale != null && !round.saleIds().contains(onlySale)) {
+            sink.close();
+            return;
         }
         if (gathering != null && gathering.begin(round, account == null ? List.of() : account.lots())) {
             // The prices go first. Beside an old price, a new lot in the account would look as if the guest were
@@ -159,12 +166,19 @@ final class Reader {
         }
         PriceChanges prices = gathering == null || sent == null ? null : round.prices(sale, sent);
         if (prices != null && prices.hasOnlyPrices()) {
-            sendPrices(round, sale, prices);
+            if (gathering.isDue(sale) || !prices.canWait()) {
+                return sendUnlessPutOff(sale, round.allPrices(prices));
+            }
+            holdBack(round, sale);
             return true;
         }
         Event event = sent == null
                 ? round.resumed(sale, resumeAfter.get(sale.saleId()), descriptions)
                 : round.changes(sale, sent, descriptions);
+        return sendUnlessPutOff(sale, event);
+    }
+
+    private boolean sendUnlessPutOff(SaleView sale, Event event) {
         if (event != null) {
             noteSent(sale);
             sink.send(event);
@@ -172,12 +186,7 @@ final class Reader {
         return event != null;
     }
 
-    private void sendPrices(Round round, SaleView sale, PriceChanges prices) {
-        if (gathering.isDue(sale) || !prices.canWait()) {
-            noteSent(sale);
-            sink.send(prices.all());
-            return;
-        }
+    private void holdBack(Round round, SaleView sale) {
         round.noteHeldBack();
         Event early = gathering.takeEarly(round, sale);
         if (early != null) {

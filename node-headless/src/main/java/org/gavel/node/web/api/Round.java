@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.node.web.http.Event;
-import org.gavel.node.web.view.Account;
-import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.wire.Json;
+import org.slf4j.LoggerFactory;
 
 /** Is one visit to all event streams. It fixes the state that they get, and encodes each public event only once. */
 final class Round {
@@ -29,7 +29,6 @@ final class Round {
     private static final long NOTHING = -1;
 
     private final WebModel model;
-    private final Set<Integer> changedPaddles;
     private final boolean beatDue;
     private final boolean releaseDue;
     private final List<SaleView> sales;
@@ -59,13 +58,37 @@ final class Round {
         }
     }
 
-    Round(WebModel model, Set<Integer> changedPaddles, boolean beatDue, boolean releaseDue) {
+    private Round(WebModel model, boolean beatDue, boolean releaseDue) {
         this.model = model;
-        this.changedPaddles = changedPaddles;
         this.beatDue = beatDue;
         this.releaseDue = releaseDue;
         sales = model.sales();
         saleIds = sales.stream().map(SaleView::saleId).toList();
+    }
+
+    /**
+     * Visits the readers. Their accounts are read before the sales, because beside an older price, a new lot in an
+     * account would look as if the guest were outbid.
+     */
+    static Round run(
+            WebModel model, List<Reader> readers, Set<Integer> changedPaddles, boolean beatDue, boolean releaseDue) {
+        visit(readers, reader -> reader.readAccount(model, changedPaddles));
+        Round round = new Round(model, beatDue, releaseDue);
+        visit(readers, reader -> reader.catchUp(round));
+        return round;
+    }
+
+    private static void visit(List<Reader> readers, Consumer<Reader> action) {
+        for (Reader reader : readers) {
+            try {
+                if (!reader.sink().isClosed()) {
+                    action.accept(reader);
+                }
+            } catch (RuntimeException e) {
+                LoggerFactory.getLogger(Round.class).warn("an event stream failed and is closed", e);
+                reader.sink().close();
+            }
+        }
     }
 
     List<SaleView> sales() {
@@ -100,12 +123,9 @@ final class Round {
                 known -> new PriceChanges(sale, earlier, model.timeMs(sale)));
     }
 
-    boolean hasAccountChanged(GuestView guest) {
-        return changedPaddles.contains(guest.paddle());
-    }
-
-    Account account(GuestView guest) {
-        return model.account(guest);
+    /** Returns the event with all of these changes, or null if that is put off. */
+    Event allPrices(PriceChanges changes) {
+        return changes.isEncoded() || admit(changes.lotCount()) ? changes.all() : null;
     }
 
     Event saleIdsEvent() {
@@ -163,12 +183,20 @@ final class Round {
                 known -> encode(sale, known, sale.lots(), lot -> true));
     }
 
-    private Event encode(SaleView sale, Known known, List<LotView> lots, Predicate<LotView> withText) {
-        if (encodedLots >= LOTS_PER_ROUND && lots.size() > FEW_LOTS) {
+    /** Counts the lots of a new event, or puts it off and returns false. */
+    private boolean admit(int lots) {
+        if (encodedLots >= LOTS_PER_ROUND && lots > FEW_LOTS) {
             putOff = true;
+            return false;
+        }
+        encodedLots += lots;
+        return true;
+    }
+
+    private Event encode(SaleView sale, Known known, List<LotView> lots, Predicate<LotView> withText) {
+        if (!admit(lots.size())) {
             return null;
         }
-        encodedLots += lots.size();
         JsonObject json = Json.add(
                 Responses.sale(sale, model.timeMs(sale)),
                 "complete",

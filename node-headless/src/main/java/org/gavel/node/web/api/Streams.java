@@ -17,7 +17,6 @@ import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
-import org.slf4j.LoggerFactory;
 
 /** Keeps all event streams up to date, in rounds on one thread. A round follows each change, or each burst of them. */
 final class Streams implements WebModel.Listener {
@@ -144,7 +143,9 @@ final class Streams implements WebModel.Listener {
 
     private void runRound() {
         List<Reader> all;
-        Round round;
+        Set<Integer> paddles;
+        boolean withBeat;
+        boolean releaseDue;
         synchronized (this) {
             roundPlanned = false;
             nextRoundNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(GAP_MS);
@@ -152,18 +153,20 @@ final class Streams implements WebModel.Listener {
                 return;
             }
             all = new ArrayList<>(readers);
-            boolean releaseDue = System.nanoTime() - nextReleaseNs >= 0;
+            releaseDue = System.nanoTime() - nextReleaseNs >= 0;
             if (releaseDue) {
                 nextReleaseNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(RELEASE_MS);
             }
-            round = new Round(model, changedPaddles, beatDue, releaseDue);
+            paddles = changedPaddles;
+            withBeat = beatDue;
             changedPaddles = new HashSet<>();
             beatDue = false;
         }
-        boolean newInstance = isNewInstance();
-        for (Reader reader : all) {
-            serve(reader, round, newInstance);
+        if (isNewInstance()) {
+            all.forEach(reader -> reader.sink().close());
         }
+        Round round = Round.run(model, all, paddles, withBeat, releaseDue);
+        all.stream().filter(reader -> reader.sink().isClosed()).forEach(this::remove);
         if (round.hasHeldBack()) {
             planRelease();
         }
@@ -177,21 +180,5 @@ final class Streams implements WebModel.Listener {
         String previous = instance;
         instance = model.event().instance();
         return !previous.isEmpty() && !previous.equals(instance);
-    }
-
-    private void serve(Reader reader, Round round, boolean newInstance) {
-        try {
-            if (newInstance) {
-                reader.sink().close();
-            } else {
-                reader.catchUp(round);
-            }
-        } catch (RuntimeException e) {
-            LoggerFactory.getLogger(Streams.class).warn("an event stream failed and is closed", e);
-            reader.sink().close();
-        }
-        if (reader.sink().isClosed()) {
-            remove(reader);
-        }
     }
 }

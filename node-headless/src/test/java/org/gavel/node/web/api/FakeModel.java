@@ -50,6 +50,8 @@ final class FakeModel implements WebModel {
     volatile RuntimeException failure;
     /** If this is set, they get no answer at all. */
     volatile boolean silent;
+    /** Stands for what the client's thread does just before an account is read. */
+    volatile Runnable beforeAccount = () -> {};
 
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
@@ -61,7 +63,10 @@ final class FakeModel implements WebModel {
     }
 
     static SaleView sale(String saleId, long seq, LotVersions lots) {
-        SaleView.Clock clock = new SaleView.Clock(0, true, 0);
+        return sale(saleId, seq, lots, new SaleView.Clock(0, true, 0));
+    }
+
+    static SaleView sale(String saleId, long seq, LotVersions lots, SaleView.Clock clock) {
         return new SaleView(
                 saleId, "Evening", "silent", "running", seq, clock, true, 0, "EUR", 2, true, 1L, LIST_SEQ, lots);
     }
@@ -179,6 +184,7 @@ final class FakeModel implements WebModel {
 
     @Override
     public Account account(GuestView guest) {
+        beforeAccount.run();
         if (account != null) {
             return account;
         }

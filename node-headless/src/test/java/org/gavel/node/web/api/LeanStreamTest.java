@@ -113,9 +113,8 @@ class LeanStreamTest {
             }
             leanReader.open(openLot == null ? null : new Account.LotId(SALE, openLot));
             lean.room = random.nextInt(4) == 0 ? random.nextInt(2) : Integer.MAX_VALUE;
-            Round round = new Round(model, Set.of(GUEST.paddle()), true, random.nextInt(8) == 0);
-            fullReader.catchUp(round);
-            leanReader.catchUp(round);
+            Round round = Round.run(
+                    model, List.of(fullReader, leanReader), Set.of(GUEST.paddle()), true, random.nextInt(8) == 0);
             JsonObject events = Json.object("full", full.take(), "lean", lean.take(), "lastId", lean.lastId);
             // A round that holds nothing back plans no release, so it must leave nothing to send.
             boolean released = round.isReleaseDue() || !round.hasHeldBack();

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.http.EventSink;
+import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.junit.jupiter.api.Test;
@@ -90,9 +91,7 @@ class ReaderTest {
     }
 
     private Round round(Reader... readers) {
-        Round round = new Round(model, Set.of(GUEST.paddle()), false, false);
-        List.of(readers).forEach(reader -> reader.catchUp(round));
-        return round;
+        return Round.run(model, List.of(readers), Set.of(GUEST.paddle()), false, false);
     }
 
     @Test
@@ -203,6 +202,10 @@ class ReaderTest {
         assertThat(sink.events).singleElement().isSameAs(other.events.get(0));
     }
 
+    private Round release(Reader... readers) {
+        return Round.run(model, List.of(readers), Set.of(), true, true);
+    }
+
     private Reader lean(Sink to) {
         Reader reader = reader(to, null, Map.of());
         reader.makeLean("id");
@@ -221,8 +224,7 @@ class ReaderTest {
 
         model.raise(0, "1", 20_00);
         round(readers);
-        Round release = new Round(model, Set.of(), true, true);
-        List.of(readers).forEach(reader -> reader.catchUp(release));
+        release(readers);
 
         assertThat(sink.events).isEqualTo(other.events);
         assertThat(sink.take()).containsExactly("early", "prices", "tick");
@@ -239,6 +241,50 @@ class ReaderTest {
         round(reader);
 
         assertThat(sink.take()).containsExactly("prices");
+    }
+
+    @Test
+    void shouldNeverSendAnAccountThatIsNewerThanThePrices() {
+        Reader reader = lean(sink);
+        model.beforeAccount = () -> {
+            model.raise(0, "1", 20_00);
+            model.maximumCents = 60_00;
+        };
+        round(reader);
+
+        assertThat(sink.take()).containsExactly("prices", "me-changes");
+    }
+
+    @Test
+    void shouldSendAJumpOfTheClockAtOnceButNotAnotherReading() {
+        Reader reader = lean(sink);
+        LotVersions lots = model.sales.get(0).lots();
+        model.sales = List.of(FakeModel.sale(SALE, LIST_SEQ, lots, new SaleView.Clock(4_800, true, 5_000)));
+        round(reader);
+        assertThat(sink.take()).isEmpty();
+
+        model.sales = List.of(FakeModel.sale(SALE, LIST_SEQ, lots, new SaleView.Clock(5_000, true, 6_000)));
+        round(reader);
+        assertThat(sink.take()).containsExactly("evening-1");
+    }
+
+    @Test
+    void shouldPutOffFurtherLongListsOfPricesToTheNextRound() {
+        model.sales = List.of(FakeModel.sale(SALE, Round.LOTS_PER_ROUND));
+        Sink sharing = new Sink();
+        Reader first = lean(new Sink());
+        Reader same = lean(sharing);
+        model.raise(0, "2", 15_00);
+        Reader other = lean(sink);
+        for (int lot = 1; lot <= Round.LOTS_PER_ROUND; lot++) {
+            model.raise(0, "" + lot, 20_00);
+        }
+
+        assertThat(release(first, other, same).hasPutOff()).isTrue();
+        assertThat(sharing.take()).containsExactly("prices", "tick");
+        assertThat(sink.take()).isEmpty();
+        round(other);
+        assertThat(sink.take()).containsExactly("prices", "tick");
     }
 
     @Test
