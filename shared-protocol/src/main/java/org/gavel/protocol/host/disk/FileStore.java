@@ -476,7 +476,8 @@ public final class FileStore implements Store, AutoCloseable {
             }
         }
         addedBytes.clear();
-        enqueue(new Write(FACTS, Mode.REWRITE, whole(FACTS), onStored));
+        enqueue(new Write(
+                FACTS, Mode.REWRITE, whole(FACTS), onStored, 0, () -> LeftoverFiles.deleteSpares(directory, disk)));
     }
 
     @Override

@@ -170,7 +170,7 @@ final class Journal implements AutoCloseable {
 
     /**
      * Atomically replaces the file's content with these changes. A crash leaves either the old or the new content.
-     * Afterwards, neither the log nor its spare file holds any of the old content.
+     * Afterwards, the log holds none of the old content. Its spare file is deleted if the system allows it.
      */
     void rewrite(List<JournalChange> changes) throws IOException {
         spare.delete();

@@ -144,6 +144,14 @@ public final class LeftoverFiles {
         delete(directory, setAside(directory), disk);
     }
 
+    /** Fails if a spare file cannot be deleted, because it may hold the names that are being erased. */
+    static void deleteSpares(Path directory, Fsync disk) throws IOException {
+        delete(
+                directory,
+                find(directory, SPARE).stream().filter(Files::isRegularFile).toList(),
+                disk);
+    }
+
     /** Deletes the spare files and the unfinished rewrites that an earlier process has left. */
     static void deleteTemporary(Path directory, Fsync disk) throws IOException {
         for (Path spare : find(directory, SPARE)) {

@@ -155,6 +155,18 @@ class FileReuseTest {
     }
 
     @Test
+    void shouldCompleteAPurgeOnlyWhenNoSpareFileIsLeft() throws Exception {
+        try (FileStore store = FileStore.open(folder, UNFORCED, Runnable::run, Assertions::fail, Assertions::fail)) {
+            Files.writeString(spare(), "Another program held this file when its log was deleted.");
+            CompletableFuture<Boolean> left = new CompletableFuture<>();
+
+            store.purge(Set.of(), () -> left.complete(Files.exists(spare())));
+
+            assertThat(left.get()).isFalse();
+        }
+    }
+
+    @Test
     void shouldDeleteWhatAnInterruptedProcessHasLeft() throws IOException {
         Files.writeString(spare(), "Its log was set aside.");
         Files.writeString(folder.resolve("group-7.log.new"), "This was a spare file.");
