@@ -206,6 +206,19 @@ class RingPicturesTest {
     }
 
     @Test
+    void shouldRunTheFrameTimerWhileATokenMoves() {
+        draw(crisis(8, List.of(token(0, Flight.Fate.PASSED, ""))), 14, 965, 580, ring -> {
+            ring.dress(14, false);
+            ring.show(crisis(8, List.of(token(0, Flight.Fate.PASSED, ""))), "", List.of());
+            assertThat(ring.isAnimating()).as("while the token waits").isFalse();
+            ring.show(crisis(8, List.of(token(0.9, Flight.Fate.PASSED, ""))), "", List.of());
+            assertThat(ring.isAnimating()).isTrue();
+            ring.rest();
+            assertThat(ring.isAnimating()).as("at rest").isFalse();
+        });
+    }
+
+    @Test
     void shouldShowHeartbeatsWithoutTheFrameTimer() {
         WatchedWorld watched = new WatchedWorld(1);
         watched.world().startNodes(5);
