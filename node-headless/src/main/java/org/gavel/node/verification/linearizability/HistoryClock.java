@@ -54,7 +54,10 @@ final class HistoryClock {
     private boolean sawFraction;
     private double largest;
 
-    /** Returns the time in microseconds (a relative time in millionths of its unit), or null if it is missing or unreadable. */
+    /**
+     * Returns the time in microseconds (a relative time in millionths of its unit), or null if it is missing or
+     * unreadable.
+     */
     Long micros(JsonElement time, String line) {
         if (time == null || !time.isJsonPrimitive()) {
             return null;
@@ -87,7 +90,9 @@ final class HistoryClock {
         double size = first.abs().doubleValue() / SECONDS_SINCE_1970_MIN;
         origin = size < 1 ? Origin.ARBITRARY : Origin.UNIX_EPOCH;
         if (size < 1) {
-            relativeUnit = first.stripTrailingZeros().scale() > 0 ? RelativeUnit.SECONDS : hasPoint ? RelativeUnit.EITHER : RelativeUnit.MICROSECONDS;
+            relativeUnit = first.stripTrailingZeros().scale() > 0
+                    ? RelativeUnit.SECONDS
+                    : hasPoint ? RelativeUnit.EITHER : RelativeUnit.MICROSECONDS;
         }
         return size < 1e3
                 ? MICROS
@@ -123,7 +128,8 @@ final class HistoryClock {
     /** @param exact whether to include milliseconds */
     String show(long micros, boolean exact) {
         if (origin == Origin.ARBITRARY) {
-            boolean seconds = relativeUnit != RelativeUnit.MICROSECONDS && (sawFraction || largest < HISTORY_MICROS_MIN);
+            boolean seconds =
+                    relativeUnit != RelativeUnit.MICROSECONDS && (sawFraction || largest < HISTORY_MICROS_MIN);
             return String.format(Locale.ROOT, "%.3f s", micros / (seconds ? 1e6 : 1e12));
         }
         return DateTimeFormatter.ofPattern(exact ? "HH:mm:ss.SSS" : "HH:mm:ss", Locale.ROOT)

@@ -73,9 +73,13 @@ final class SaleObjects {
         List<String> unchecked = new ArrayList<>();
         List<AuctionHistory> histories = new ArrayList<>();
         for (String lot : lots) {
-            Optional<Operation> amend = onLots.getOrDefault(lot, List.of()).stream().filter(o -> o.op() == Op.AMEND).findFirst();
+            Optional<Operation> amend = onLots.getOrDefault(lot, List.of()).stream()
+                    .filter(o -> o.op() == Op.AMEND)
+                    .findFirst();
             if (amend.isPresent()) {
-                unchecked.add(saleId + "/" + lot + " was not checked, because a corrected purchase or a merged bill changed it (" + notes.places(amend.get()) + ")");
+                unchecked.add(saleId + "/" + lot
+                        + " was not checked, because a corrected purchase or a merged bill changed it ("
+                        + notes.places(amend.get()) + ")");
                 continue;
             }
             List<Operation> all = new ArrayList<>(onLots.getOrDefault(lot, List.of()).stream()
@@ -92,25 +96,41 @@ final class SaleObjects {
                     .toList();
             all.removeIf(o -> o.op() == Op.BLOCK && !holders.contains(o.client()));
             all.sort(Comparator.comparingInt(Operation::invokedAt));
-            histories.add(new AuctionHistory(saleId + "/" + lot, Terms.of(0, 1), List.copyOf(all), notes, rules, List.of()));
-            untraceableUndo(all).ifPresent(undo -> unchecked.add(saleId + "/" + lot + " was only partly checked: after the undo for paddle " + undo.sale().paddle()
-                    + " (" + notes.places(undo) + "), only sequence numbers were checked, because the undone purchase is unknown"));
+            histories.add(
+                    new AuctionHistory(saleId + "/" + lot, Terms.of(0, 1), List.copyOf(all), notes, rules, List.of()));
+            untraceableUndo(all)
+                    .ifPresent(undo ->
+                            unchecked.add(saleId + "/" + lot + " was only partly checked: after the undo for paddle "
+                                    + undo.sale().paddle() + " (" + notes.places(undo)
+                                    + "), only sequence numbers were checked, because the undone purchase is unknown"));
         }
-        histories.add(0, new AuctionHistory(
-                saleId,
-                Terms.of(0, 1),
-                onSale.stream()
-                        .filter(o -> o.op() == Op.JOIN || o.op() == Op.RESULT)
-                        .map(SaleObjects::withoutLots)
-                        .toList(),
-                notes, null, List.copyOf(unchecked)));
+        histories.add(
+                0,
+                new AuctionHistory(
+                        saleId,
+                        Terms.of(0, 1),
+                        onSale.stream()
+                                .filter(o -> o.op() == Op.JOIN || o.op() == Op.RESULT)
+                                .map(SaleObjects::withoutLots)
+                                .toList(),
+                        notes,
+                        null,
+                        List.copyOf(unchecked)));
         return histories;
     }
 
     /** Returns the first undo that can make a lot's purchases {@link LotOrders#UNKNOWN}. */
     private static Optional<Operation> untraceableUndo(List<Operation> onLot) {
-        boolean fixed = onLot.stream().filter(o -> o.op() == Op.LOTS && o.sale() != null).flatMap(o -> o.sale().listed().values().stream()).anyMatch(LotTerms::isFixed);
-        return onLot.stream().filter(o -> fixed && o.op() == Op.UNDO && o.sale() != null && o.sale().paddle() >= SaleWord.FIRST_OWN_PADDLE).findFirst();
+        boolean fixed = onLot.stream()
+                .filter(o -> o.op() == Op.LOTS && o.sale() != null)
+                .flatMap(o -> o.sale().listed().values().stream())
+                .anyMatch(LotTerms::isFixed);
+        return onLot.stream()
+                .filter(o -> fixed
+                        && o.op() == Op.UNDO
+                        && o.sale() != null
+                        && o.sale().paddle() >= SaleWord.FIRST_OWN_PADDLE)
+                .findFirst();
     }
 
     /** Removes the price from the sale's result, because it is the total of all lots. */

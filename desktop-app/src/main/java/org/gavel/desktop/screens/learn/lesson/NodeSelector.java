@@ -54,7 +54,8 @@ final class NodeSelector {
 
     private static Optional<NodeSelector> one(String text) {
         if (text.equalsIgnoreCase("them") || text.equalsIgnoreCase("it")) {
-            return Optional.of(new NodeSelector((cluster, stopped) -> cluster.chosen(), text.equalsIgnoreCase("it"), false));
+            return Optional.of(
+                    new NodeSelector((cluster, stopped) -> cluster.chosen(), text.equalsIgnoreCase("it"), false));
         }
         if (text.equalsIgnoreCase("the manager's successor")) {
             return Optional.of(new NodeSelector((cluster, stopped) -> managersSuccessor(cluster), true, false));
@@ -107,7 +108,8 @@ final class NodeSelector {
                         .filter(node -> node.inside().auctionId() == null
                                 && !node.inside().isManager())
                         .toList();
-            default -> stopped ? world.nodes().stream().filter(node -> !node.isAlive()).toList() : world.livingNodes();
+            default ->
+                stopped ? world.nodes().stream().filter(node -> !node.isAlive()).toList() : world.livingNodes();
         };
     }
 
