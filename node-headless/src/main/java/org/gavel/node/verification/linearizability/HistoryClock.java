@@ -116,20 +116,22 @@ final class HistoryClock {
                 Instant.EPOCH, LocalDateTime.parse(iso).atZone(zone).toInstant());
     }
 
-    /** Returns whether the times of the two clocks can be compared. */
-    boolean isLike(HistoryClock other) {
-        return origin == other.origin
-                && (origin != Origin.ARBITRARY
-                        || relativeUnit == RelativeUnit.EITHER
-                        || other.relativeUnit == RelativeUnit.EITHER
-                        || relativeUnit == other.relativeUnit);
+    /** Gives a clock without a known unit that of the other, and returns whether their times can be compared. */
+    boolean alignWith(HistoryClock other) {
+        if (relativeUnit == RelativeUnit.EITHER) {
+            relativeUnit = other.relativeUnit;
+        } else if (other.relativeUnit == RelativeUnit.EITHER) {
+            other.relativeUnit = relativeUnit;
+        }
+        return origin == other.origin && (origin != Origin.ARBITRARY || relativeUnit == other.relativeUnit);
     }
 
     /** @param exact whether to include milliseconds */
     String show(long micros, boolean exact) {
         if (origin == Origin.ARBITRARY) {
-            boolean seconds =
-                    relativeUnit != RelativeUnit.MICROSECONDS && (sawFraction || largest < HISTORY_MICROS_MIN);
+            boolean seconds = relativeUnit == RelativeUnit.EITHER
+                    ? sawFraction || largest < HISTORY_MICROS_MIN
+                    : relativeUnit == RelativeUnit.SECONDS;
             return String.format(Locale.ROOT, "%.3f s", micros / (seconds ? 1e6 : 1e12));
         }
         return DateTimeFormatter.ofPattern(exact ? "HH:mm:ss.SSS" : "HH:mm:ss", Locale.ROOT)

@@ -109,7 +109,7 @@ final class HistoryReader {
                 + " \"time\":\"2026-12-21T14:03:07.123\"");
         }
         timed = timed == null ? feed : timed;
-        if (!timed.clock().isLike(feed.clock())) {
+        if (!timed.clock().alignWith(feed.clock())) {
             throw new MalformedException("its time cannot be compared with those of " + timed.name() + "; use the same kind of timestamp in all files");
         }
     }

@@ -106,6 +106,14 @@ class CheckHistoryCommandTest {
         assertThat(program.out).singleElement().asString().doesNotContain("checked");
     }
 
+    @Test
+    void shouldNotLetAFileOfEitherUnitJoinSecondsAndMicroseconds() throws IOException {
+        String either = file(List.of(RIGHT.get(0), at("1.0", RIGHT.get(1)), at("1.0", RIGHT.get(3))));
+        Path seconds = Files.write(folder.resolve("seconds.jsonl"), List.of(at("1.5", RIGHT.get(2))));
+        Path micros = Files.write(folder.resolve("micros.jsonl"), List.of(at("1200000", RIGHT.get(2))));
+        assertThat(program.run("check-history", either, seconds.toString(), micros.toString())).isEqualTo(2);
+    }
+
     private static String at(String time, String line) {
         return line.replaceFirst("\"time\":\\d", "\"time\":" + time);
     }
