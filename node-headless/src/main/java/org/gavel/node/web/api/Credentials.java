@@ -56,7 +56,7 @@ final class Credentials {
     /** Counts the mistake, and returns its problem. */
     Problem unknownToken(Call call) {
         mistakes.take(call.address());
-        return unauthorized("unknown-token", "This token was revoked or is from another event. Ask at the desk.");
+        return unauthorized("unknown-token", "This token is unknown or was revoked. Ask at the desk.");
     }
 
     /** Returns a check that fails once the call's token has been revoked, for a stream that outlasts the token. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.web.http.Call;
+import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.Reply;
 import org.gavel.node.web.view.Account;
@@ -51,8 +52,14 @@ final class StreamRoutes {
     CompletableFuture<Reply> openLot(Call call) {
         String saleId = call.query("saleId");
         String lot = call.query("lot");
-        streams.open(call.param("streamId"), saleId == null || lot == null ? null : new Account.LotId(saleId, lot));
-        return CompletableFuture.completedFuture(Reply.empty(204));
+        return call.body(Limits.JSON_BYTES).thenApply(body -> {
+            if (body.length > "{}".length() || saleId == null ^ lot == null) {
+                throw Problem.badRequest(
+                        "Name the lot in the query, as in ?saleId=evening-1&lot=12, and send no body.");
+            }
+            streams.open(call.param("streamId"), lot == null ? null : new Account.LotId(saleId, lot));
+            return Reply.empty(204);
+        });
     }
 
     private static Map<String, Long> positions(String after) {

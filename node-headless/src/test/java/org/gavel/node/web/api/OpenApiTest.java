@@ -132,7 +132,15 @@ class OpenApiTest {
         assertThat(server.guest.status(API + "/events?lean=short")).isEqualTo(400);
         try (EventStream stream = server.guest.events(API + "/events?lean=" + streamId)) {
             stream.await("beat");
-            server.stranger.post(API + "/events/" + streamId + "/open-lot?lot=2&saleId=" + SALE, "");
+            String openLot = API + "/events/" + streamId + "/open-lot";
+            assertThat(server.stranger.post(openLot + "?lot=2", "").status()).isEqualTo(400);
+            assertThat(server.stranger.post(openLot, "{\"lot\":\"2\"}").status())
+                    .isEqualTo(400);
+            assertThat(server.stranger.post(openLot, "{}").status()).isEqualTo(204);
+            assertThat(server.stranger
+                            .post(openLot + "?lot=2&saleId=" + SALE, "")
+                            .status())
+                    .isEqualTo(204);
             server.model.raise(0, "2", 20_00);
             stream.await("prices");
         }
