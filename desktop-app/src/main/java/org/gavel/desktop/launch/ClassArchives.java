@@ -65,7 +65,8 @@ final class ClassArchives implements AutoCloseable {
             }
         }
         work = toMake.isEmpty() ? null : copy.workFolder().orElse(null);
-        if (work == null) {
+        // The hook is added before the app starts, because no class can be loaded once the user has replaced the jar.
+        if (work == null || !QuietShutdown.addHook(new Thread(this::close, "end-archiver"))) {
             toMake.clear();
         }
     }
@@ -89,7 +90,7 @@ final class ClassArchives implements AutoCloseable {
 
     /** Makes the missing archives as their lists appear. It returns when none is left to try or the app has exited. */
     void makeWhileRunning(Process app) throws IOException, InterruptedException {
-        if (toMake.isEmpty() || !QuietShutdown.addHook(new Thread(this::close, "end-archiver"))) {
+        if (toMake.isEmpty()) {
             return;
         }
         Set<Kind> due = EnumSet.copyOf(toMake);
