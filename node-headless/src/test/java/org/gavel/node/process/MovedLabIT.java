@@ -42,7 +42,7 @@ class MovedLabIT {
             start(desks, 1, "after", " --moved");
             start(desks, 2, "after", " --moved");
 
-            desks.await(1, "status --bind lan", "2 of 3 members reachable; waiting for");
+            desks.await(1, "status --bind lan", "2 of 3 members reachable; moved or damaged data has no vote yet");
             desks.fail(1, "guests 48 Kim --bind lan --timeout 10s");
 
             start(desks, 3, "after", " --moved");
