@@ -54,6 +54,14 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
+    /** An auction can be spread only once another has ended, 24 s after a machine's return. */
+    @Tag("release")
+    @Test
+    void shouldSpreadOneAuctionAfterAnother() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(122_001_526, 122_001_526, 600_000, 12, 12, 2, 2, null, 1, true, 0, 0, 4, false, false, Mode.FAULTS, false));
+        assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeAMajorityOfMachinesWhateverTheOthersDo(boolean secured) throws InterruptedException {

@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.campaign;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class MachineLosses {
 
     private static final long AWAY_MS_MAX = 15_000;
     private static final long POLL_MS = 100;
+    /** Problems are listed under the ID of their auction, or under this key. */
+    private static final String RING = "";
 
     private enum Way {
         UNPLUGGED,
@@ -74,7 +77,7 @@ final class MachineLosses {
                 living.stream().filter(node -> node.machine().equals(machine)).toList();
         long backAtMs = Math.min(quietFromMs, world.nowMs() + 1 + random.nextLong(AWAY_MS_MAX));
         underWay = true;
-        Supplier<List<String>> stalls = bidder == null ? List::of : watchProgress(lost);
+        Supplier<Map<String, String>> stalls = bidder == null ? Map::of : watchProgress(lost);
         Runnable bringBack = takeAway(lost, backAtMs, random);
         await(
                 stalls,
@@ -117,7 +120,7 @@ final class MachineLosses {
     }
 
     /** Bids in every spread auction, and returns a view of what has not yet committed without the lost nodes. */
-    private Supplier<List<String>> watchProgress(List<SimulatedNode> lost) {
+    private Supplier<Map<String, String>> watchProgress(List<SimulatedNode> lost) {
         Map<String, String> unanswered = new LinkedHashMap<>();
         for (AuctionGroup auctioneer : spread.spreadAuctioneers()) {
             String auctionId = auctioneer.auctionId();
@@ -130,9 +133,9 @@ final class MachineLosses {
         }
         boolean ringHasQuorum = 2 * lost.size() < world.livingNodes().size();
         return () -> {
-            List<String> stalls = new ArrayList<>(ringHasQuorum ? unanswered.values() : List.of());
+            Map<String, String> stalls = new LinkedHashMap<>(ringHasQuorum ? unanswered : Map.of());
             if (ringHasQuorum && !hasRingEvicted(lost)) {
-                stalls.add("the ring has not committed a view");
+                stalls.put(RING, "the ring has not committed a view");
             }
             return stalls;
         };
@@ -156,27 +159,37 @@ final class MachineLosses {
             underWay = false;
             return;
         }
-        Supplier<List<String>> problems =
-                () -> world.isSettled() ? spread.problems() : List.of("the nodes do not agree on one view");
+        Supplier<Map<String, String>> problems = () -> {
+            Map<String, String> found = spread.problemsByAuction();
+            if (!world.isSettled()) {
+                found.put(RING, "the nodes do not agree on one view");
+            }
+            return found;
+        };
         await(problems, RunSpec.HEALING_MS, Long.MAX_VALUE, "after the return of " + machine, () -> {
             coverage.count(SPREAD_RESTORED, spread.spreadAuctioneers().isEmpty() ? 0 : 1);
             underWay = false;
         });
     }
 
-    /** Runs {@code then} once there are no problems, or at {@code giveUpAtMs}. Problems that last are a violation. */
-    private void await(Supplier<List<String>> problems, long limitMs, long giveUpAtMs, String when, Runnable then) {
-        long deadlineMs = world.nowMs() + limitMs;
+    /**
+     * Runs {@code then} once there are no problems, or at {@code giveUpAtMs}. Problems that last are a violation. Each
+     * group's time counts from its first problem, because an auction can be spread only once another has freed a node.
+     */
+    private void await(
+            Supplier<Map<String, String>> problems, long limitMs, long giveUpAtMs, String when, Runnable then) {
+        Map<String, Long> deadlinesMs = new HashMap<>();
         world.in(POLL_MS, new Runnable() {
             @Override
             public void run() {
-                List<String> found = problems.get();
+                Map<String, String> found = problems.get();
+                found.keySet().forEach(group -> deadlinesMs.putIfAbsent(group, world.nowMs() - POLL_MS + limitMs));
                 if (found.isEmpty() || world.nowMs() + POLL_MS > giveUpAtMs) {
                     then.run();
-                } else if (world.nowMs() >= deadlineMs) {
+                } else if (found.keySet().stream().anyMatch(group -> world.nowMs() >= deadlinesMs.get(group))) {
                     throw new Violation(
                             InvariantNames.SURVIVES_A_MACHINE,
-                            limitMs / 1_000 + " s " + when + ": " + String.join("; ", found));
+                            "for " + limitMs / 1_000 + " s " + when + ": " + String.join("; ", found.values()));
                 } else {
                     world.in(POLL_MS, this);
                 }

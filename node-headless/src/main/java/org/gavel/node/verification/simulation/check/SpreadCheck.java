@@ -1,6 +1,8 @@
 package org.gavel.node.verification.simulation.check;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.Configuration;
@@ -27,14 +29,22 @@ public final class SpreadCheck {
 
     /** Describes each auction that could be spread but is not. */
     public List<String> problems() {
-        return auctioneers()
+        return List.copyOf(problemsByAuction().values());
+    }
+
+    /** Returns the same descriptions under their auctions' IDs. */
+    public Map<String, String> problemsByAuction() {
+        Map<String, String> problems = new LinkedHashMap<>();
+        auctioneers()
                 .filter(auctioneer -> !isSpread(auctioneer) && couldBeSpread(auctioneer))
-                .map(auctioneer -> "the acceptors of " + auctioneer.auctionId()
-                        + " are not on three machines: "
-                        + auctioneer.group().committedConfiguration().acceptors().stream()
-                                .map(acceptor -> acceptor.node() + " on " + machineOf(acceptor))
-                                .toList())
-                .toList();
+                .forEach(auctioneer -> problems.put(
+                        auctioneer.auctionId(),
+                        "the acceptors of " + auctioneer.auctionId()
+                                + " are not on three machines: "
+                                + auctioneer.group().committedConfiguration().acceptors().stream()
+                                        .map(acceptor -> acceptor.node() + " on " + machineOf(acceptor))
+                                        .toList()));
+        return problems;
     }
 
     private Stream<AuctionGroup> auctioneers() {

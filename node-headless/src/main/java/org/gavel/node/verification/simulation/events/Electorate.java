@@ -30,7 +30,7 @@ final class Electorate {
     /** When each removed computer lost its last vote. */
     private final Map<SimulatedComputer, Long> goneAtMs = new HashMap<>();
 
-    /** The epoch of the continuation that has given each of these computers up. */
+    /** The epoch of the continuation that has given each of these computers up, or has followed its removal. */
     private final Map<SimulatedComputer, Long> givenUpInEpoch = new HashMap<>();
 
     private int changes;
@@ -48,6 +48,10 @@ final class Electorate {
 
     void onGivenUp(SimulatedComputer computer, long epoch) {
         givenUpInEpoch.put(computer, epoch);
+        // The history before a continuation also reaches back to before the earlier removals.
+        goneAtMs.keySet().stream()
+                .filter(SimulatedComputer::isRemoved)
+                .forEach(gone -> givenUpInEpoch.putIfAbsent(gone, epoch));
     }
 
     /**

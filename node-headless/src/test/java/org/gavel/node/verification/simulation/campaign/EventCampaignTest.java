@@ -42,4 +42,14 @@ class EventCampaignTest {
         assertThat(Run.of(spec).traceHash()).isEqualTo(result.traceHash());
         assertThat(spec.command()).endsWith("simulate --seeds 1 --minutes 1.5 --mode events --faults 2");
     }
+
+    /** Every copy of a removal is lost, and the removed computer returns with the history in which it votes. */
+    @Tag("release")
+    @Test
+    void shouldCountAComputerWhoseRemovalWasLost() {
+        RunResult result =
+                Run.of(new RunSpec(122_000_934, 600_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+
+        assertThat(result.failed()).as(result.sentence()).isFalse();
+    }
 }
