@@ -214,10 +214,10 @@ class LedgerCommandsTest {
         succeed("cards --paddles @paddles.html --lots @lots.html");
 
         assertThat(folder.resolve("paddles.html"))
-                .content()
+                .content(StandardCharsets.UTF_8)
                 .containsSubsequence("Gala", ">7<", "Bo Lind", ">47<", "Anna Berger");
         assertThat(folder.resolve("lots.html"))
-                .content()
+                .content(StandardCharsets.UTF_8)
                 .contains("Sofa", "EUR\u00a0100.00")
                 .doesNotContain("777");
     }
@@ -238,7 +238,7 @@ class LedgerCommandsTest {
         program.interactive = false;
         succeed("results --save @lots.csv --yes");
         succeed("results --save @lots.csv");
-        assertThat(folder.resolve("lots.csv")).content().contains("paddle 47");
+        assertThat(folder.resolve("lots.csv")).content(StandardCharsets.UTF_8).contains("paddle 47");
     }
 
     @Test
@@ -265,8 +265,8 @@ class LedgerCommandsTest {
         succeed("results --save @r.txt --bills @bills");
 
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("lots.csv", "r.txt", "bills");
-        assertThat(folder.resolve("r.txt")).content().contains("Lamp", "paddle 47");
-        assertThat(folder.resolve("bills")).content().contains("<html", "Lamp");
+        assertThat(folder.resolve("r.txt")).content(StandardCharsets.UTF_8).contains("Lamp", "paddle 47");
+        assertThat(folder.resolve("bills")).content(StandardCharsets.UTF_8).contains("<html", "Lamp");
     }
 
     @Test
@@ -306,9 +306,9 @@ class LedgerCommandsTest {
         succeed("results --save @r.csv");
 
         assertThat(program.err.toString()).contains("read-only", "r.csv.1.bak");
-        assertThat(folder.resolve("r.csv")).content().contains("possibly incomplete");
+        assertThat(folder.resolve("r.csv")).content(StandardCharsets.UTF_8).contains("possibly incomplete");
         assertThat(folder.resolve("r.csv.1.bak"))
-                .content()
+                .content(StandardCharsets.UTF_8)
                 .contains("paddle 47")
                 .doesNotContain("incomplete");
     }
