@@ -173,23 +173,28 @@ final class MachineLosses {
     }
 
     /**
-     * Runs {@code then} once there are no problems, or at {@code giveUpAtMs}. Problems that last are a violation. Each
-     * group's time counts from its first problem, because an auction can be spread only once another has freed a node.
+     * Runs {@code then} once there are no problems, or at {@code giveUpAtMs}. Problems that last are a violation. An
+     * auction's time counts from its first problem, because another may have to free a node first. The whole wait takes
+     * at most twice the limit.
      */
     private void await(
             Supplier<Map<String, String>> problems, long limitMs, long giveUpAtMs, String when, Runnable then) {
-        Map<String, Long> deadlinesMs = new HashMap<>();
+        long firstDeadlineMs = world.nowMs() + limitMs;
+        Map<String, Long> deadlinesMs = new HashMap<>(Map.of(RING, firstDeadlineMs));
         world.in(POLL_MS, new Runnable() {
             @Override
             public void run() {
                 Map<String, String> found = problems.get();
-                found.keySet().forEach(group -> deadlinesMs.putIfAbsent(group, world.nowMs() - POLL_MS + limitMs));
+                found.keySet()
+                        .forEach(group -> deadlinesMs.putIfAbsent(
+                                group, Math.min(world.nowMs() - POLL_MS, firstDeadlineMs) + limitMs));
                 if (found.isEmpty() || world.nowMs() + POLL_MS > giveUpAtMs) {
                     then.run();
                 } else if (found.keySet().stream().anyMatch(group -> world.nowMs() >= deadlinesMs.get(group))) {
                     throw new Violation(
                             InvariantNames.SURVIVES_A_MACHINE,
-                            "for " + limitMs / 1_000 + " s " + when + ": " + String.join("; ", found.values()));
+                            (world.nowMs() - firstDeadlineMs + limitMs) / 1_000 + " s " + when + ": "
+                                    + String.join("; ", found.values()));
                 } else {
                     world.in(POLL_MS, this);
                 }

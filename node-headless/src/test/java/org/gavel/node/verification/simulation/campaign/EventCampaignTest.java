@@ -43,7 +43,7 @@ class EventCampaignTest {
         assertThat(spec.command()).endsWith("simulate --seeds 1 --minutes 1.5 --mode events --faults 2");
     }
 
-    /** Every copy of a removal is lost, and the removed computer returns with the history in which it votes. */
+    /** Every copy of a clone's removal is lost, and the original returns with the history in which it votes. */
     @Tag("release")
     @Test
     void shouldCountAComputerWhoseRemovalWasLost() {
