@@ -48,7 +48,7 @@ final class Electorate {
 
     void onGivenUp(SimulatedComputer computer, long epoch) {
         givenUpInEpoch.put(computer, epoch);
-        // The history before a continuation also reaches back to before the earlier removals.
+        // A voter that loses this continuation may join a history in which computers removed earlier still vote.
         goneAtMs.keySet().stream()
                 .filter(SimulatedComputer::isRemoved)
                 .forEach(gone -> givenUpInEpoch.putIfAbsent(gone, epoch));
