@@ -14,14 +14,12 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * Parses the timestamps of one file, which may be dates with times, times of day or numbers.
  *
- * <p>The unit of a Unix timestamp is inferred from its magnitude. Smaller numbers count from an arbitrary origin: in
- * seconds if the first one has a fraction, and in microseconds if it is an integer. A first time such as 1.0 can be
- * either, so relative times are all scaled like seconds, and their unit is applied only when they are shown.
+ * <p>The unit of a Unix timestamp is inferred from its magnitude. Smaller numbers count from an arbitrary origin. Their
+ * unit is known only at the end of the file, so they are kept as written: it is seconds if any has a fraction.
  */
 final class HistoryClock {
     /** The point from which times are counted. Only times with the same origin can be compared. */
@@ -31,18 +29,17 @@ final class HistoryClock {
         ARBITRARY
     }
 
-    /** The unit of relative times, as far as the first non-zero one reveals it. */
-    private enum RelativeUnit {
-        SECONDS,
-        MICROSECONDS,
-        EITHER
+    /** The form of the relative times that have been read. JSON does not distinguish 1.0 from 1. */
+    enum RelativeTimes {
+        /** The file has no relative time other than zero. */
+        NONE,
+        WHOLE,
+        FRACTION_FIRST,
+        FRACTION_LATER
     }
 
-    /** A history in microseconds is assumed to last at least this long. */
+    /** Whole times that all stay below this are steps or seconds rather than microseconds, and get no unit. */
     private static final double HISTORY_MICROS_MIN = 1_000;
-
-    /** The JSON parser turns 1.0 into 1, so only the text of the line shows the decimal point. */
-    private static final Pattern TIME_WITH_POINT = Pattern.compile("\"time\"\\s*:\\s*\"?-?\\d+\\.");
 
     private static final BigDecimal MICROS = BigDecimal.valueOf(1_000_000);
     private static final double SECONDS_SINCE_1970_MIN = 1e8;
@@ -50,15 +47,14 @@ final class HistoryClock {
     private Origin origin;
     private ZoneId zone = ZoneId.systemDefault();
     private BigDecimal unitMicros;
-    private RelativeUnit relativeUnit = RelativeUnit.EITHER;
-    private boolean sawFraction;
+    private RelativeTimes relativeTimes = RelativeTimes.NONE;
     private double largest;
 
     /**
-     * Returns the time in microseconds (a relative time in millionths of its unit), or null if it is missing or
-     * unreadable.
+     * Returns an absolute time in microseconds, a relative time as written, or null if the time is missing or
+     * unreadable. A double holds every microsecond until the year 2255.
      */
-    Long micros(JsonElement time, String line) {
+    Double read(JsonElement time) {
         if (time == null || !time.isJsonPrimitive()) {
             return null;
         }
@@ -66,40 +62,46 @@ final class HistoryClock {
         String text = plain.isNumber() ? "" : plain.getAsString().strip();
         try {
             return plain.isNumber()
-                    ? ofNumber(plain.getAsBigDecimal(), line)
-                    : text.indexOf(':') < 0 ? ofNumber(new BigDecimal(text), line) : ofText(text);
+                    ? ofNumber(plain.getAsBigDecimal())
+                    : text.indexOf(':') < 0 ? ofNumber(new BigDecimal(text)) : ofText(text);
         } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
             return null; // A single file needs times only for display. Merging reports a missing time.
         }
     }
 
-    private Long ofNumber(BigDecimal number, String line) {
+    private double ofNumber(BigDecimal number) {
         if (unitMicros == null) {
             if (number.signum() == 0) {
                 origin = Origin.ARBITRARY;
-                return 0L;
+                return 0;
             }
-            unitMicros = unitMicros(number, TIME_WITH_POINT.matcher(line).find());
+            unitMicros = unitMicros(number);
         }
-        sawFraction |= number.stripTrailingZeros().scale() > 0;
-        largest = Math.max(largest, number.doubleValue());
-        return number.multiply(unitMicros).setScale(0, RoundingMode.FLOOR).longValueExact();
+        return origin == Origin.ARBITRARY
+                ? ofRelative(number.doubleValue())
+                : number.multiply(unitMicros).setScale(0, RoundingMode.FLOOR).longValueExact();
     }
 
-    private BigDecimal unitMicros(BigDecimal first, boolean hasPoint) {
+    private double ofRelative(double time) {
+        boolean whole = time == Math.rint(time);
+        if (relativeTimes == RelativeTimes.NONE) {
+            relativeTimes = whole ? RelativeTimes.WHOLE : RelativeTimes.FRACTION_FIRST;
+        } else if (relativeTimes == RelativeTimes.WHOLE && !whole) {
+            relativeTimes = RelativeTimes.FRACTION_LATER;
+        }
+        largest = Math.max(largest, time);
+        return time;
+    }
+
+    private BigDecimal unitMicros(BigDecimal first) {
         double size = first.abs().doubleValue() / SECONDS_SINCE_1970_MIN;
         origin = size < 1 ? Origin.ARBITRARY : Origin.UNIX_EPOCH;
-        if (size < 1) {
-            relativeUnit = first.stripTrailingZeros().scale() > 0
-                    ? RelativeUnit.SECONDS
-                    : hasPoint ? RelativeUnit.EITHER : RelativeUnit.MICROSECONDS;
-        }
         return size < 1e3
                 ? MICROS
                 : size < 1e6 ? BigDecimal.valueOf(1_000) : size < 1e9 ? BigDecimal.ONE : new BigDecimal("0.001");
     }
 
-    private Long ofText(String text) {
+    private long ofText(String text) {
         if (text.matches("\\d\\d?:.*")) {
             origin = Origin.MIDNIGHT;
             zone = ZoneOffset.UTC;
@@ -116,25 +118,23 @@ final class HistoryClock {
                 Instant.EPOCH, LocalDateTime.parse(iso).atZone(zone).toInstant());
     }
 
-    /** Gives a clock without a known unit that of the other, and returns whether their times can be compared. */
-    boolean alignWith(HistoryClock other) {
-        if (relativeUnit == RelativeUnit.EITHER) {
-            relativeUnit = other.relativeUnit;
-        } else if (other.relativeUnit == RelativeUnit.EITHER) {
-            other.relativeUnit = relativeUnit;
-        }
-        return origin == other.origin && (origin != Origin.ARBITRARY || relativeUnit == other.relativeUnit);
+    boolean hasOriginOf(HistoryClock other) {
+        return origin == other.origin;
     }
 
-    /** @param exact whether to include milliseconds */
-    String show(long micros, boolean exact) {
+    RelativeTimes relativeTimes() {
+        return relativeTimes;
+    }
+
+    /** Formats a result of {@link #read}. A time of day includes milliseconds if {@code exact} is set. */
+    String show(double time, boolean exact) {
         if (origin == Origin.ARBITRARY) {
-            boolean seconds = relativeUnit == RelativeUnit.EITHER
-                    ? sawFraction || largest < HISTORY_MICROS_MIN
-                    : relativeUnit == RelativeUnit.SECONDS;
-            return String.format(Locale.ROOT, "%.3f s", micros / (seconds ? 1e6 : 1e12));
+            boolean whole = relativeTimes == RelativeTimes.WHOLE;
+            return whole && largest < HISTORY_MICROS_MIN
+                    ? "time " + (long) time
+                    : String.format(Locale.ROOT, "%.3f s", whole ? time / 1e6 : time);
         }
         return DateTimeFormatter.ofPattern(exact ? "HH:mm:ss.SSS" : "HH:mm:ss", Locale.ROOT)
-                .format(Instant.EPOCH.plus(micros, ChronoUnit.MICROS).atZone(zone));
+                .format(Instant.EPOCH.plus((long) time, ChronoUnit.MICROS).atZone(zone));
     }
 }

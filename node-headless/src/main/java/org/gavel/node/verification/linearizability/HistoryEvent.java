@@ -12,7 +12,7 @@ import org.gavel.protocol.wire.MalformedException;
 /**
  * One line of a history (docs/reference/history-checker.md).
  *
- * @param timeMicros by its file's clock; null: not told. Within a file the order of the lines is the order in time
+ * @param time       as {@link HistoryClock#read} returns it; null: not told. Within a file the order of the lines is the order in time
  * @param process    whose operations never overlap; empty for terms
  * @param type       what the line tells
  * @param op         null for terms, and where an answer leaves it to its call
@@ -20,7 +20,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param client     whose identity the operation is made under; NOBODY for terms; null where an answer leaves it to its call
  * @param value      what was asked, or answered
  */
-record HistoryEvent(Long timeMicros, String process, Type type, Op op, String auction, Uid client, HistoryValue value) {
+record HistoryEvent(Double time, String process, Type type, Op op, String auction, Uid client, HistoryValue value) {
     /** Where a history tells of one auction only, it need not name it. */
     static final String THE_AUCTION = "auction";
     private static final int WORD_CHARS_MAX = 20;
@@ -65,11 +65,11 @@ record HistoryEvent(Long timeMicros, String process, Type type, Op op, String au
     static HistoryEvent parse(String line, ClientIds parties, HistoryClock clock) throws MalformedException {
         JsonFields in = JsonFields.ofFile(json(line), "the line");
         Type type = type(in);
-        Long micros = clock.micros(in.raw("time"), line);
+        Double time = clock.read(in.raw("time"));
         HistoryValue fields = new HistoryValue(in, parties);
         String auction = in.textOr("auction", HistoryValue.NAME_CHARS_MAX, null);
         if (type == Type.TERMS) {
-            return new HistoryEvent(micros, "", type, null, auction == null ? THE_AUCTION : auction, Uid.NOBODY, value(in, parties));
+            return new HistoryEvent(time, "", type, null, auction == null ? THE_AUCTION : auction, Uid.NOBODY, value(in, parties));
         }
         if (!in.has("process") && !in.has("client")) {
             throw new MalformedException("the line names no client; write \"client\":\"ana\", and add \"process\" if ana has several requests in flight at once");
@@ -78,7 +78,7 @@ record HistoryEvent(Long timeMicros, String process, Type type, Op op, String au
         boolean call = type == Type.INVOKE;
         Uid client = in.has("client") ? fields.party("client") : call ? parties.of(process) : null;
         HistoryValue value = value(in, parties);
-        return new HistoryEvent(micros, process, type, op(in, call, value), auction == null && call ? THE_AUCTION : auction, client, value);
+        return new HistoryEvent(time, process, type, op(in, call, value), auction == null && call ? THE_AUCTION : auction, client, value);
     }
 
     private static JsonElement json(String line) throws MalformedException {

@@ -14,7 +14,7 @@ final class HistoryFeed {
     private int aheadLine;
     private HistoryEvent next;
     private int line;
-    private long latestMicros = Long.MIN_VALUE;
+    private double latestTime = Double.NEGATIVE_INFINITY;
     private boolean unfinished;
 
     HistoryFeed(HistorySource source, ClientIds parties) throws IOException, HistoryFormatException {
@@ -43,8 +43,8 @@ final class HistoryFeed {
     }
 
     /** Returns the time of the next event, or of the previous one if the next has no timestamp. */
-    long micros() {
-        return latestMicros;
+    double time() {
+        return latestTime;
     }
 
     /** Returns whether the last line was skipped because its writer was interrupted partway through it. */
@@ -62,8 +62,7 @@ final class HistoryFeed {
         readAhead();
         try {
             next = HistoryEvent.parse(text, parties, clock);
-            latestMicros =
-                    next.timeMicros() == null ? latestMicros : Long.valueOf(Math.max(latestMicros, next.timeMicros()));
+            latestTime = next.time() == null ? latestTime : Math.max(latestTime, next.time());
         } catch (MalformedException e) {
             if (ahead != null || !isTorn(text)) {
                 throw new HistoryFormatException(source.name(), line, e.getMessage(), e);

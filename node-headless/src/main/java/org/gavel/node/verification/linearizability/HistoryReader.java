@@ -3,6 +3,7 @@ package org.gavel.node.verification.linearizability;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.gavel.node.verification.linearizability.HistoryClock.RelativeTimes;
 import org.gavel.node.verification.linearizability.HistoryEvent.Type;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
@@ -40,8 +42,8 @@ final class HistoryReader {
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
     private final ClientIds parties = new ClientIds();
     private final LineDetails notes = new LineDetails(parties);
-    /** The first file with a time; the others have to be like it. */
-    private HistoryFeed timed;
+        /** The first line of each file that was merged by its time. All files need the origin of the first. */
+    private final Map<HistoryFeed, Integer> firstTimedLines = new LinkedHashMap<>();
     private final Consumer<String> notices;
     private final Set<String> unknownFields = new HashSet<>();
     private int line;
@@ -66,6 +68,7 @@ final class HistoryReader {
             reader.take(feed, feeds.size() > 1);
             feed.advance();
         }
+                reader.compareUnits(feeds);
         feeds.stream().filter(HistoryFeed::isUnfinished).forEach(f -> notices.accept("line " + f.line() + (f.name().isEmpty() ? "" : " of " + f.name())
             + ", the last one, is incomplete and was skipped"));
         return reader.end();
@@ -73,7 +76,7 @@ final class HistoryReader {
 
     /** Whose event comes next. At the same time calls come before answers: nobody knows better, and then nothing is called wrong that may be right. */
     private static HistoryFeed next(List<HistoryFeed> feeds) {
-        return feeds.stream().filter(f -> f.peek() != null).min(Comparator.comparingLong(HistoryFeed::micros)
+        return feeds.stream().filter(f -> f.peek() != null).min(Comparator.comparingDouble(HistoryFeed::time)
             .thenComparing(f -> f.peek().type() != Type.INVOKE && f.peek().type() != Type.TERMS)).orElse(null);
     }
 
@@ -83,7 +86,7 @@ final class HistoryReader {
             throw new HistoryFormatException(feed.name(), feed.line(), "a history can have at most " + LINES_MAX + " lines; check it in parts, auction by auction");
         }
         HistoryEvent event = feed.peek();
-        notes.note(line, feed, event.timeMicros());
+        notes.note(line, feed, event.time());
         event.value().unknown().stream().filter(name -> unknownFields.size() < UNKNOWN_FIELDS_MAX && unknownFields.add(name)).forEach(this::tellUnknown);
         try {
             if (merged && event.type() != Type.TERMS) {
@@ -104,13 +107,30 @@ final class HistoryReader {
     }
 
     private void compareTime(HistoryFeed feed, HistoryEvent event) throws MalformedException {
-        if (event.timeMicros() == null) {
+        if (event.time() == null) {
             throw new MalformedException("its time is missing or cannot be read, and it is needed to merge several files; write \"time\":1766323987.123 or"
                 + " \"time\":\"2026-12-21T14:03:07.123\"");
         }
-        timed = timed == null ? feed : timed;
-        if (!timed.clock().alignWith(feed.clock())) {
+                firstTimedLines.putIfAbsent(feed, feed.line());
+        HistoryFeed timed = firstTimedLines.keySet().iterator().next();
+        if (!timed.clock().hasOriginOf(feed.clock())) {
             throw new MalformedException("its time cannot be compared with those of " + timed.name() + "; use the same kind of timestamp in all files");
+        }
+    }
+
+        /** Checks that relative times, which were merged as written, have the same unit in all files. */
+    private void compareUnits(List<HistoryFeed> feeds) throws HistoryFormatException {
+        Map<RelativeTimes, HistoryFeed> examples = new EnumMap<>(RelativeTimes.class);
+        feeds.stream().filter(firstTimedLines::containsKey).forEach(feed -> examples.putIfAbsent(feed.clock().relativeTimes(), feed));
+        HistoryFeed whole = examples.get(RelativeTimes.WHOLE);
+        HistoryFeed seconds = examples.get(RelativeTimes.FRACTION_FIRST);
+        HistoryFeed unclear = examples.get(RelativeTimes.FRACTION_LATER);
+        if (whole != null && seconds != null) {
+            throw new HistoryFormatException(whole.name(), firstTimedLines.get(whole), "its time cannot be compared with those of " + seconds.name()
+                + ", because whole numbers count microseconds and numbers with fractions count seconds; write Unix times or whole microseconds in all files");
+        }
+        if (whole != null && unclear != null) {
+            notices.accept("the times of " + unclear.name() + " have fractions and those of " + whole.name() + " have none; they are assumed to have the same unit");
         }
     }
 

@@ -10,11 +10,11 @@ import org.gavel.protocol.identity.Uid;
  * affects the verdict. Lines are numbered from 1 through the merged history of all files.
  */
 final class LineDetails {
-    private static final long NO_TIME = Long.MIN_VALUE;
 
     private final ClientIds parties;
     private final List<HistoryFeed> feeds = new ArrayList<>();
-    private long[] micros = new long[64];
+    /** A line without a time has NaN. */
+    private double[] times = new double[64];
     /** Maps a merged line number to the line number in its file. It stays empty if there is only one file. */
     private int[] lineInFile = new int[0];
 
@@ -28,14 +28,14 @@ final class LineDetails {
         feeds.add(feed);
     }
 
-    void note(int line, HistoryFeed feed, Long at) {
-        while (line >= micros.length) {
-            micros = Arrays.copyOf(micros, micros.length * 2);
+    void note(int line, HistoryFeed feed, Double at) {
+        while (line >= times.length) {
+            times = Arrays.copyOf(times, times.length * 2);
         }
-        micros[line] = at == null ? NO_TIME : at;
+        times[line] = at == null ? Double.NaN : at;
         if (feeds.size() > 1) {
-            lineInFile = lineInFile.length < micros.length ? Arrays.copyOf(lineInFile, micros.length) : lineInFile;
-            file = file.length < micros.length ? Arrays.copyOf(file, micros.length) : file;
+            lineInFile = lineInFile.length < times.length ? Arrays.copyOf(lineInFile, times.length) : lineInFile;
+            file = file.length < times.length ? Arrays.copyOf(file, times.length) : file;
             lineInFile[line] = feed.line();
             file[line] = (short) feeds.indexOf(feed);
         }
@@ -67,9 +67,9 @@ final class LineDetails {
 
     /** Returns the formatted time of a line, or an empty string. */
     String time(int line, boolean exact) {
-        if (feeds.isEmpty() || line < 1 || line >= micros.length || micros[line] == NO_TIME) {
+        if (feeds.isEmpty() || line < 1 || line >= times.length || Double.isNaN(times[line])) {
             return "";
         }
-        return feeds.get(feeds.size() > 1 ? file[line] : 0).clock().show(micros[line], exact);
+        return feeds.get(feeds.size() > 1 ? file[line] : 0).clock().show(times[line], exact);
     }
 }

@@ -46,7 +46,7 @@ class CheckHistoryCommandTest {
     void shouldEndWith4AndTellTheShortestPrefixAndWhatHasNoPlace() throws IOException {
         assertThat(program.run("check-history", file(wrong()))).isEqualTo(4);
         assertThat(program.out).containsExactly("lamp-1: VIOLATION: no order of the operations explains the answers (2 operations, 0 of them without an answer)",
-            "  line 5: 0b was told at 0.000 s that 42.00 was accepted, but so was 0a's 40.00 (line 4), and each bid must be 5.00 higher than the one before",
+            "  line 5: 0b was told at time 4 that 42.00 was accepted, but so was 0a's 40.00 (line 4), and each bid must be 5.00 higher than the one before",
             "    0a  |==1==|        bid 40.00: accepted  lines 2 and 4",
             "    0b     |!!!!!|     bid 42.00: accepted  lines 3 and 5",
             "  the first 5 lines already fail; the longest valid order ends where the price is 40.00 by 0a after 1 bid, the minimum bid is 45.00, the last sequence number is 3;"
@@ -106,32 +106,34 @@ class CheckHistoryCommandTest {
         assertThat(program.out).singleElement().asString().doesNotContain("checked");
     }
 
-    @Test
-    void shouldNotLetAFileOfEitherUnitJoinSecondsAndMicroseconds() throws IOException {
-        String either = file(List.of(RIGHT.get(0), at("1.0", RIGHT.get(1)), at("1.0", RIGHT.get(3))));
-        Path seconds = Files.write(folder.resolve("seconds.jsonl"), List.of(at("1.5", RIGHT.get(2))));
-        Path micros = Files.write(folder.resolve("micros.jsonl"), List.of(at("1200000", RIGHT.get(2))));
-        assertThat(program.run("check-history", either, seconds.toString(), micros.toString())).isEqualTo(2);
-    }
-
     private static String at(String time, String line) {
         return line.replaceFirst("\"time\":\\d", "\"time\":" + time);
     }
 
     @ParameterizedTest
-    @CsvSource({"1.0, 4.5, 4.500", "1.0, 4.0, 4.000", "5000.0, 5000.5, 5000.500", "1.5, 4, 4.000", "1, 4000, 0.004", "250.0, 4000.0, 0.004"})
-    void shouldInferTheUnitOfRelativeTimes(String first, String last, String seconds) throws IOException {
+    @CsvSource({"1.0, 4.5, 4.500 s", "1.0, 4.0, time 4", "5000.0, 5000.5, 5000.500 s", "1.5, 4, 4.000 s", "1, 4000, 0.004 s", "250.0, 4000.0, 0.004 s"})
+    void shouldInferTheUnitOfRelativeTimes(String first, String last, String shown) throws IOException {
         List<String> lines = wrong().stream().map(line -> at(line.contains("invoke") ? first : last, line)).toList();
         assertThat(program.run("check-history", file(lines))).isEqualTo(4);
-        assertThat(program.out.get(1)).contains("was told at " + seconds + " s");
+        assertThat(program.out.get(1)).contains("was told at " + shown + " ");
     }
 
     @ParameterizedTest
-    @CsvSource({"1.0, 2.5, 0", "1.0, 2, 0", "1.0, 0.5, 4", "1, 2.5, 2"})
-    void shouldMergeRelativeTimesUnlessTheirUnitsDiffer(String accepted, String rejected, int exitCode) throws IOException {
-        String one = file(List.of(RIGHT.get(0), at(accepted, RIGHT.get(1)), at(accepted, RIGHT.get(3))));
+    @CsvSource({"1.0, 1.5, 2.5, 0", "1.0, 1.0, 2, 0", "1.0, 1.5, 0.5, 4", "1, 1, 2.5, 2", "250.0, 4000.0, 0.5, 2", "0, 0, 0.5, 0", "1, 10000000000000, 2, 0"})
+    void shouldMergeRelativeTimesUnlessTheirUnitsDiffer(String called, String accepted, String rejected, int exitCode) throws IOException {
+        assertThat(checkMerged(called, accepted, rejected)).isEqualTo(exitCode);
+    }
+
+    @Test
+    void shouldSayWhenItAssumesThatTwoFilesHaveOneUnit() throws IOException {
+        assertThat(checkMerged("1.0", "1.5", "2")).isZero();
+        assertThat(program.err).singleElement().asString().contains("other.jsonl", "assumed to have the same unit");
+    }
+
+    private int checkMerged(String called, String accepted, String rejected) throws IOException {
+        String one = file(List.of(RIGHT.get(0), at(called, RIGHT.get(1)), at(accepted, RIGHT.get(3))));
         Path other = Files.write(folder.resolve("other.jsonl"), List.of(at(rejected, RIGHT.get(2)), at(rejected, RIGHT.get(4))));
-        assertThat(program.run("check-history", one, other.toString())).isEqualTo(exitCode);
+        return program.run("check-history", one, other.toString());
     }
 
     @Test
