@@ -18,8 +18,8 @@ import java.util.Locale;
 /**
  * Parses the timestamps of one file, which may be dates with times, times of day or numbers.
  *
- * <p>The unit of a Unix timestamp is inferred from its magnitude. Smaller numbers count from an arbitrary origin. Their
- * unit is known only at the end of the file, so they are kept as written: it is seconds if any has a fraction.
+ * <p>The unit of a Unix timestamp is inferred from its magnitude. Smaller numbers count from an arbitrary origin. They
+ * are kept as written, because only the whole file shows whether their unit is clear.
  */
 final class HistoryClock {
     /** The point from which times are counted. Only times with the same origin can be compared. */
@@ -29,17 +29,23 @@ final class HistoryClock {
         ARBITRARY
     }
 
-    /** The form of the relative times that have been read. JSON does not distinguish 1.0 from 1. */
+    /** The form, and thus the unit, of the relative times that have been read. JSON does not distinguish 1.0 from 1. */
     enum RelativeTimes {
         /** The file has no relative time other than zero. */
         NONE,
+        /** All are whole numbers, which count microseconds. */
         WHOLE,
+        /** The first has a fraction, so they count seconds. */
         FRACTION_FIRST,
+        /** Only later ones have fractions, so they may count either. */
         FRACTION_LATER
     }
 
     /** Whole times that all stay below this are steps or seconds rather than microseconds, and get no unit. */
     private static final double HISTORY_MICROS_MIN = 1_000;
+
+    /** Further decimals are rounding errors of the writer, which must not order two times. */
+    private static final int DECIMALS = 6;
 
     private static final BigDecimal MICROS = BigDecimal.valueOf(1_000_000);
     private static final double SECONDS_SINCE_1970_MIN = 1e8;
@@ -82,8 +88,11 @@ final class HistoryClock {
                 : number.multiply(unitMicros).setScale(0, RoundingMode.FLOOR).longValueExact();
     }
 
-    private double ofRelative(double time) {
-        boolean whole = time == Math.rint(time);
+    private double ofRelative(double written) {
+        double time = BigDecimal.valueOf(written)
+                .setScale(DECIMALS, RoundingMode.FLOOR)
+                .doubleValue();
+        boolean whole = written == Math.rint(written);
         if (relativeTimes == RelativeTimes.NONE) {
             relativeTimes = whole ? RelativeTimes.WHOLE : RelativeTimes.FRACTION_FIRST;
         } else if (relativeTimes == RelativeTimes.WHOLE && !whole) {
@@ -130,8 +139,8 @@ final class HistoryClock {
     String show(double time, boolean exact) {
         if (origin == Origin.ARBITRARY) {
             boolean whole = relativeTimes == RelativeTimes.WHOLE;
-            return whole && largest < HISTORY_MICROS_MIN
-                    ? "time " + (long) time
+            return relativeTimes == RelativeTimes.FRACTION_LATER || whole && largest < HISTORY_MICROS_MIN
+                    ? "time " + BigDecimal.valueOf(time).stripTrailingZeros().toPlainString()
                     : String.format(Locale.ROOT, "%.3f s", whole ? time / 1e6 : time);
         }
         return DateTimeFormatter.ofPattern(exact ? "HH:mm:ss.SSS" : "HH:mm:ss", Locale.ROOT)

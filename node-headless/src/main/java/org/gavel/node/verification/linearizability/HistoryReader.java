@@ -42,7 +42,7 @@ final class HistoryReader {
     private final Map<String, Draft> drafts = new LinkedHashMap<>();
     private final ClientIds parties = new ClientIds();
     private final LineDetails notes = new LineDetails(parties);
-        /** The first line of each file that was merged by its time. All files need the origin of the first. */
+    /** For each merged file, the number of its first line other than terms. */
     private final Map<HistoryFeed, Integer> firstTimedLines = new LinkedHashMap<>();
     private final Consumer<String> notices;
     private final Set<String> unknownFields = new HashSet<>();
@@ -54,7 +54,7 @@ final class HistoryReader {
 
     /**
      * @param sources one, or several that are merged by the times of their lines
-     * @param notices hears what was left out
+     * @param notices hears what was left out or assumed
      */
     static List<AuctionHistory> read(List<HistorySource> sources, Consumer<String> notices) throws IOException, HistoryFormatException {
         HistoryReader reader = new HistoryReader(notices);
@@ -68,7 +68,7 @@ final class HistoryReader {
             reader.take(feed, feeds.size() > 1);
             feed.advance();
         }
-                reader.compareUnits(feeds);
+        reader.compareUnits(feeds);
         feeds.stream().filter(HistoryFeed::isUnfinished).forEach(f -> notices.accept("line " + f.line() + (f.name().isEmpty() ? "" : " of " + f.name())
             + ", the last one, is incomplete and was skipped"));
         return reader.end();
@@ -111,14 +111,14 @@ final class HistoryReader {
             throw new MalformedException("its time is missing or cannot be read, and it is needed to merge several files; write \"time\":1766323987.123 or"
                 + " \"time\":\"2026-12-21T14:03:07.123\"");
         }
-                firstTimedLines.putIfAbsent(feed, feed.line());
+        firstTimedLines.putIfAbsent(feed, feed.line());
         HistoryFeed timed = firstTimedLines.keySet().iterator().next();
         if (!timed.clock().hasOriginOf(feed.clock())) {
             throw new MalformedException("its time cannot be compared with those of " + timed.name() + "; use the same kind of timestamp in all files");
         }
     }
 
-        /** Checks that relative times, which were merged as written, have the same unit in all files. */
+    /** Checks that relative times, which were merged as written, have the same unit in all files. */
     private void compareUnits(List<HistoryFeed> feeds) throws HistoryFormatException {
         Map<RelativeTimes, HistoryFeed> examples = new EnumMap<>(RelativeTimes.class);
         feeds.stream().filter(firstTimedLines::containsKey).forEach(feed -> examples.putIfAbsent(feed.clock().relativeTimes(), feed));
@@ -129,8 +129,9 @@ final class HistoryReader {
             throw new HistoryFormatException(whole.name(), firstTimedLines.get(whole), "its time cannot be compared with those of " + seconds.name()
                 + ", because whole numbers count microseconds and numbers with fractions count seconds; write Unix times or whole microseconds in all files");
         }
-        if (whole != null && unclear != null) {
-            notices.accept("the times of " + unclear.name() + " have fractions and those of " + whole.name() + " have none; they are assumed to have the same unit");
+        HistoryFeed clear = whole == null ? seconds : whole;
+        if (clear != null && unclear != null) {
+            notices.accept("the times of " + unclear.name() + " may count seconds or microseconds; they are assumed to have the same unit as those of " + clear.name());
         }
     }
 

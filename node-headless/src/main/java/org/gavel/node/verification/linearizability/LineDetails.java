@@ -10,7 +10,6 @@ import org.gavel.protocol.identity.Uid;
  * affects the verdict. Lines are numbered from 1 through the merged history of all files.
  */
 final class LineDetails {
-
     private final ClientIds parties;
     private final List<HistoryFeed> feeds = new ArrayList<>();
     /** A line without a time has NaN. */

@@ -111,7 +111,7 @@ class CheckHistoryCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.0, 4.5, 4.500 s", "1.0, 4.0, time 4", "5000.0, 5000.5, 5000.500 s", "1.5, 4, 4.000 s", "1, 4000, 0.004 s", "250.0, 4000.0, 0.004 s"})
+    @CsvSource({"1.0, 4.5, time 4.5", "1.0, 4.0, time 4", "5000.0, 5000.5, time 5000.5", "1.5, 4, 4.000 s", "1, 4000, 0.004 s", "250.0, 4000.0, 0.004 s"})
     void shouldInferTheUnitOfRelativeTimes(String first, String last, String shown) throws IOException {
         List<String> lines = wrong().stream().map(line -> at(line.contains("invoke") ? first : last, line)).toList();
         assertThat(program.run("check-history", file(lines))).isEqualTo(4);
@@ -119,14 +119,16 @@ class CheckHistoryCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1.0, 1.5, 2.5, 0", "1.0, 1.0, 2, 0", "1.0, 1.5, 0.5, 4", "1, 1, 2.5, 2", "250.0, 4000.0, 0.5, 2", "0, 0, 0.5, 0", "1, 10000000000000, 2, 0"})
+    @CsvSource({"1.0, 1.5, 2.5, 0", "1.0, 1.0, 2, 0", "1.0, 1.5, 0.5, 4", "1, 1, 2.5, 2", "250.0, 4000.0, 0.5, 2", "0, 0, 0.5, 0", "1, 10000000000000, 2, 0",
+        "0.30000000000000004, 0.4, 0.3, 0", "1, 1e999, 2, 2"})
     void shouldMergeRelativeTimesUnlessTheirUnitsDiffer(String called, String accepted, String rejected, int exitCode) throws IOException {
         assertThat(checkMerged(called, accepted, rejected)).isEqualTo(exitCode);
     }
 
-    @Test
-    void shouldSayWhenItAssumesThatTwoFilesHaveOneUnit() throws IOException {
-        assertThat(checkMerged("1.0", "1.5", "2")).isZero();
+    @ParameterizedTest
+    @CsvSource({"2", "2.5"})
+    void shouldSayWhenItAssumesThatTwoFilesHaveOneUnit(String rejected) throws IOException {
+        assertThat(checkMerged("1.0", "1.5", rejected)).isZero();
         assertThat(program.err).singleElement().asString().contains("other.jsonl", "assumed to have the same unit");
     }
 
