@@ -18,6 +18,7 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -197,7 +198,8 @@ public final class Auctions {
         for (DirectoryEntry sale : state.auctionsRunning()) {
             long number = sale.assignment().group();
             List<Acceptor> first = sale.group().acceptors();
-            if (!groups.containsKey(number) && !remembered.isFull() && first.stream().anyMatch(a -> context.isSelf(a.node()) && !remembered.hasLeft(a.logId()))) {
+            if (!groups.containsKey(number) && !remembered.isFull() && mayHaveBeenMissed(sale)
+                && first.stream().anyMatch(a -> context.isSelf(a.node()) && !remembered.hasLeft(a.logId()))) {
                 try {
                     create(number, sale.toAssign(state.view().id(), 0, sale.firstVoters(), first));
                 } catch (MalformedException e) {
@@ -206,6 +208,11 @@ public final class Auctions {
                 context.trace("auction", TraceKind.ASSIGNED, number, Uid.NOBODY, "is assigned to " + sale.auctionId());
             }
         }
+    }
+
+    /** A sale cannot begin without its only voter, and the log of one that was restored, continued or recovered did not begin empty. */
+    private static boolean mayHaveBeenMissed(DirectoryEntry sale) {
+        return sale.stage() != AuctionStage.RUNNING || sale.group().acceptors().size() > 1 && EpochGeneration.of(sale.group().epoch()) == 0;
     }
 
     /** All that makes this copy is stored before this is: an auction may count on it from then on, though all its nodes lose power. */
@@ -370,10 +377,12 @@ public final class Auctions {
 
     /** An operator has chosen one replica to continue from. The others may contradict it, and are set aside. */
     private void onRecovery(AuctionGroup group, DirectoryEntry.Group recorded) {
-        if (recorded.activeNode() != null && context.isSelf(recorded.activeNode())) {
-            group.recover(recorded.epoch());
-        } else {
+        // Outside an event, the ring lists followers only once the recovered auctioneer has reported them.
+        boolean isDone = !listener.ringState().isUnited() && recorded.members().stream().anyMatch(m -> !context.isSelf(m) && !recorded.reserved().contains(m.uid()));
+        if (isDone || recorded.activeNode() == null || !context.isSelf(recorded.activeNode())) {
             close(group, OVERRULED);
+        } else if (group.mayRecover()) {
+            group.recover(recorded.epoch());
         }
     }
 

@@ -56,7 +56,8 @@ public final class RecoveryService {
                 client,
                 requestId,
                 ReplyCode.UNDECIDED,
-                auctionId + " has not continued yet, but may still do so; check with 'status'");
+                auctionId
+                        + " has not continued yet, but may still do so; check with 'status', and run 'recover' again if it stays paused");
     }
 
     private void begin(DirectoryEntry auction, PeerId node, long replicaEpoch) {

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.host.simulation.DiskImage;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
@@ -287,6 +289,67 @@ class SaleRecoveryTest {
         return event.nodesOn(survivor).stream()
                 .map(SimulatedNode::inside)
                 .filter(NodeInspection::isActive)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The restored node reads the operator's command again, although it has carried it out before. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNotRepeatARecoveryFromARestoredFolder(long seed) {
+        begin(new Computers(seed, false), "olive");
+        event.bid(event.clientOn(survivor));
+        world.run(1_000);
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+        forgetMissingNodes();
+        SurvivingReplica replica = onlySurvivor();
+        SimulatedNode chosen = nodeOf(replica);
+        DiskImage backup = chosen.host().copyDisk();
+        event.answer(operator.recover(replica));
+        world.run(NOTICED_MS);
+        event.bid(event.clientOn(survivor));
+        List<SimulatedNode> nodes = event.nodesOn(survivor);
+        nodes.forEach(SimulatedNode::powerOff);
+
+        chosen.host().restoreDisk(backup);
+        StoredDoubt.raise(chosen.host().diskContents(), true, () -> {});
+        nodes.forEach(node -> world.restart(node, true, true));
+        world.run(NOTICED_MS);
+        event.bid(event.clientOn(survivor));
+        world.run(NOTICED_MS);
+
+        assertThat(world.livingNodes().stream().map(SimulatedNode::inside).filter(node -> node.auctionId() != null))
+                .isNotEmpty()
+                .allSatisfy(node ->
+                        assertThat(node.auctionState().standing().bids()).isEqualTo(3));
+    }
+
+    @Test
+    void shouldRecoverFromADoubtfulReplicaThatRestartsAfterThePreview() {
+        begin(new Computers(1, false), "olive");
+        event.bid(event.clientOn(survivor));
+        world.run(1_000);
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+        forgetMissingNodes();
+        SurvivingReplica replica = onlySurvivor();
+        SimulatedNode chosen = nodeOf(replica);
+        chosen.powerOff();
+        StoredDoubt.raise(chosen.host().diskContents(), true, () -> {});
+        world.restart(chosen, true, true);
+        world.run(NOTICED_MS);
+        assertThatThrownBy(() -> event.answer(operator.recover(replica))).hasMessageContaining("run 'recover' again");
+
+        event.answer(operator.recover(onlySurvivor()));
+
+        event.bid(event.clientOn(survivor));
+        assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    private SimulatedNode nodeOf(SurvivingReplica replica) {
+        return world.livingNodes().stream()
+                .filter(node -> node.self().sameStart(replica.node().ref()))
                 .findFirst()
                 .orElseThrow();
     }

@@ -230,4 +230,32 @@ class ReturningComputerTest {
 
         evening.assertWorks(stranded, 10_000);
     }
+
+    /**
+     * The ring lists the writer of a continuation as the sale's only first acceptor, but that log did not begin empty.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotRestartAContinuedSaleWithAnEmptyLog(boolean detected) {
+        Evening evening = Evening.on(2, 1);
+        evening.awaitVotes();
+        SimulatedComputer writer = evening.desks.get(0);
+        evening.desks.get(1).lose();
+        evening.faults.damage(writer, -1);
+        writer.switchOn();
+        evening.world.run(20_000);
+        evening.faults.backUp(writer);
+        evening.organiser.continueEvent(writer);
+        SimulatedComputer newcomer = evening.join();
+        evening.awaitVotes();
+        evening.assertWorks(newcomer, 10_000);
+        List<Number> contents = evening.contents();
+
+        writer.cutPower();
+        evening.faults.restore(writer, detected);
+        writer.switchOn();
+        evening.awaitVotes();
+
+        assertThat(evening.contents()).isEqualTo(contents);
+    }
 }
