@@ -125,6 +125,7 @@ final class Electorate {
         if (manager == null || !manager.ringState().isUnited()) {
             return;
         }
+        reopenLostRemovals(manager);
         List<Function<NodeInspection, Optional<ReplicatedGroup>>> groups = new ArrayList<>();
         groups.add(node -> Optional.ofNullable(node.ringGroup()));
         manager.ringState()
@@ -156,6 +157,21 @@ final class Electorate {
                     voters.add(computer);
                 }
             }
+        }
+    }
+
+    /** After a rollback or a clone, the history that prevails may lack a removal that the other one had finished. */
+    private void reopenLostRemovals(NodeInspection manager) {
+        if (venue.world().mayHaveTwoHistories()
+                && manager.isManager()
+                && manager.ringGroup().isQuorumReachable()) {
+            venue.computers(one -> one.isRemoved()
+                            && !changing.contains(one)
+                            && manager.ringState()
+                                    .web()
+                                    .event()
+                                    .isVoter(one.node().uid()))
+                    .forEach(this::onChange);
         }
     }
 

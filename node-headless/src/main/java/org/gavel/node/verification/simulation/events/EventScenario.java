@@ -215,8 +215,7 @@ public final class EventScenario {
             case REMOVAL_WHILE_BUSY -> remove(true, random);
             case SALE -> startSale(random);
             case SLEEP -> disturb(SimulatedComputer::isAwake, one -> one.sleep(absenceMs(random)), random);
-            case UNPLUGGING ->
-                disturb(SimulatedComputer::isWorking, one -> one.cable().unplug(absenceMs(random)), random);
+            case UNPLUGGING -> disturb(SimulatedComputer::isWorking, one -> one.unplug(absenceMs(random)), random);
             case DAMAGE -> disturb(this::hasOwnDisk, one -> damage(one, random), random);
             case WIPE -> disturb(one -> hasOwnDisk(one) && venue.canSpare(one), one -> wipe(one, random), random);
             case BACKUP -> disturb(this::hasOwnDisk, disks::backUp, random);

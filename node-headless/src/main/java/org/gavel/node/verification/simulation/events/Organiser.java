@@ -21,11 +21,13 @@ import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.client.Continuation;
+import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.MalformedException;
@@ -208,9 +210,22 @@ final class Organiser {
                 .anyMatch(copy ->
                         !venue.computers(one -> one.hasRetired(copy.nodeId())).isEmpty());
         return lacksLogs
+                || removal.continuation().filter(this::missesLaterGeneration).isPresent()
                 || lacksNode
                 || !venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
                         .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one));
+    }
+
+    /** A computer that was cut off during the census may return with a generation that overrules the continuation. */
+    private boolean missesLaterGeneration(ComputerRemoval.Plan plan) {
+        List<CopyStatus> copies = plan.request().copies();
+        return venue.world().livingNodes().stream()
+                .filter(node -> copies.stream().noneMatch(copy -> copy.nodeId().equals(node.uid())))
+                .map(node -> node.inside().view())
+                .anyMatch(view -> view != null
+                        && copies.stream()
+                                .allMatch(copy ->
+                                        EpochGeneration.isHigher(view.id().epoch(), copy.epoch())));
     }
 
     /** As long as there is one history, the question must show all that any node of the plan has. */

@@ -295,6 +295,11 @@ final class SimulatedComputer {
         });
     }
 
+    void unplug(long ms) {
+        world.network().note(machine + " is unplugged for " + ms + " ms");
+        cable.unplug(ms);
+    }
+
     /** Closes its lid for a while. */
     void sleep(long ms) {
         world.network().note(machine + " sleeps for " + ms + " ms");

@@ -6,6 +6,8 @@ import java.util.List;
 import org.gavel.node.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
 @Tag("full")
@@ -43,12 +45,16 @@ class EventCampaignTest {
         assertThat(spec.command()).endsWith("simulate --seeds 1 --minutes 1.5 --mode events --faults 2");
     }
 
-    /** Every copy of a clone's removal is lost, and the original returns with the history in which it votes. */
+    /**
+     * The first two seeds lose every copy of a removal, so that the computer votes again. In the third, a computer
+     * returns with a later generation during a continuation. The fourth rolls the writer of a continuation back to an
+     * empty folder.
+     */
     @Tag("release")
-    @Test
-    void shouldCountAComputerWhoseRemovalWasLost() {
-        RunResult result =
-                Run.of(new RunSpec(122_000_934, 600_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+    @ParameterizedTest
+    @ValueSource(longs = {122_000_934, 123_000_913, 123_000_954, 123_000_964})
+    void shouldSurviveLongEventsWithSeveralHistories(long seed) {
+        RunResult result = Run.of(new RunSpec(seed, 600_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
 
         assertThat(result.failed()).as(result.sentence()).isFalse();
     }
