@@ -110,7 +110,7 @@ final class Electorate {
 
     /** Ends the changes that every group has made. Nothing that the nodes do takes a vote away here. */
     void update() {
-        if (changing.isEmpty()) {
+        if (changing.isEmpty() && !venue.world().mayHaveTwoHistories()) {
             return;
         }
         List<NodeInspection> nodes = venue.computers(SimulatedComputer::isAwake).stream()

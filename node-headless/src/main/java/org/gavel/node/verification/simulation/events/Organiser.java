@@ -165,7 +165,12 @@ final class Organiser {
         desk.whenDone(done, nothing -> venue.count("removals done: " + removal.kind()), failure -> {
             boolean hasChanged = failure instanceof RemovalException refusal
                     && refusal.obstacle() == RemovalException.Obstacle.CHANGED;
-            if (!isInterrupted && !hasChanged && !isExcused(removal, removed)) {
+            boolean isOverruled = failure instanceof RemovalException refusal
+                    && refusal.obstacle() == RemovalException.Obstacle.UNFINISHED
+                    && removal.continuation()
+                            .filter(this::missesLaterGeneration)
+                            .isPresent();
+            if (!isInterrupted && !hasChanged && !isOverruled && !isExcused(removal, removed)) {
                 throw violation(what + " failed with " + failure);
             }
             venue.count("removals interrupted");
@@ -210,7 +215,6 @@ final class Organiser {
                 .anyMatch(copy ->
                         !venue.computers(one -> one.hasRetired(copy.nodeId())).isEmpty());
         return lacksLogs
-                || removal.continuation().filter(this::missesLaterGeneration).isPresent()
                 || lacksNode
                 || !venue.computers(one -> !one.isWorking() && one.role() != ComputerRole.DESK).stream()
                         .allMatch(one -> removal.kind() != ComputerRemoval.Kind.HAND_OVER && removed.contains(one));
@@ -219,7 +223,8 @@ final class Organiser {
     /** A computer that was cut off during the census may return with a generation that overrules the continuation. */
     private boolean missesLaterGeneration(ComputerRemoval.Plan plan) {
         List<CopyStatus> copies = plan.request().copies();
-        return venue.world().livingNodes().stream()
+        return venue.computers(SimulatedComputer::isWorking).stream()
+                .map(SimulatedComputer::node)
                 .filter(node -> copies.stream().noneMatch(copy -> copy.nodeId().equals(node.uid())))
                 .map(node -> node.inside().view())
                 .anyMatch(view -> view != null

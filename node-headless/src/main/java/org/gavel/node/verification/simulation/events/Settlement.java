@@ -85,6 +85,7 @@ final class Settlement {
                         == on.size()
                 && on.stream()
                         .allMatch(one -> one.isRemoved() || venue.electorate().votes(one))
+                && on.stream().allMatch(one -> one.cable().isSteady())
                 && on.stream().allMatch(computer -> computer.report()
                         .filter(report -> report.askedAtMs() > venue.disturbedAtMs())
                         .filter(report -> report.protection().kind() == expected)

@@ -15,6 +15,7 @@ final class SimulatedCable implements Networks {
     private final BooleanSupplier othersAnswer;
     private boolean prefersOther;
     private String used = LAN;
+    private String wanted = LAN;
     private long unpluggedUntilMs;
 
     SimulatedCable(World world, BooleanSupplier othersAnswer) {
@@ -43,6 +44,11 @@ final class SimulatedCable implements Networks {
         return used;
     }
 
+    /** Returns false while the computer is unplugged, or has yet to move back to its network. */
+    boolean isSteady() {
+        return isPlugged() && used.equals(wanted);
+    }
+
     /** Returns true if the computer's processes are on the event's network. */
     boolean isConnected() {
         return isPlugged() && (used.equals(CABLE) || used.equals(LAN) && !prefersOther);
@@ -50,6 +56,7 @@ final class SimulatedCable implements Networks {
 
     @Override
     public String available(String preferred) {
+        wanted = preferred;
         return isPlugged() ? preferred : prefersOther ? LAN : LOOPBACK;
     }
 

@@ -58,4 +58,14 @@ class EventCampaignTest {
 
         assertThat(result.failed()).as(result.sentence()).isFalse();
     }
+
+    /** The only computer restarts its node on the network that has returned, just as the run ends. */
+    @Tag("full")
+    @Test
+    void shouldJudgeAnEventOnlyAfterItsLastMove() {
+        RunResult result =
+                Run.of(new RunSpec(124_000_590, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+
+        assertThat(result.failed()).as(result.sentence()).isFalse();
+    }
 }
