@@ -72,6 +72,7 @@ public enum MessageType {
     FAULT_SURVEY_REPLY(69, Message.FaultSurveyReply.class),
     PRE_VOTE(70, Message.PreVote.class),
     PRE_VOTE_REPLY(71, Message.PreVoteReply.class),
+    RECOVER(73, Message.Recover.class),
     PROCESS_CHECK(120, Message.ProcessCheck.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];

@@ -24,7 +24,6 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.Trust;
 
 /**
  * One node's membership of one auction (protocol.md section 9). This class builds the parts, routes messages and log
@@ -52,7 +51,6 @@ public final class AuctionGroup {
     private final Retirement retirement;
     private final PendingLookups lookups;
     private final Auctioneer auctioneer;
-    private boolean shownToOperator;
 
     /**
      * Creates this node's part of the group.
@@ -245,7 +243,6 @@ public final class AuctionGroup {
         if (log.committedConfiguration() == null) {
             return Optional.empty();
         }
-        shownToOperator = true;
         if (isOver()) {
             return Optional.of(ReplicaSummaries.of(replica, ReplicaSummary.Quorum.PRESENT));
         }
@@ -261,13 +258,6 @@ public final class AuctionGroup {
     boolean predates(long epoch) {
         Configuration committed = log.committedConfiguration();
         return committed != null && EpochGeneration.isHigher(epoch, committed.epoch());
-    }
-
-    /**
-     * A doubtful replica may have forgotten a recovery that it has made, so an operator must have asked this process.
-     */
-    boolean mayRecover() {
-        return shownToOperator || context.doubt().of(logId()) == Trust.TRUSTED;
     }
 
     /** Continues the auction from this replica alone, in the epoch that the ring has recorded for that. */

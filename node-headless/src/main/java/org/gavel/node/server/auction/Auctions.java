@@ -377,12 +377,17 @@ public final class Auctions {
 
     /** An operator has chosen one replica to continue from. The others may contradict it, and are set aside. */
     private void onRecovery(AuctionGroup group, DirectoryEntry.Group recorded) {
-        // Outside an event, the ring lists followers only once the recovered auctioneer has reported them.
-        boolean isDone = !listener.ringState().isUnited() && recorded.members().stream().anyMatch(m -> !context.isSelf(m) && !recorded.reserved().contains(m.uid()));
-        if (isDone || recorded.activeNode() == null || !context.isSelf(recorded.activeNode())) {
+        if (recorded.activeNode() == null || !context.isSelf(recorded.activeNode())) {
             close(group, OVERRULED);
-        } else if (group.mayRecover()) {
-            group.recover(recorded.epoch());
+        }
+    }
+
+    /** Carries out a recovery for which an operator is waiting. The ring's record is not enough, because a node whose folder was put back reads it again. */
+    public void onRecover(NodeRef manager, long number, Message.Recover order) {
+        AuctionGroup group = groups.get(number);
+        DirectoryEntry auction = group == null ? null : listener.entry(group.auctionId());
+        if (!isStray(manager, number, order) && auction != null && auction.group().epoch() == order.epoch() && group.predates(order.epoch())) {
+            group.recover(order.epoch());
         }
     }
 

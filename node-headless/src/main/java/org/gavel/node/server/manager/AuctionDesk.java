@@ -71,7 +71,8 @@ public final class AuctionDesk {
             case EVENT -> new EventStaffing(context, ring, this, replacements);
         };
         starts = new StartAuctionService(context, ring, staffing, idle, answers, names, external.claims(), reports::get);
-        recoveries = new RecoveryService(ring, answers, auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)), this::mayBeLed);
+        recoveries = new RecoveryService(context.links(), ring, answers,
+            auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)), this::mayBeLed);
     }
 
     private RingState state() {

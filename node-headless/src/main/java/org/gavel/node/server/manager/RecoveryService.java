@@ -8,12 +8,15 @@ import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Message;
 
 /**
  * Continues an auction from one replica after a permanent loss of quorum (protocol.md section 9). The ring records that
- * replica's node as the auctioneer of an epoch in a new generation, and every node acts when it reads that.
+ * replica's node as the auctioneer of an epoch in a new generation, and the manager then tells that node to begin.
  */
 public final class RecoveryService {
+    private final Links links;
     private final RingGroup ring;
     private final Answers answers;
     private final Predicate<String> isRunning;
@@ -26,8 +29,13 @@ public final class RecoveryService {
      * @param mayBeRunning whether it may have one that has not reported to this manager yet
      */
     RecoveryService(
-            RingGroup ring, Answers answers, Predicate<String> isRunning, Predicate<DirectoryEntry> mayBeRunning) {
+            Links links,
+            RingGroup ring,
+            Answers answers,
+            Predicate<String> isRunning,
+            Predicate<DirectoryEntry> mayBeRunning) {
         this.mayBeRunning = mayBeRunning;
+        this.links = links;
         this.ring = ring;
         this.answers = answers;
         this.isRunning = isRunning;
@@ -51,6 +59,12 @@ public final class RecoveryService {
         } else if (auction.stage().isOver() || isRunning.test(auctionId)) {
             answers.give(client, requestId, ReplyCode.OK, "{}");
             return;
+        } else if (auction.group().activeNode() != null
+                && auction.group().activeNode().peer().equals(node)) {
+            links.send(
+                    auction.group().activeNode(),
+                    auction.assignment().group(),
+                    new Message.Recover(auction.group().epoch()));
         }
         answers.give(
                 client,

@@ -17,6 +17,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.simulation.DiskImage;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 import org.junit.jupiter.api.Tag;
@@ -293,7 +294,10 @@ class SaleRecoveryTest {
                 .orElseThrow();
     }
 
-    /** The restored node reads the operator's command again, although it has carried it out before. */
+    /**
+     * The restored node reads the operator's command again, although it has carried it out before. With odd seeds, it
+     * does not notice the rollback.
+     */
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldNotRepeatARecoveryFromARestoredFolder(long seed) {
@@ -313,8 +317,11 @@ class SaleRecoveryTest {
         nodes.forEach(SimulatedNode::powerOff);
 
         chosen.host().restoreDisk(backup);
-        StoredDoubt.raise(chosen.host().diskContents(), true, () -> {});
+        if (seed % 2 == 0) {
+            StoredDoubt.raise(chosen.host().diskContents(), true, () -> {});
+        }
         nodes.forEach(node -> world.restart(node, true, true));
+        operator.survivingReplicas();
         world.run(NOTICED_MS);
         event.bid(event.clientOn(survivor));
         world.run(NOTICED_MS);
@@ -326,7 +333,7 @@ class SaleRecoveryTest {
     }
 
     @Test
-    void shouldRecoverFromADoubtfulReplicaThatRestartsAfterThePreview() {
+    void shouldFinishARecoveryWhoseClientEndedWhenItIsRepeated() {
         begin(new Computers(1, false), "olive");
         event.bid(event.clientOn(survivor));
         world.run(1_000);
@@ -334,14 +341,27 @@ class SaleRecoveryTest {
         world.run(NOTICED_MS);
         forgetMissingNodes();
         SurvivingReplica replica = onlySurvivor();
-        SimulatedNode chosen = nodeOf(replica);
-        chosen.powerOff();
-        StoredDoubt.raise(chosen.host().diskContents(), true, () -> {});
-        world.restart(chosen, true, true);
+        SimulatedClient interrupted = event.clientOn(survivor);
+        interrupted.client().recover(replica);
+        assertThat(world.runUntil(
+                        () -> world.manager()
+                                .inside()
+                                .ringState()
+                                .auction(event.auctionId)
+                                .filter(entry ->
+                                        EpochGeneration.isHigher(entry.group().epoch(), replica.epoch()))
+                                .isPresent(),
+                        NOTICED_MS))
+                .isTrue();
+        interrupted.host().crash();
+        world.run(2 * Computers.PATIENCE_MS);
+        SurvivingReplica again = onlySurvivor();
         world.run(NOTICED_MS);
-        assertThatThrownBy(() -> event.answer(operator.recover(replica))).hasMessageContaining("run 'recover' again");
+        assertThat(nodeOf(again).inside().isActive())
+                .as("the auction runs after a mere preview")
+                .isFalse();
 
-        event.answer(operator.recover(onlySurvivor()));
+        event.answer(operator.recover(again));
 
         event.bid(event.clientOn(survivor));
         assertThat(auction().auctionState().standing().bids()).isEqualTo(2);

@@ -258,4 +258,32 @@ class ReturningComputerTest {
 
         assertThat(evening.contents()).isEqualTo(contents);
     }
+
+    /** The backup is older than the sale, which began with two voters. The other one has lost its first log since. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void shouldKeepTheBidsOfASaleThatARestoredComputerHasForgotten(long seed) {
+        Evening evening = Evening.on(2, seed);
+        evening.awaitVotes();
+        SimulatedComputer restored = evening.desks.get(0);
+        SimulatedComputer other = evening.desks.get(1);
+        evening.faults.backUp(restored);
+        assertThat(evening.sales.start(restored)).isTrue();
+        evening.join();
+        evening.awaitVotes();
+        evening.loseLog(
+                other, other.node().inside().auction("sale2-2").orElseThrow().number());
+        evening.awaitVotes();
+        evening.assertWorks(other, 10_000);
+        evening.desks.forEach(SimulatedComputer::cutPower);
+
+        evening.faults.restore(restored, seed % 2 == 0);
+        List.of(restored, other).forEach(SimulatedComputer::switchOn);
+        evening.world.run(30_000);
+        evening.desks.get(2).switchOn();
+        evening.awaitVotes();
+
+        evening.venue.losses().judge();
+        evening.assertWorks(restored, 10_000);
+    }
 }
