@@ -30,7 +30,7 @@ final class Settlement {
 
     void require(SplittableRandom random) {
         organiser.interruptWith(() -> false);
-        venue.computers(one -> one.fault().isPresent()).forEach(SimulatedComputer::lose);
+        boolean isReachable = discardFaultyComputers();
         // No Overview names a computer that was removed or has not joined yet, so its user resumes it unasked.
         venue.computers(one -> one.canResume() && !one.runsOtherVersion()).forEach(SimulatedComputer::switchOn);
         venue.disturb(0);
@@ -43,15 +43,26 @@ final class Settlement {
             }
         }
         venue.losses().judge();
-        venue.pick(SimulatedComputer::hasOldCopy, random).ifPresent(desk -> {
-            organiser.rejoin(desk, random);
-            settle(random);
-        });
+        venue.pick(SimulatedComputer::hasOldCopy, random)
+                .filter(desk -> isReachable)
+                .ifPresent(desk -> {
+                    organiser.rejoin(desk, random);
+                    settle(random);
+                });
         SimulatedComputer desk = venue.pick(SimulatedComputer::isOn, random).orElseThrow();
         List<String> silent = sales.bidFrom(desk);
         if (!silent.isEmpty()) {
             throw violation(desk + " could not bid in " + silent + " at the end");
         }
+    }
+
+    /** Returns false if a faulty computer must go on alone, because a rollback has made all the sound ones leave. */
+    private boolean discardFaultyComputers() {
+        List<SimulatedComputer> remaining = venue.computers(one -> one.isOn() || one.canResume());
+        boolean hasSoundOne = remaining.stream().anyMatch(one -> one.fault().isEmpty());
+        venue.computers(one -> one.fault().isPresent() && (hasSoundOne || one != remaining.get(0)))
+                .forEach(SimulatedComputer::lose);
+        return hasSoundOne;
     }
 
     private void settle(SplittableRandom random) {
