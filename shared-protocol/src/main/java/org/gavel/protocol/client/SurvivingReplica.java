@@ -8,7 +8,7 @@ import org.gavel.protocol.text.Money;
  *
  * @param title the title of the item or the sale
  * @param node the node that has the replica
- * @param epoch the epoch of the replica's last entry
+ * @param epoch the epoch of the replica's last entry, or of a later recovery that the replica lacks
  * @param bids the number of accepted bids in the replica
  * @param lastBid the outcome of the last of them, unless there is none or a snapshot has replaced it
  * @param currency the currency of a sale, or an empty string

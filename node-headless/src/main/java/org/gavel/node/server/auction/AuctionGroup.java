@@ -52,6 +52,9 @@ public final class AuctionGroup {
     private final PendingLookups lookups;
     private final Auctioneer auctioneer;
 
+    /** The epoch in which the manager has told this process to recover the auction, or 0. */
+    private long orderedEpoch;
+
     /**
      * Creates this node's part of the group.
      *
@@ -244,12 +247,14 @@ public final class AuctionGroup {
             return Optional.empty();
         }
         if (isOver()) {
-            return Optional.of(ReplicaSummaries.of(replica, ReplicaSummary.Quorum.PRESENT));
+            return Optional.of(ReplicaSummaries.of(replica, directory.epoch(), ReplicaSummary.Quorum.PRESENT));
         }
         ReplicaSummary.Quorum unlessLost =
                 isAuctioneer() ? ReplicaSummary.Quorum.PRESENT : ReplicaSummary.Quorum.UNKNOWN;
         return Optional.of(ReplicaSummaries.of(
-                replica, awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost));
+                replica,
+                directory.epoch(),
+                awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost));
     }
 
     // ---------------------------------------------------------------- the ring's decisions
@@ -260,8 +265,18 @@ public final class AuctionGroup {
         return committed != null && EpochGeneration.isHigher(epoch, committed.epoch());
     }
 
-    /** Continues the auction from this replica alone, in the epoch that the ring has recorded for that. */
-    void recover(long epoch) {
+    void onRecoveryOrdered(long epoch) {
+        orderedEpoch = epoch;
+    }
+
+    /**
+     * Continues the auction from this replica alone, in the epoch that the ring has recorded for that. The record is
+     * not enough, because a node reads it again if an older copy of its folder is put back.
+     */
+    void recoverIfOrdered(long epoch) {
+        if (epoch != orderedEpoch) {
+            return;
+        }
         context.trace(
                 "auction",
                 TraceKind.RECOVERED,

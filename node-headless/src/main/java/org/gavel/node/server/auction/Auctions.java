@@ -379,15 +379,17 @@ public final class Auctions {
     private void onRecovery(AuctionGroup group, DirectoryEntry.Group recorded) {
         if (recorded.activeNode() == null || !context.isSelf(recorded.activeNode())) {
             close(group, OVERRULED);
+        } else {
+            group.recoverIfOrdered(recorded.epoch());
         }
     }
 
-    /** Carries out a recovery for which an operator is waiting. The ring's record is not enough, because a node whose folder was put back reads it again. */
+    /** Handles the manager's order to recover an auction, which may arrive before or after the ring's record of it. */
     public void onRecover(NodeRef manager, long number, Message.Recover order) {
         AuctionGroup group = groups.get(number);
-        DirectoryEntry auction = group == null ? null : listener.entry(group.auctionId());
-        if (!isStray(manager, number, order) && auction != null && auction.group().epoch() == order.epoch() && group.predates(order.epoch())) {
-            group.recover(order.epoch());
+        if (group != null && !isStray(manager, number, order)) {
+            group.onRecoveryOrdered(order.epoch());
+            onRingChanged();
         }
     }
 

@@ -16,7 +16,8 @@
  *   <li>{@code HeartbeatSender} sends heartbeats, and {@code ResultReporter} sends the result to the manager.
  * </ul>
  *
- * <p>The messages are Attach, Attached, Detached, Submit, Answer, ActiveReport, NeedMember, Replacement, Finished and
- * those of a replicated group. The tests run whole simulated clusters and are in {@code org.gavel.node.server}.
+ * <p>The messages are Attach, Attached, Detached, Submit, Answer, ActiveReport, NeedMember, Replacement, Recover,
+ * Finished and those of a replicated group. The tests run whole simulated clusters and are in
+ * {@code org.gavel.node.server}.
  */
 package org.gavel.node.server.auction;

@@ -13,7 +13,7 @@ import org.gavel.protocol.wire.Message;
 
 /**
  * Continues an auction from one replica after a permanent loss of quorum (protocol.md section 9). The ring records that
- * replica's node as the auctioneer of an epoch in a new generation, and the manager then tells that node to begin.
+ * replica's node as the auctioneer of an epoch in a new generation, and the manager tells that node to begin.
  */
 public final class RecoveryService {
     private final Links links;
@@ -44,7 +44,7 @@ public final class RecoveryService {
     /**
      * Handles an operator's request. The client repeats it until the node has reported as the auctioneer.
      *
-     * @param epoch the epoch of the replica's last entry, which tells a repeated request from a second recovery
+     * @param epoch the epoch of the operator's preview, which tells a repeated request from a second recovery
      * @throws IllegalArgumentException with the reason, if the request is refused
      */
     public void onRecover(NodeRef client, long requestId, String auctionId, PeerId node, long epoch) {
@@ -59,12 +59,8 @@ public final class RecoveryService {
         } else if (auction.stage().isOver() || isRunning.test(auctionId)) {
             answers.give(client, requestId, ReplyCode.OK, "{}");
             return;
-        } else if (auction.group().activeNode() != null
-                && auction.group().activeNode().peer().equals(node)) {
-            links.send(
-                    auction.group().activeNode(),
-                    auction.assignment().group(),
-                    new Message.Recover(auction.group().epoch()));
+        } else {
+            order(auction, node, auction.group().epoch());
         }
         answers.give(
                 client,
@@ -99,5 +95,14 @@ public final class RecoveryService {
                 0);
         RingCommand command = new RingCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
         ring.group().propose(command.toBytes(), 0);
+        order(auction, node, epoch);
+    }
+
+    private void order(DirectoryEntry auction, PeerId node, long epoch) {
+        ring.state()
+                .view()
+                .member(node.uid())
+                .ifPresent(
+                        member -> links.send(member.node(), auction.assignment().group(), new Message.Recover(epoch)));
     }
 }

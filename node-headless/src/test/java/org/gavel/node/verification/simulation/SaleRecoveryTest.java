@@ -174,13 +174,7 @@ class SaleRecoveryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldSurviveAPowerCutDuringTheRecovery(long seed) {
-        begin(new Computers(seed, false), "olive");
-        event.bid(event.clientOn(survivor));
-        world.run(1_000);
-        lost.forEach(SimulatedNode::powerOff);
-        world.run(NOTICED_MS);
-        forgetMissingNodes();
-        SurvivingReplica replica = onlySurvivor();
+        SurvivingReplica replica = loseQuorumAfterOneBid(seed);
         List<SimulatedNode> nodes = event.nodesOn(survivor);
         nodes.forEach(node -> node.host().storeDelay(20));
 
@@ -301,13 +295,7 @@ class SaleRecoveryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldNotRepeatARecoveryFromARestoredFolder(long seed) {
-        begin(new Computers(seed, false), "olive");
-        event.bid(event.clientOn(survivor));
-        world.run(1_000);
-        lost.forEach(SimulatedNode::powerOff);
-        world.run(NOTICED_MS);
-        forgetMissingNodes();
-        SurvivingReplica replica = onlySurvivor();
+        SurvivingReplica replica = loseQuorumAfterOneBid(seed);
         SimulatedNode chosen = nodeOf(replica);
         DiskImage backup = chosen.host().copyDisk();
         event.answer(operator.recover(replica));
@@ -333,28 +321,40 @@ class SaleRecoveryTest {
     }
 
     @Test
-    void shouldFinishARecoveryWhoseClientEndedWhenItIsRepeated() {
-        begin(new Computers(1, false), "olive");
-        event.bid(event.clientOn(survivor));
-        world.run(1_000);
-        lost.forEach(SimulatedNode::powerOff);
-        world.run(NOTICED_MS);
-        forgetMissingNodes();
-        SurvivingReplica replica = onlySurvivor();
+    void shouldFinishARecoveryWhoseClientHasEnded() {
+        SurvivingReplica replica = loseQuorumAfterOneBid(1);
         SimulatedClient interrupted = event.clientOn(survivor);
         interrupted.client().recover(replica);
-        assertThat(world.runUntil(
-                        () -> world.manager()
-                                .inside()
-                                .ringState()
-                                .auction(event.auctionId)
-                                .filter(entry ->
-                                        EpochGeneration.isHigher(entry.group().epoch(), replica.epoch()))
-                                .isPresent(),
-                        NOTICED_MS))
+        assertThat(world.runUntil(() -> EpochGeneration.isHigher(recordedEpoch(), replica.epoch()), NOTICED_MS))
                 .isTrue();
+
         interrupted.host().crash();
-        world.run(2 * Computers.PATIENCE_MS);
+
+        event.bid(event.clientOn(survivor));
+        assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    /** Two recoveries in one generation would be two histories, of which neither overrules the other. */
+    @Test
+    void shouldBeginAnotherGenerationWhenARestoredFolderIsRecoveredAgain() {
+        SurvivingReplica replica = loseQuorumAfterOneBid(1);
+        SimulatedNode chosen = nodeOf(replica);
+        DiskImage backup = chosen.host().copyDisk();
+        event.answer(operator.recover(replica));
+        world.run(NOTICED_MS);
+        long firstEpoch = recordedEpoch();
+        event.nodesOn(survivor).forEach(SimulatedNode::powerOff);
+        chosen.host().restoreDisk(backup);
+        long group = chosen.inside().auctionNumber();
+        for (SimulatedNode node : List.copyOf(world.nodes())) {
+            if (!lost.contains(node)) {
+                if (node != chosen) {
+                    node.host().loseLog(group);
+                }
+                world.restart(node, true, true);
+            }
+        }
+        world.run(NOTICED_MS);
         SurvivingReplica again = onlySurvivor();
         world.run(NOTICED_MS);
         assertThat(nodeOf(again).inside().isActive())
@@ -363,8 +363,28 @@ class SaleRecoveryTest {
 
         event.answer(operator.recover(again));
 
+        assertThat(EpochGeneration.of(recordedEpoch())).isGreaterThan(EpochGeneration.of(firstEpoch));
         event.bid(event.clientOn(survivor));
-        assertThat(auction().auctionState().standing().bids()).isEqualTo(2);
+    }
+
+    private SurvivingReplica loseQuorumAfterOneBid(long seed) {
+        begin(new Computers(seed, false), "olive");
+        event.bid(event.clientOn(survivor));
+        world.run(1_000);
+        lost.forEach(SimulatedNode::powerOff);
+        world.run(NOTICED_MS);
+        forgetMissingNodes();
+        return onlySurvivor();
+    }
+
+    private long recordedEpoch() {
+        return world.manager()
+                .inside()
+                .ringState()
+                .auction(event.auctionId)
+                .orElseThrow()
+                .group()
+                .epoch();
     }
 
     private SimulatedNode nodeOf(SurvivingReplica replica) {

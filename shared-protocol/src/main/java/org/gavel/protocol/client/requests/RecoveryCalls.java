@@ -15,6 +15,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.wire.Json;
 
 /** Finds the auctions that have lost their quorum, and continues them from a replica (protocol.md section 9). */
@@ -92,7 +93,9 @@ public final class RecoveryCalls {
                 replica.auctionId(),
                 replica.title(),
                 best.node(),
-                replica.lastEpoch(),
+                EpochGeneration.isHigher(replica.recordedEpoch(), replica.lastEpoch())
+                        ? replica.recordedEpoch()
+                        : replica.lastEpoch(),
                 replica.bids(),
                 Optional.ofNullable(replica.lastBid()).map(Outcome::of),
                 replica.currency());

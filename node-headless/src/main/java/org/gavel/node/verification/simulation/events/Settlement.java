@@ -56,7 +56,7 @@ final class Settlement {
         }
     }
 
-    /** Returns false if a faulty computer must go on alone, because a rollback has made all the sound ones leave. */
+    /** Returns false if a faulty computer must continue alone, because a rollback has made all the sound ones leave. */
     private boolean discardFaultyComputers() {
         List<SimulatedComputer> remaining = venue.computers(one -> one.isOn() || one.canResume());
         boolean hasSoundOne = remaining.stream().anyMatch(one -> one.fault().isEmpty());
