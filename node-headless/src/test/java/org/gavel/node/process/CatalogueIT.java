@@ -139,7 +139,8 @@ class CatalogueIT {
             ProcessCluster cluster = shop.cluster();
             GavelClient seller = cluster.client("seller");
             GavelClient bidder = cluster.client("mika");
-            assertThat(await(seller.list()).hasMore()).isTrue();
+            // A list has no items while the manager is still connecting to the database.
+            Polling.until("the first page is listed", () -> await(seller.list()).hasMore());
 
             database.execute("INSERT INTO gavel_items (id, title, start_price_cents) "
                     + "VALUES ('zither', 'Alpine zither', 4000), ('bad-price', 'Bad price', -1)");
