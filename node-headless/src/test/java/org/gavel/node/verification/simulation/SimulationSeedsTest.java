@@ -54,6 +54,14 @@ class SimulationSeedsTest {
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
+    /** Only one of 15 nodes can relay to the manager, and only one page of the lookup replies names it. */
+    @Tag("release")
+    @Test
+    void shouldFindTheOnlyRelayToTheManager() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(125_002_019, 125_002_019, 48_000, 15, 15, 2, 2, null, 1, true, 0, 0, 5, false, false, Mode.LIVENESS, false));
+        assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
+    }
+
     /** An auction can be spread only once another has ended, 24 s after a machine's return. */
     @Tag("release")
     @Test

@@ -68,7 +68,8 @@ public final class Lookup {
         if (next == null) {
             pausesMs = hurried ? HURRIED_PAUSES_MS : PAUSES_MS;
             round = 0;
-            requestId = host.random();
+            // Consecutive IDs get consecutive pages of the members, so a client soon knows every node that could relay.
+            requestId = requestId == 0 ? host.random() : requestId + 1;
             ask();
         }
     }
