@@ -86,11 +86,12 @@ final class Acceptance {
      */
     void promise(PeerId candidate, Message.Prepare prepare) {
         long epoch = prepare.epoch();
+        // A doubtful replica that refuses may follow this epoch too, or its leader would begin new ones for ever.
+        refill.onAsked(epoch, candidate);
         if (!replica.knowsConfiguration() || hasBeenRemoved(candidate.uid(), prepare)) {
             refuse(candidate, epoch);
             return;
         }
-        refill.onAsked(epoch, candidate);
         if (epoch > replica.promisedEpoch()) {
             roles.stepDown(epoch);
             storePromise(epoch, candidate, () -> {

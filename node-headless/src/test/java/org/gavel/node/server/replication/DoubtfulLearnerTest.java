@@ -42,4 +42,19 @@ class DoubtfulLearnerTest {
         assertThat(cluster.commandsCommitted()).containsExactly("100.1", "100.2");
         assertThat(cluster.converged()).isTrue();
     }
+
+    /** Its folder became doubtful while it was joining. It cannot promise, but must not end one epoch after another. */
+    @Test
+    void shouldBeRefilledEvenIfItHasReceivedNothingYet() {
+        learners.get(0).trust = Trust.TRUSTED;
+        learners.get(1).host.crash();
+        TestNode empty = cluster.reset(learners.get(1));
+        empty.trust = Trust.DOUBTFUL;
+        cluster.submit(leader, 100, 2);
+
+        cluster.run(3_000);
+
+        assertThat(leader.servedEpoch).isEqualTo(2);
+        assertThat(empty.trust).isEqualTo(Trust.TRUSTED);
+    }
 }

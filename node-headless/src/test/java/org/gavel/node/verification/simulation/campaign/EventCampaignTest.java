@@ -59,12 +59,15 @@ class EventCampaignTest {
         assertThat(result.failed()).as(result.sentence()).isFalse();
     }
 
-    /** The only computer restarts its node on the network that has returned, just as the run ends. */
+    /**
+     * In the first seed, the only computer moves to another network as the run ends. In the second, a folder is damaged
+     * again before its node has received the ring's log.
+     */
     @Tag("full")
-    @Test
-    void shouldJudgeAnEventOnlyAfterItsLastMove() {
-        RunResult result =
-                Run.of(new RunSpec(124_000_590, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+    @ParameterizedTest
+    @ValueSource(longs = {124_000_590, 126_000_238})
+    void shouldSurviveFaultsAtAwkwardMoments(long seed) {
+        RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
 
         assertThat(result.failed()).as(result.sentence()).isFalse();
     }
