@@ -110,7 +110,7 @@ final class Electorate {
 
     /** Ends the changes that every group has made. Nothing that the nodes do takes a vote away here. */
     void update() {
-        if (changing.isEmpty() && !venue.world().mayHaveTwoHistories()) {
+        if (changing.isEmpty() && venue.computers(SimulatedComputer::mayReturn).isEmpty()) {
             return;
         }
         List<NodeInspection> nodes = venue.computers(SimulatedComputer::isAwake).stream()
@@ -160,12 +160,10 @@ final class Electorate {
         }
     }
 
-    /** After a rollback or a clone, the history that prevails may lack a removal that the other one had finished. */
+    /** A finished removal is undone by a pending request to join, or by a history that lacks it and prevails. */
     private void reopenLostRemovals(NodeInspection manager) {
-        if (venue.world().mayHaveTwoHistories()
-                && manager.isManager()
-                && manager.ringGroup().isQuorumReachable()) {
-            venue.computers(one -> one.isRemoved()
+        if (manager.isManager() && manager.ringGroup().isQuorumReachable()) {
+            venue.computers(one -> one.mayReturn()
                             && !changing.contains(one)
                             && manager.ringState()
                                     .web()

@@ -95,6 +95,9 @@ final class SimulatedComputer {
     private MachineFault fault;
     private boolean lost;
     private boolean removed;
+    /** Whether it was removed before it knew that it was listed, so that it still asks to join. */
+    private boolean removedWhileAsking;
+
     private boolean rejoining;
     private boolean listed;
     private boolean damaged;
@@ -404,7 +407,13 @@ final class SimulatedComputer {
         venue.destroy(machine);
     }
 
+    /** Returns true if it was removed, but may rightly be listed again without anybody doing anything. */
+    boolean mayReturn() {
+        return removed && (removedWhileAsking || world.mayHaveTwoHistories());
+    }
+
     void markAsRemoved() {
+        removedWhileAsking = role == ComputerRole.JOINING && !listed;
         rejoining = false;
         removed = true;
         venue.electorate().onChange(this);

@@ -61,11 +61,12 @@ class EventCampaignTest {
 
     /**
      * In the first seed, the only computer moves to another network as the run ends. In the second, a folder is damaged
-     * again before its node has received the ring's log.
+     * again before its node has received the ring's log. In the third, a computer is removed while it still asks to
+     * join.
      */
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(longs = {124_000_590, 126_000_238})
+    @ValueSource(longs = {124_000_590, 126_000_238, 126_000_335})
     void shouldSurviveFaultsAtAwkwardMoments(long seed) {
         RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
 
