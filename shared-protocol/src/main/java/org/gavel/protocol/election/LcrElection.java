@@ -2,6 +2,7 @@ package org.gavel.protocol.election;
 
 import java.util.List;
 import java.util.Set;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -62,7 +63,7 @@ public final class LcrElection {
         this.listener = listener;
         this.settings = settings;
         this.ring = new ElectionRing(self.uid(), listener);
-        this.hops = new RingHops(group, host, links, settings, () -> listener.graceMs() + backoffMs() / 4,
+        this.hops = new RingHops(group, host, links, settings, this::hopGraceMs,
                 (successor, why) -> becomeSkipping(successor, Part.SILENT, why));
         this.recorder = new ElectionRecorder(self.uid(), host, ring, listener);
         this.gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
@@ -409,6 +410,11 @@ public final class LcrElection {
 
     private void expectResultIn(long ms) {
         timers.set(Deadline.NO_RESULT, ms + listener.graceMs() + backoffMs());
+    }
+
+    /** A suspected successor has had its extra time already. Waiting for it again would let the other members' elections time out. */
+    private long hopGraceMs(NodeRef successor) {
+        return (listener.health().of(successor.peer()) == Health.SUSPECTED ? 0 : listener.graceMs()) + backoffMs() / 4;
     }
 
     private long backoffMs() {

@@ -1,7 +1,7 @@
 package org.gavel.protocol.election;
 
 import java.util.function.BiConsumer;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
@@ -31,7 +31,7 @@ final class RingHops {
     private final long group;
     private final Links links;
     private final ElectionSettings settings;
-    private final LongSupplier graceMs;
+    private final ToLongFunction<NodeRef> graceMs;
     private final BiConsumer<NodeRef, String> onGivenUp;
     private final Timers<Kind> timers;
     private final Hop[] underWay = new Hop[Kind.values().length];
@@ -41,7 +41,7 @@ final class RingHops {
     private long resends;
     private long repairs;
 
-    RingHops(long group, Host host, Links links, ElectionSettings settings, LongSupplier graceMs, BiConsumer<NodeRef, String> onGivenUp) {
+    RingHops(long group, Host host, Links links, ElectionSettings settings, ToLongFunction<NodeRef> graceMs, BiConsumer<NodeRef, String> onGivenUp) {
         this.group = group;
         this.links = links;
         this.settings = settings;
@@ -107,11 +107,11 @@ final class RingHops {
     private void send(Kind kind, Hop hop) {
         underWay[kind.ordinal()] = hop;
         links.sendUnreliable(hop.to, group, hop.message);
-        timers.set(kind, resendMs());
+        timers.set(kind, resendMs(hop.to));
     }
 
-    private long resendMs() {
-        return settings.hopResendMs() + graceMs.getAsLong() / (settings.hopResendsMax() + 1);
+    private long resendMs(NodeRef to) {
+        return settings.hopResendMs() + graceMs.applyAsLong(to) / (settings.hopResendsMax() + 1);
     }
 
     private void abandon(Kind kind) {
@@ -129,6 +129,6 @@ final class RingHops {
         hop.resends++;
         resends++;
         links.sendUnreliable(hop.to, group, hop.message);
-        timers.set(kind, resendMs());
+        timers.set(kind, resendMs(hop.to));
     }
 }

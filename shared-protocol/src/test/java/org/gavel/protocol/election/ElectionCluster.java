@@ -23,6 +23,8 @@ final class ElectionCluster {
 
     /** One member and what its listener heard. */
     static final class Member implements ElectionListener {
+        Health healthOfLiving = Health.ALIVE;
+        long graceMs;
         final VirtualNetwork.Party party;
         final LcrElection election;
         final List<Long> nominated = new ArrayList<>();
@@ -40,7 +42,12 @@ final class ElectionCluster {
 
         @Override
         public PeerHealth health() {
-            return peer -> dead.contains(peer) ? Health.PRESUMED_DEAD : Health.ALIVE;
+            return peer -> dead.contains(peer) ? Health.PRESUMED_DEAD : healthOfLiving;
+        }
+
+        @Override
+        public long graceMs() {
+            return graceMs;
         }
 
         void dead(Uid uid) {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -140,6 +141,19 @@ class LcrElectionFaultTest {
         cluster.network.runFor(20);
         assertThat(cluster.nominees().get(1L)).containsExactly(new Uid(9));
         assertThat(cluster.member(2).election.counters().repairs()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldGiveExtraTimeOnASlowMachineOnlyToASuccessorThatIsNotSuspected() {
+        for (Health health : List.of(Health.ALIVE, Health.SUSPECTED)) {
+            ElectionCluster cluster = ElectionCluster.of(9, 2, 3);
+            cluster.member(9).graceMs = 2_000;
+            cluster.member(9).healthOfLiving = health;
+            cluster.member(2).party.crash();
+            cluster.start(cluster.member(9), 1);
+            cluster.network.runFor(210);
+            assertThat(cluster.member(9).skipped).hasSize(health == Health.SUSPECTED ? 1 : 0);
+        }
     }
 
     @Test
