@@ -551,6 +551,7 @@ final class SimulatedComputer {
             removed = role == ComputerRole.DESK;
         }
         if (role == ComputerRole.DESK) {
+            removedWhileAsking = false;
             leave(enrolment.departure());
             return;
         }
