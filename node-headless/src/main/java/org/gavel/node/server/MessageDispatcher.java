@@ -103,7 +103,7 @@ final class MessageDispatcher {
 
         // Between the manager and the nodes of an auction
         on(Message.Assign.class, (from, assign) -> auctions.onAssign(from.node(), from.group(), assign));
-        on(Message.Recover.class, (from, order) -> auctions.onRecover(from.node(), from.group(), order));
+        on(Message.Recover.class, (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
         onManager(Message.AssignReply.class, (from, reply) -> participant.desk().onAssignReply(from.node(), reply));
         onManager(Message.ActiveReport.class, this::onActiveReport);
         onManager(Message.NeedMember.class, (from, need) -> participant.desk().onNeedMember(from.node(), need));

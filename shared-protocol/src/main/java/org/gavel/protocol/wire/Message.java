@@ -269,7 +269,7 @@ public sealed interface Message {
     /** INM to the active: take this one, whose fresh log is {@code logId}. {@code node} null: none is idle. */
     record Replacement(String auctionId, @OrNull NodeRef node, long logId) implements Message { }
 
-    /** The manager tells the node that an operator has chosen to continue its auction alone, once the ring has recorded this epoch. */
+    /** The manager asks a node to continue its auction alone. The node waits until the ring has recorded this epoch. */
     record Recover(long epoch) implements Message { }
 
     /** The active, or, where there is none, whoever knows it, to the INM until the ring has it: the auction's result, as JSON. */

@@ -1,7 +1,9 @@
 package org.gavel.node.server.api;
 
 import com.google.gson.Gson;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
@@ -9,6 +11,7 @@ import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.node.server.manager.StartArguments;
 import org.gavel.protocol.client.requests.ReplicaState;
+import org.gavel.protocol.client.requests.SurvivorReport;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
@@ -141,7 +144,7 @@ public final class RequestHandler {
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
-            case SURVIVOR -> reply(client, request, ReplyCode.OK, replicaSummaries());
+            case SURVIVOR -> reply(client, request, ReplyCode.OK, GSON.toJson(survivorReport()));
             case BACKUP -> backups.onRequest(client, request);
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
@@ -163,10 +166,19 @@ public final class RequestHandler {
                 .encode();
     }
 
-    private String replicaSummaries() {
-        return GSON.toJson(auctions.all().stream()
-                .flatMap(auction -> auction.summary(health::isReachable).stream())
-                .toList());
+    private SurvivorReport survivorReport() {
+        Map<String, Long> recordedEpochs = new TreeMap<>();
+        if (current.ring() != null) {
+            current.ring().state().auctions().stream()
+                    .filter(auction -> !auction.freed())
+                    .forEach(auction -> recordedEpochs.put(
+                            auction.auctionId(), auction.group().epoch()));
+        }
+        return new SurvivorReport(
+                auctions.all().stream()
+                        .flatMap(auction -> auction.summary(health::isReachable).stream())
+                        .toList(),
+                recordedEpochs);
     }
 
     private void recover(NodeRef client, Message.Request request) {

@@ -53,7 +53,7 @@ public final class AuctionGroup {
     private final Auctioneer auctioneer;
 
     /** The epoch in which the manager has told this process to recover the auction, or 0. */
-    private long orderedEpoch;
+    private long requestedRecoveryEpoch;
 
     /**
      * Creates this node's part of the group.
@@ -247,14 +247,12 @@ public final class AuctionGroup {
             return Optional.empty();
         }
         if (isOver()) {
-            return Optional.of(ReplicaSummaries.of(replica, directory.epoch(), ReplicaSummary.Quorum.PRESENT));
+            return Optional.of(ReplicaSummaries.of(replica, ReplicaSummary.Quorum.PRESENT));
         }
         ReplicaSummary.Quorum unlessLost =
                 isAuctioneer() ? ReplicaSummary.Quorum.PRESENT : ReplicaSummary.Quorum.UNKNOWN;
         return Optional.of(ReplicaSummaries.of(
-                replica,
-                directory.epoch(),
-                awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost));
+                replica, awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost));
     }
 
     // ---------------------------------------------------------------- the ring's decisions
@@ -265,16 +263,16 @@ public final class AuctionGroup {
         return committed != null && EpochGeneration.isHigher(epoch, committed.epoch());
     }
 
-    void onRecoveryOrdered(long epoch) {
-        orderedEpoch = epoch;
+    void onRecoveryRequested(long epoch) {
+        requestedRecoveryEpoch = epoch;
     }
 
     /**
      * Continues the auction from this replica alone, in the epoch that the ring has recorded for that. The record is
      * not enough, because a node reads it again if an older copy of its folder is put back.
      */
-    void recoverIfOrdered(long epoch) {
-        if (epoch != orderedEpoch) {
+    void recoverIfRequested(long epoch) {
+        if (epoch != requestedRecoveryEpoch) {
             return;
         }
         context.trace(

@@ -344,7 +344,7 @@ public final class Auctions {
         for (AuctionGroup group : List.copyOf(groups.values())) {
             DirectoryEntry auction = state.auction(group.auctionId()).orElse(null);
             if (auction != null && !auction.freed() && group.predates(auction.group().epoch())) {
-                onRecovery(group, auction.group());
+                followRecordedRecovery(group, auction.group());
                 continue;
             }
             group.onRingChanged();
@@ -376,19 +376,19 @@ public final class Auctions {
     }
 
     /** An operator has chosen one replica to continue from. The others may contradict it, and are set aside. */
-    private void onRecovery(AuctionGroup group, DirectoryEntry.Group recorded) {
+    private void followRecordedRecovery(AuctionGroup group, DirectoryEntry.Group recorded) {
         if (recorded.activeNode() == null || !context.isSelf(recorded.activeNode())) {
             close(group, OVERRULED);
         } else {
-            group.recoverIfOrdered(recorded.epoch());
+            group.recoverIfRequested(recorded.epoch());
         }
     }
 
-    /** Handles the manager's order to recover an auction, which may arrive before or after the ring's record of it. */
-    public void onRecover(NodeRef manager, long number, Message.Recover order) {
+    /** Handles the manager's request to recover an auction, which may arrive before or after the ring's record of it. */
+    public void onRecover(NodeRef manager, long number, Message.Recover request) {
         AuctionGroup group = groups.get(number);
-        if (group != null && !isStray(manager, number, order)) {
-            group.onRecoveryOrdered(order.epoch());
+        if (group != null && !isStray(manager, number, request)) {
+            group.onRecoveryRequested(request.epoch());
             onRingChanged();
         }
     }

@@ -10,7 +10,7 @@ import org.gavel.protocol.client.requests.ReplicaSummary;
 final class ReplicaSummaries {
     private ReplicaSummaries() {}
 
-    static ReplicaSummary of(AuctionReplica replica, long recordedEpoch, ReplicaSummary.Quorum quorum) {
+    static ReplicaSummary of(AuctionReplica replica, ReplicaSummary.Quorum quorum) {
         ReplicatedGroup log = replica.log();
         Outcome[] lastBid = {null};
         AuctionState state = replica.stateWithUncommitted(outcome -> {
@@ -30,7 +30,6 @@ final class ReplicaSummaries {
                 quorum,
                 log.lastEpoch(),
                 log.lastIndex(),
-                recordedEpoch,
                 state.standing().bids(),
                 lastBid[0] == null ? null : lastBid[0].json(),
                 item.sale() == null ? "" : item.sale().currency());

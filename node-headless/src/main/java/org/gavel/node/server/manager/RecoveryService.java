@@ -60,7 +60,7 @@ public final class RecoveryService {
             answers.give(client, requestId, ReplyCode.OK, "{}");
             return;
         } else {
-            order(auction, node, auction.group().epoch());
+            sendRecover(auction, node, auction.group().epoch());
         }
         answers.give(
                 client,
@@ -95,10 +95,10 @@ public final class RecoveryService {
                 0);
         RingCommand command = new RingCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
         ring.group().propose(command.toBytes(), 0);
-        order(auction, node, epoch);
+        sendRecover(auction, node, epoch);
     }
 
-    private void order(DirectoryEntry auction, PeerId node, long epoch) {
+    private void sendRecover(DirectoryEntry auction, PeerId node, long epoch) {
         ring.state()
                 .view()
                 .member(node.uid())

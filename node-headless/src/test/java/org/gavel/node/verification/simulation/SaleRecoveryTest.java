@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.context.StoredDoubt;
@@ -17,6 +18,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.simulation.DiskImage;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
@@ -24,10 +26,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator continues an auction whose quorum is lost permanently from the best replica that is left. */
 @Tag("full")
 class SaleRecoveryTest {
+    private static final int SMALL_DATAGRAM_BYTES = 300;
     private static final long NOTICED_MS = 15_000;
 
     /** A session may have 1,024 commands in flight. */
@@ -295,17 +299,22 @@ class SaleRecoveryTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldNotRepeatARecoveryFromARestoredFolder(long seed) {
+        boolean isNoticed = seed % 2 == 0;
         SurvivingReplica replica = loseQuorumAfterOneBid(seed);
         SimulatedNode chosen = nodeOf(replica);
         DiskImage backup = chosen.host().copyDisk();
         event.answer(operator.recover(replica));
         world.run(NOTICED_MS);
         event.bid(event.clientOn(survivor));
+        if (!isNoticed) {
+            // A node that has forgotten the bid still votes, so the bid is safe only once both others have it.
+            world.run(1_000);
+        }
         List<SimulatedNode> nodes = event.nodesOn(survivor);
         nodes.forEach(SimulatedNode::powerOff);
 
         chosen.host().restoreDisk(backup);
-        if (seed % 2 == 0) {
+        if (isNoticed) {
             StoredDoubt.raise(chosen.host().diskContents(), true, () -> {});
         }
         nodes.forEach(node -> world.restart(node, true, true));
@@ -335,8 +344,9 @@ class SaleRecoveryTest {
     }
 
     /** Two recoveries in one generation would be two histories, of which neither overrules the other. */
-    @Test
-    void shouldBeginAnotherGenerationWhenARestoredFolderIsRecoveredAgain() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldBeginAnotherGenerationWhenARestoredFolderIsRecoveredAgain(boolean ringLags) {
         SurvivingReplica replica = loseQuorumAfterOneBid(1);
         SimulatedNode chosen = nodeOf(replica);
         DiskImage backup = chosen.host().copyDisk();
@@ -354,8 +364,23 @@ class SaleRecoveryTest {
                 world.restart(node, true, true);
             }
         }
+        // The restored node receives heartbeats and requests, but not the entries that its replica of the ring lacks.
+        AtomicBoolean isLagging = new AtomicBoolean(ringLags);
+        Address restored = nodeOf(replica).self().address();
+        world.network()
+                .dropWhen(
+                        sent -> isLagging.get() && sent.to().equals(restored) && sent.length() > SMALL_DATAGRAM_BYTES);
         world.run(NOTICED_MS);
         SurvivingReplica again = onlySurvivor();
+        long knownEpoch = nodeOf(again)
+                .inside()
+                .ringState()
+                .auction(event.auctionId)
+                .orElseThrow()
+                .group()
+                .epoch();
+        assertThat(knownEpoch < firstEpoch).isEqualTo(ringLags);
+        isLagging.set(false);
         world.run(NOTICED_MS);
         assertThat(nodeOf(again).inside().isActive())
                 .as("the auction runs after a mere preview")

@@ -2,7 +2,9 @@ package org.gavel.protocol.client.requests;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,15 +57,19 @@ public final class RecoveryCalls {
             throw new NoAnswerException("part of the cluster has stopped responding, and may have the latest bids;"
                     + " try again in a moment");
         }
-        Map<String, List<Answer>> byAuction = replies.bodies().entrySet().stream()
-                .flatMap(reply -> parse(reply.getValue()).map(replica -> new Answer(reply.getKey(), replica)))
+        Map<NodeInfo, SurvivorReport> reports = new LinkedHashMap<>();
+        replies.bodies().forEach((node, body) -> parse(body).ifPresent(report -> reports.put(node, report)));
+        Map<String, List<Answer>> byAuction = reports.entrySet().stream()
+                .flatMap(report -> report.getValue().replicas().stream()
+                        .filter(replica -> replica != null && replica.auctionId() != null)
+                        .map(replica -> new Answer(report.getKey(), replica)))
                 .collect(Collectors.groupingBy(
                         answer -> answer.replica().auctionId(), TreeMap::new, Collectors.toList()));
         return byAuction.values().stream()
                 .filter(answers -> any(answers, ReplicaSummary.Quorum.LOST)
                         || isUnlisted(answers.get(0).replica(), status))
                 .filter(answers -> !any(answers, ReplicaSummary.Quorum.PRESENT))
-                .map(RecoveryCalls::best)
+                .map(answers -> best(answers, reports.values()))
                 .toList();
     }
 
@@ -81,7 +87,7 @@ public final class RecoveryCalls {
     }
 
     /** A new leader chooses its log by the same rule: the longest one may be that of a deposed leader. */
-    private static SurvivingReplica best(List<Answer> answers) {
+    private static SurvivingReplica best(List<Answer> answers, Collection<SurvivorReport> reports) {
         Answer best = answers.stream()
                 .max(Comparator.comparing(
                         Answer::replica,
@@ -89,23 +95,23 @@ public final class RecoveryCalls {
                                 .thenComparingLong(ReplicaSummary::lastIndex)))
                 .orElseThrow();
         ReplicaSummary replica = best.replica();
+        // The chosen node may not have read of an earlier recovery yet, but the manager has.
+        long recordedEpoch = reports.stream()
+                .flatMap(report -> Stream.ofNullable(report.recordedEpochs().get(replica.auctionId())))
+                .reduce(0L, Math::max);
         return new SurvivingReplica(
                 replica.auctionId(),
                 replica.title(),
                 best.node(),
-                EpochGeneration.isHigher(replica.recordedEpoch(), replica.lastEpoch())
-                        ? replica.recordedEpoch()
-                        : replica.lastEpoch(),
+                EpochGeneration.isHigher(recordedEpoch, replica.lastEpoch()) ? recordedEpoch : replica.lastEpoch(),
                 replica.bids(),
                 Optional.ofNullable(replica.lastBid()).map(Outcome::of),
                 replica.currency());
     }
 
-    private static Stream<ReplicaSummary> parse(String body) {
+    private static Optional<SurvivorReport> parse(String body) {
         try {
-            return Stream.ofNullable(GSON.fromJson(body, ReplicaSummary[].class))
-                    .flatMap(Stream::of)
-                    .filter(replica -> replica != null && replica.auctionId() != null);
+            return Optional.ofNullable(GSON.fromJson(body, SurvivorReport.class));
         } catch (JsonParseException e) {
             throw new NoAnswerException("a description of a replica cannot be read: " + e.getMessage());
         }

@@ -1,9 +1,8 @@
 package org.gavel.protocol.client.requests;
 
 /**
- * What one node's replica of an auction contains, committed or not. A {@code survivor} request returns a list of these.
+ * What one node's replica of an auction contains, committed or not.
  *
- * @param recordedEpoch the auction's epoch in this node's replica of the ring, or 0
  * @param lastBid the JSON of the last accepted bid's outcome, or null if the log has none
  */
 public record ReplicaSummary(
@@ -12,7 +11,6 @@ public record ReplicaSummary(
         Quorum quorum,
         long lastEpoch,
         long lastIndex,
-        long recordedEpoch,
         long bids,
         String lastBid,
         String currency) {
