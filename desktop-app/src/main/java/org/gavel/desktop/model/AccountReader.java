@@ -299,16 +299,8 @@ final class AccountReader {
         if (source.isPresent() && (!reports.containsKey(uid) || reports.get(uid).log() == null)) {
             return NodePresence.STARTING;
         }
-        boolean isSeparated = from.filter(
-                        report -> report.node().isSeparatedFrom(nodes.get(uid)) || staysWithLeader(uid, report))
+        boolean isSeparated = from.filter(report -> report.node().isSeparatedFrom(nodes.get(uid)))
                 .isPresent();
         return isSeparated || givenUp.contains(uid) ? NodePresence.CUT_OFF : own;
-    }
-
-    /** A follower that still reaches its leader helps nobody beyond the leader's reach to replace it. */
-    private boolean staysWithLeader(String follower, Report candidate) {
-        return leader.map(Report::node)
-                .filter(node -> node.isSeparatedFrom(candidate.node()) && !node.isSeparatedFrom(nodes.get(follower)))
-                .isPresent();
     }
 }

@@ -10,6 +10,7 @@ import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.api.RingHealth;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeRestarts;
 import org.gavel.node.server.manager.ManagerRole;
 import org.gavel.node.server.recovery.Continuations;
@@ -58,11 +59,11 @@ final class MessageDispatcher {
             Auctions auctions,
             FailureDetector detector,
             NodeApi api,
-            NodeRestarts restarts,
+            NodeContext context,
             OwnCopy own,
             Continuations continuations) {
         this.own = own;
-        this.restarts = restarts;
+        restarts = context.restarts();
         this.continuations = continuations;
         this.participant = participant;
         this.auctions = auctions;
@@ -70,6 +71,7 @@ final class MessageDispatcher {
         lookups = api.lookups();
         health = api.health();
         RingBorder border = participant.border();
+        LossResponder losses = new LossResponder(context, participant, auctions);
 
         // Discovery and membership
         on(Message.Hello.class, (from, hello) -> border.onHello(from.peer(), hello));
@@ -88,6 +90,7 @@ final class MessageDispatcher {
                 Message.JoinRequest.class, (from, join) -> participant.manager().onJoinRequest(from.node(), join));
         on(Message.JoinRequest.class, (from, join) -> border.onJoinRequest(from.node(), join));
         on(Message.Over.class, this::onOver);
+        on(Message.LossQuery.class, (from, query) -> losses.onQuery(from.node(), from.group(), query));
 
         // Failure detection
         on(Message.Probe.class, this::toDetector);

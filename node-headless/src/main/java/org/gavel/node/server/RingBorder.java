@@ -85,7 +85,7 @@ final class RingBorder {
         if (seat.view() == null || ring.isLed()) {
             return;
         }
-        seat.view().member(later.uid()).filter(m -> !ring.isLost(m)).map(Member::node)
+        seat.view().member(later.uid()).filter(m -> !ring.isLost(m) || m.node().isFollowedBy(later) && !ring.isKnownEnded(m.node())).map(Member::node)
             .filter(m -> m.incarnation() < later.incarnation() && !context.isSelf(m)).ifPresent(older -> seat.manager().checkTwin(older, later));
     }
 

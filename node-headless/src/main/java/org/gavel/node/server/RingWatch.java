@@ -16,6 +16,11 @@ final class RingWatch {
     private final RingParticipant participant;
     private final Auctions auctions;
 
+    /** The end of the manager's log at its last heartbeat, and whether the one before is still uncommitted. */
+    private long announcedIndex;
+
+    private boolean isLogStalled;
+
     RingWatch(NodeContext context, RingParticipant participant, Auctions auctions) {
         this.context = context;
         this.participant = participant;
@@ -24,6 +29,8 @@ final class RingWatch {
 
     void beat() {
         NodeRef manager = participant.leader();
+        isLogStalled = participant.isManager() && participant.ring().group().committedIndex() < announcedIndex;
+        announcedIndex = participant.isManager() ? participant.ring().group().lastIndex() : 0;
         if (participant.isManager()) {
             monitorPeers();
             return;
@@ -111,13 +118,18 @@ final class RingWatch {
         context.detector().monitor(monitored, members);
     }
 
+    /**
+     * An auctioneer vouches that its followers are alive, but not that a manager whose log has stalled reaches them.
+     */
     private boolean isMonitoredInRing(NodeRef node) {
         NodeRef manager = participant.leader();
         if (context.policy().monitorsAllMembers() || manager == null) {
             return true;
         }
         return participant.isManager()
-                ? !participant.desk().isAnsweredFor(node) || context.health().isDead(node)
+                ? isLogStalled
+                        || !participant.desk().isAnsweredFor(node)
+                        || context.health().isDead(node)
                 : manager.sameStart(node);
     }
 }

@@ -92,8 +92,7 @@ public final class ServerNode {
         gate = new InboundGate(links, api.health()::listing, context);
         ownCopy = new OwnCopy(context, participant, auctions, control.computer());
         continuations = new Continuations(context, participant, auctions, ownCopy);
-        dispatcher =
-                new MessageDispatcher(participant, auctions, detector, api, context.restarts(), ownCopy, continuations);
+        dispatcher = new MessageDispatcher(participant, auctions, detector, api, context, ownCopy, continuations);
     }
 
     public DatagramReceiver receiver() {

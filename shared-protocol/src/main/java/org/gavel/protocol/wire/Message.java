@@ -78,8 +78,13 @@ public sealed interface Message {
      * @param commitIndex highest index known committed
      * @param timeMs     auction time at the leader; 0 in the ring
      * @param members    an active names its group's members, the INM itself; empty from whoever does not lead
+     * @param paused     whether the sender leads, but reaches no quorum
      */
-    record Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members) implements Message { }
+    record Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members, boolean paused) implements Message {
+        public Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members) {
+            this(view, epoch, lastIndex, commitIndex, timeMs, members, false);
+        }
+    }
 
     /** Are you this very start? Direct; answered at once by whoever is that peer. */
     record Probe(long nonce, PeerId target) implements Message { }
@@ -180,20 +185,30 @@ public sealed interface Message {
     /**
      * A candidate asks for a promise for {@code epoch}; its log counts as that of (its uid, {@code logId}). {@code configIndex}: of the newest configuration that it
      * knows committed.
+     *
+     * @param round counts how often the candidate has rechecked its promises; the answer repeats it
+     * @param nonce that of the receiver's {@link Doubtful}, if the candidate had it before it began this epoch, or else 0
      */
-    record Prepare(long epoch, long logId, long configIndex) implements Message { }
+    record Prepare(long epoch, long logId, long configIndex, int round, long nonce) implements Message {
+        public Prepare(long epoch, long logId, long configIndex) {
+            this(epoch, logId, configIndex, 0, 0);
+        }
+    }
 
     /**
      * Promise, stored before it is sent. {@code bytes}: the config entries behind the known-committed index, as log entries one after
      * the other (empty if none). {@code timeMs}: how late it is, as that member was told while it followed: nobody else may have heard it.
+     *
+     * @param earlierEpoch the epoch that the sender had promised before this one
+     * @param round that of the last {@link Prepare}
      */
-    record Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, boolean doubtful, boolean confirmed, byte[] bytes)
-            implements Carrier {
+    record Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, boolean doubtful, boolean confirmed,
+            long earlierEpoch, int round, byte[] bytes) implements Carrier {
         public Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, byte[] bytes) {
-            this(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, false, false, bytes);
+            this(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, false, false, 0, 0, bytes);
         }
         public Trust trust() { return !doubtful ? Trust.TRUSTED : confirmed ? Trust.CONFIRMED : Trust.DOUBTFUL; }
-        @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, doubtful, confirmed, b); }
+        @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, doubtful, confirmed, earlierEpoch, round, b); }
     }
 
     /** No: a higher epoch is promised, or the asked one no longer accepts. {@code bytes}: the newest committed config entry known, or empty. */
@@ -232,8 +247,14 @@ public sealed interface Message {
     /** To a fenced leader or candidate: your epoch is over, this one is promised here. */
     record Fenced(long epoch, long promisedEpoch) implements Message { }
 
-    /** Tells a leader that the sender's replica is doubtful, and follows only an epoch for which it has been asked. */
-    record Doubtful(long epoch, long logId) implements Message { }
+    /** Tells a leader that the sender's replica is doubtful, and follows only an epoch whose {@link Prepare} repeats this nonce. */
+    record Doubtful(long epoch, long nonce) implements Message { }
+
+    /** Asks a node whether it has really lost this log, before a quorum stops counting it. */
+    record LossQuery(long logId) implements Message { }
+
+    /** Answers {@link LossQuery}. A node that confirms the loss has stored that it must never create that log. */
+    record LossReply(long logId, boolean lost) implements Message { }
 
     // ---------------------------------------------------------------- ring
 

@@ -73,6 +73,8 @@ public enum MessageType {
     PRE_VOTE(70, Message.PreVote.class),
     PRE_VOTE_REPLY(71, Message.PreVoteReply.class),
     RECOVER(73, Message.Recover.class),
+    LOSS_QUERY(74, Message.LossQuery.class),
+    LOSS_REPLY(75, Message.LossReply.class),
     PROCESS_CHECK(120, Message.ProcessCheck.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];

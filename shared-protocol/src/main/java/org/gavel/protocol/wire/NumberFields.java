@@ -7,11 +7,11 @@ import org.gavel.protocol.identity.ViewId;
 
 /**
  * Encodes the five message types that are sent for every bid or heartbeat. Their fields are all numbers and are sent in
- * binary, in the order of their record's components.
+ * binary, in the order of their record's components, except that a heartbeat's members come last.
  */
 final class NumberFields {
     /** The number of fields that precede a heartbeat's members. */
-    private static final int HEARTBEAT_NUMBERS = 7;
+    private static final int HEARTBEAT_NUMBERS = 8;
 
     private static final byte[] NOTHING = new byte[0];
 
@@ -52,7 +52,8 @@ final class NumberFields {
             m.epoch(),
             m.lastIndex(),
             m.commitIndex(),
-            m.timeMs()
+            m.timeMs(),
+            m.paused() ? 1 : 0
         };
         long[] numbers = Arrays.copyOf(head, HEARTBEAT_NUMBERS + m.members().size());
         for (int i = 0; i < m.members().size(); i++) {
@@ -78,7 +79,7 @@ final class NumberFields {
     private static Message heartbeat(long[] n) {
         Uid[] members = new Uid[n.length - HEARTBEAT_NUMBERS];
         Arrays.setAll(members, i -> new Uid(n[HEARTBEAT_NUMBERS + i]));
-        return new Message.Heartbeat(new ViewId(n[0], n[1], n[2]), n[3], n[4], n[5], n[6], List.of(members));
+        return new Message.Heartbeat(new ViewId(n[0], n[1], n[2]), n[3], n[4], n[5], n[6], List.of(members), n[7] != 0);
     }
 
     private static int entries(MessageType type, long count) throws MalformedException {

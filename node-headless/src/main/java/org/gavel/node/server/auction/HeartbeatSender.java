@@ -58,6 +58,12 @@ final class HeartbeatSender {
                         to,
                         number,
                         new Message.Heartbeat(
-                                view.get(), log.epoch(), log.lastIndex(), log.committedIndex(), timeMs, members));
+                                view.get(),
+                                log.epoch(),
+                                log.lastIndex(),
+                                log.committedIndex(),
+                                timeMs,
+                                members,
+                                log.isPausedLeader()));
     }
 }

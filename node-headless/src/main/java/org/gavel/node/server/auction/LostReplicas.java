@@ -9,7 +9,8 @@ import org.gavel.protocol.wire.Message;
 /**
  * Works out which replicas of an auction's log no longer exist, and marks them in the table of replicas so that a
  * leader does not wait for them. A replica is lost when its process is confirmed dead, when its node reports having
- * none, or when its node uses another log ID (protocol.md sections 5 and 9).
+ * none, or when its node uses another log ID (protocol.md sections 5 and 9). Such a message may be late, so the group
+ * asks that node before its quorum shrinks.
  */
 final class LostReplicas {
 
@@ -42,6 +43,7 @@ final class LostReplicas {
             case PRE_VOTE -> onReplicaSeen(sender, ((Message.PreVote) message).logId());
             case PRE_VOTE_REPLY -> onReplicaSeen(sender, ((Message.PreVoteReply) message).logId());
             case HELD -> onReplicaSeen(sender, ((Message.Held) message).logId());
+            case LOSS_REPLY -> !((Message.LossReply) message).lost() && onReplicaSeen(sender, NO_LOG_ID);
             case TOKEN, ELECTED, APPEND -> onReplicaSeen(sender, NO_LOG_ID);
             case HEARTBEAT -> isFromMember((Message.Heartbeat) message) && onReplicaSeen(sender, NO_LOG_ID);
             default -> false;

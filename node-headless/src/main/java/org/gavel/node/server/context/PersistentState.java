@@ -1,8 +1,8 @@
 package org.gavel.node.server.context;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.Links;
@@ -131,6 +131,11 @@ public final class PersistentState {
         addToList(DROPPED, hex(logId));
     }
 
+    /** Does the same, and runs the action once the record is on disk, even if an earlier call has written it. */
+    public void storeLeft(long logId, Runnable onStored) {
+        store.storeFact(DROPPED, listWith(DROPPED, hex(logId)), onStored);
+    }
+
     /** Returns the log IDs that {@link #storeLeft} has recorded, the oldest first. */
     public List<Long> left() {
         return list(DROPPED).stream().map(PersistentState::number).toList();
@@ -141,14 +146,15 @@ public final class PersistentState {
     }
 
     private void addToList(String key, String value) {
-        List<String> all = new ArrayList<>(list(key));
-        if (!all.contains(value)) {
-            all.add(value);
-            store.storeFact(
-                    key,
-                    String.join(SEPARATOR, all.subList(Math.max(0, all.size() - MAX_LISTED), all.size())),
-                    () -> {});
+        if (!list(key).contains(value)) {
+            store.storeFact(key, listWith(key, value), () -> {});
         }
+    }
+
+    private String listWith(String key, String value) {
+        List<String> all =
+                Stream.concat(list(key).stream(), Stream.of(value)).distinct().toList();
+        return String.join(SEPARATOR, all.subList(Math.max(0, all.size() - MAX_LISTED), all.size()));
     }
 
     private List<String> list(String key) {

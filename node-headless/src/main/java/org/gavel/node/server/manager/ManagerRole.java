@@ -146,7 +146,8 @@ public final class ManagerRole {
                 log.lastIndex(),
                 log.committedIndex(),
                 0,
-                List.of(context.self().uid()));
+                List.of(context.self().uid()),
+                log.isPausedLeader());
         for (NodeRef node : view.nodes()) {
             if (!context.isSelf(node)) {
                 ring.links().sendUnreliable(node, Links.RING_GROUP, beat);

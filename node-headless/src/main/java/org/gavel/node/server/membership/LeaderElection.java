@@ -39,6 +39,7 @@ public abstract class LeaderElection {
     private long lastLedMs;
     private LastLeader last;
     private boolean wasLeaderQuiet;
+    private boolean isLeaderPaused;
 
     /** The members of a view in ring order, and those that may win. */
     public record Ballot(ViewId view, List<NodeRef> members, Predicate<NodeRef> isCandidate) {}
@@ -115,6 +116,11 @@ public abstract class LeaderElection {
                 <= context.settings().timeouts().silenceMs();
     }
 
+    /** Returns true if the leader's last heartbeat has said that it reaches no quorum. */
+    final boolean isLeaderPaused() {
+        return isLeaderPaused;
+    }
+
     // ---------------------------------------------------------------- starting an election
 
     /** Makes the tokens travel around the current members. */
@@ -188,6 +194,7 @@ public abstract class LeaderElection {
     /** Ends the election. A new leader may inherit a view without itself, and counts only once it is a member. */
     public void onLeader(long epoch, Uid uid) {
         leader = uid;
+        isLeaderPaused = false;
         last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
         preVote.cancel();
@@ -230,6 +237,7 @@ public abstract class LeaderElection {
      * come right after the sleep.
      */
     public final void beat() {
+        group.askAboutLosses();
         NodeRef current = leader();
         boolean isQuiet = current != null
                 && !context.isSelf(current)
@@ -252,13 +260,17 @@ public abstract class LeaderElection {
         if (leader() == null) {
             onViewSeen(sender, beat.view());
         } else if (isLedBy(sender) && !beat.members().isEmpty()) {
+            isLeaderPaused = beat.paused();
             lastLedMs = context.host().nowMs();
         } else if (isLedBy(sender) && !hasRecentLeader()) {
             elect(sender + " is no longer the " + office);
         }
     }
 
-    /** Handles the messages of pre-votes and of LCR. */
+    /**
+     * Handles the messages of pre-votes and of LCR. A leader without a quorum leaves the tokens of others unanswered,
+     * so that it is skipped. With the highest ID, it would otherwise be nominated in vain again and again.
+     */
     public final void onMessage(NodeRef sender, Message message) {
         if (message instanceof Message.PreVote question) {
             if (isLedBy(sender) && question.epoch() >= group.epoch()) {
@@ -272,7 +284,7 @@ public abstract class LeaderElection {
             preVote.onQuestion(sender, question);
         } else if (message instanceof Message.PreVoteReply reply) {
             preVote.onReply(sender, reply);
-        } else {
+        } else if (lcr.isRunning() || !group.isPausedLeader()) {
             if (message instanceof Message.Token token) {
                 onViewSeen(sender, token.view());
                 installRing();

@@ -21,8 +21,8 @@ import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Lets a node start an election only if a quorum lacks a leader too (protocol.md section 5, rule 8). A node that wakes,
- * restarts or is cut off therefore deposes nobody, however slow it is.
+ * Lets a node start an election only if a quorum lacks a working leader too (protocol.md section 5, rule 8). A node
+ * that wakes, restarts or is cut off therefore deposes nobody, however slow it is.
  */
 final class PreVote {
     private enum Timer {
@@ -128,23 +128,29 @@ final class PreVote {
         return true;
     }
 
-    /** Tokens do not pass between different views, so a candidate with a newer view refuses, and asks in turn. */
+    /**
+     * Tokens do not pass between different views, so a candidate with a newer view refuses, and asks in turn.
+     *
+     * <p>A follower defends only a leader that has a quorum. It still refuses the first round, because the asker may be
+     * the very voter for which that leader has been waiting.
+     */
     void onQuestion(NodeRef asker, Message.PreVote question) {
         NodeRef leader = election.leader();
         boolean leads = election.isLeading();
         boolean follows = leader != null && !context.isSelf(leader);
+        boolean givesUpLeader = false;
         if (leads) {
             group.peerUp(asker);
         } else if (follows) {
-            refused.put(asker, question);
+            Message.PreVote earlier = refused.put(asker, question);
+            givesUpLeader = election.isLeaderPaused() && earlier != null && earlier.nonce() == question.nonce();
             context.detector().hint(leader.peer(), FailureCause.ELECTION_REQUESTED);
         }
         ElectionStatus own = election.status();
         boolean isAhead = own.candidate() && own.view().isNewerThan(question.view());
+        boolean isGranted = givesUpLeader || !leads && !follows && !isAhead;
         send.accept(
-                asker,
-                new Message.PreVoteReply(
-                        question.nonce(), !leads && !follows && !isAhead, leads ? group.epoch() : 0, group.logId()));
+                asker, new Message.PreVoteReply(question.nonce(), isGranted, leads ? group.epoch() : 0, group.logId()));
         if (isAhead) {
             ask(asker);
         }

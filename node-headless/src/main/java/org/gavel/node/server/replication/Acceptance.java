@@ -61,6 +61,13 @@ final class Acceptance {
     private long storedPromiseEpoch;
     private int unstoredPromises;
 
+    /**
+     * The epoch that was promised before the last candidate's, and the last round in which that candidate has asked.
+     */
+    private long earlierEpoch;
+
+    private int round;
+
     Acceptance(
             Replica replica,
             GroupLinks links,
@@ -87,12 +94,14 @@ final class Acceptance {
     void promise(PeerId candidate, Message.Prepare prepare) {
         long epoch = prepare.epoch();
         // A doubtful replica that refuses may follow this epoch too, or its leader would begin new ones for ever.
-        refill.onAsked(epoch, candidate);
+        refill.onAsked(prepare, candidate);
         if (!replica.knowsConfiguration() || hasBeenRemoved(candidate.uid(), prepare)) {
             refuse(candidate, epoch);
             return;
         }
         if (epoch > replica.promisedEpoch()) {
+            earlierEpoch = replica.promisedEpoch();
+            round = prepare.round();
             roles.stepDown(epoch);
             storePromise(epoch, candidate, () -> {
                 if (isPromised(epoch, candidate)) {
@@ -104,6 +113,7 @@ final class Acceptance {
         } else if (!isPromised(epoch, candidate)) {
             refuse(candidate, epoch);
         } else if (isPromiseStored(epoch, candidate)) {
+            round = prepare.round();
             sendPromise(candidate, epoch);
         }
     }
@@ -166,6 +176,8 @@ final class Acceptance {
                         listener.groupTimeMs(),
                         trust != Trust.TRUSTED,
                         trust == Trust.CONFIRMED,
+                        earlierEpoch,
+                        round,
                         EntryBytes.ofConfigurations(replica.configurations().all())));
     }
 
@@ -273,8 +285,7 @@ final class Acceptance {
             return false;
         }
         if (!refill.mayFollow(epoch, leader)) {
-            refill.onTold(leader);
-            reply(leader, new Message.Doubtful(epoch, replica.logId()));
+            reply(leader, new Message.Doubtful(epoch, refill.nonce()));
             return false;
         }
         return roles.follow(epoch, leader);

@@ -29,7 +29,7 @@ import org.gavel.protocol.wire.Trust;
  *   <li>{@link #prepare}
  *   <li>{@link Acceptance#promise}, on each acceptor
  *   <li>{@link #chooseLog}
- *   <li>{@link #countPromises}
+ *   <li>{@link #countPromises}, and {@link #recheckPromises} after a contested election
  *   <li>{@link #adoptLog}
  * </ol>
  *
@@ -45,8 +45,8 @@ final class Failover {
 
         void onFailed(String reason);
 
-        /** A part of the log has arrived, so the timeout starts again. */
-        void onFetchProgress();
+        /** A part of the log has arrived, or a recheck has begun, so the timeout starts again. */
+        void onProgress();
     }
 
     /**
@@ -69,6 +69,10 @@ final class Failover {
     private final Map<Uid, NodeRef> asked = new LinkedHashMap<>();
     private final Map<Uid, PromisedLog> promises = new TreeMap<>();
     private final Set<Uid> refused = new HashSet<>();
+    private final PromiseRecheck recheck = new PromiseRecheck();
+
+    /** The nonces that doubtful replicas had reported when the attempt began. */
+    private final Map<PeerId, Long> nonces;
 
     /** The nodes whose links had no room for the request. */
     private final Set<Uid> unsent = new LinkedHashSet<>();
@@ -79,12 +83,15 @@ final class Failover {
     /** This node's own reading of the group's clock, and the epoch of its last entry, when the attempt began. */
     private final long ownTimeMs;
 
-    private final long ownTimeEpoch;
+    private final long ownLastEpoch;
 
     /** The newest configuration that this node or any promise knows to be committed. */
     private Configuration committed;
 
     private long truncateFrom;
+
+    /** The log that is adopted if the running recheck succeeds, or null. */
+    private PromisedLog rechecked;
 
     /** The log that is being fetched, or null. */
     private PromisedLog source;
@@ -112,8 +119,9 @@ final class Failover {
         this.settings = settings;
         this.outcome = outcome;
         this.committed = replica.configurations().committed();
-        ownTimeEpoch = replica.log().lastEpoch();
+        ownLastEpoch = replica.log().lastEpoch();
         ownTimeMs = listener.groupTimeMs();
+        nonces = replicas.nonces();
     }
 
     long epoch() {
@@ -151,21 +159,29 @@ final class Failover {
 
     private void sendPrepare(NodeRef node) {
         asked.put(node.uid(), node);
-        if (links.send(
-                node,
-                new Message.Prepare(
-                        epoch,
-                        replica.logId(),
-                        replica.configurations().committed().index()))) {
+        if (links.send(node, prepareFor(node))) {
             unsent.remove(node.uid());
         } else {
             unsent.add(node.uid());
         }
     }
 
-    /** Repeats the request to a node that has not promised yet. */
+    private Message.Prepare prepareFor(NodeRef node) {
+        long configIndex = replica.configurations().committed().index();
+        return new Message.Prepare(
+                epoch, replica.logId(), configIndex, recheck.round(), nonces.getOrDefault(node.peer(), 0L));
+    }
+
+    /** Lets a doubtful learner follow this epoch. Its answer is not counted. */
+    void announceIfDoubtful(NodeRef node) {
+        if (nonces.containsKey(node.peer()) && !asked.containsKey(node.uid())) {
+            links.send(node, prepareFor(node));
+        }
+    }
+
+    /** Repeats the request to a node whose answer is missing. */
     void askAgain(NodeRef node) {
-        if (asked.containsKey(node.uid()) && !promises.containsKey(node.uid())) {
+        if (asked.containsKey(node.uid()) && !promises.containsKey(node.uid()) || recheck.awaits(node.uid())) {
             sendPrepare(links.newest(node));
         }
     }
@@ -195,19 +211,21 @@ final class Failover {
                         replica.committedIndex(),
                         ownTimeMs,
                         listener.trust(),
+                        0,
                         List.copyOf(replica.configurations().all())));
     }
 
-    /**
-     * A second promise replaces the first if its node has lost that log in between, because it can no longer send it.
-     */
+    /** A second promise replaces the first if its node has lost that log in between, or has been restored. */
     void onPromise(PeerId from, Message.Promise promise) {
         NodeRef node = asked.get(from.uid());
         PromisedLog earlier = promises.get(from.uid());
-        if (promise.epoch() != epoch
-                || node == null
-                || !node.peer().equals(from)
-                || earlier != null && earlier.isRepeatedBy(promise)) {
+        if (promise.epoch() != epoch || node == null || !node.peer().equals(from)) {
+            return;
+        }
+        if (earlier != null && earlier.isRepeatedBy(promise)) {
+            if (recheck.onRepeated(from.uid(), promise)) {
+                adoptLog(rechecked);
+            }
             return;
         }
         if (earlier != null) {
@@ -237,6 +255,9 @@ final class Failover {
         if (refusal.epoch() != epoch || node == null) {
             return;
         }
+        if (recheck.awaits(from.uid())) {
+            discard(promises.get(from.uid()));
+        }
         if (!promises.containsKey(from.uid())) {
             refused.add(from.uid());
         }
@@ -259,7 +280,9 @@ final class Failover {
             PromisedLog chosen = chooseLog();
             Count count = countPromises(chosen);
             truncateFrom = count.truncateFrom();
-            if (count.isQuorum()) {
+            if (count.isQuorum() && PromiseRecheck.isNeeded(promises.values(), ownLastEpoch)) {
+                recheckPromises(chosen);
+            } else if (count.isQuorum()) {
                 adoptLog(chosen);
             }
         }
@@ -270,7 +293,7 @@ final class Failover {
     }
 
     private boolean isAwaitingAnswers() {
-        return !isOver && source == null && promises.containsKey(self.uid());
+        return !isOver && source == null && !recheck.isRunning() && promises.containsKey(self.uid());
     }
 
     private void learnCommittedConfiguration() {
@@ -374,6 +397,17 @@ final class Failover {
                                 .trust()));
     }
 
+    private void recheckPromises(PromisedLog chosen) {
+        rechecked = chosen;
+        List<NodeRef> others = promises.values().stream()
+                .map(PromisedLog::node)
+                .filter(node -> !node.uid().equals(self.uid()))
+                .toList();
+        recheck.begin(others);
+        others.forEach(this::sendPrepare);
+        outcome.onProgress();
+    }
+
     // ---------------------------------------------------------------- step 5: adopt the log
 
     /**
@@ -404,14 +438,14 @@ final class Failover {
 
     void onFetched(PeerId from, Message.Fetched entries) {
         if (fetch != null) {
-            outcome.onFetchProgress();
+            outcome.onProgress();
             continueFetch(fetch.onFetched(from, entries));
         }
     }
 
     void onSnapshotPiece(PeerId from, Message.SnapshotPiece piece) {
         if (fetch != null) {
-            outcome.onFetchProgress();
+            outcome.onProgress();
             continueFetch(fetch.onSnapshotPiece(from, piece));
         }
     }
@@ -448,10 +482,13 @@ final class Failover {
         proceedOrFail();
     }
 
-    /** A dead node's promise stays valid, unless its log is still needed. */
+    /** A dead node's promise stays valid, unless its log or a second answer is still needed. */
     void onDown(NodeRef node, String reason) {
         if (source != null && source.node().sameStart(node)) {
             onSourceLost(reason);
+        } else if (recheck.awaits(node.uid()) && promises.get(node.uid()).node().sameStart(node)) {
+            discard(promises.get(node.uid()));
+            proceedOrFail();
         }
     }
 
@@ -464,6 +501,7 @@ final class Failover {
 
     private void discard(PromisedLog log) {
         promises.remove(log.node().uid());
+        recheck.cancel();
         if (log == source) {
             endFetch();
             noteOwnLog(); // A snapshot from that node may have changed it.
@@ -490,7 +528,7 @@ final class Failover {
     /** Uses only the latest leader's clock, because that of a deposed leader may have kept running. */
     private long groupTimeMs() {
         ToLongFunction<PromisedLog> timeEpoch =
-                log -> log.node().uid().equals(self.uid()) ? ownTimeEpoch : log.lastEpoch();
+                log -> log.node().uid().equals(self.uid()) ? ownLastEpoch : log.lastEpoch();
         return promises.values().stream()
                 .max(Comparator.comparingLong(timeEpoch).thenComparingLong(PromisedLog::timeMs))
                 .orElseThrow()
@@ -512,6 +550,7 @@ final class Failover {
                         ? ""
                         : "; the data of " + doubtful
                                 + " is doubtful, and counts only if it was started with --moved and all nodes run")
+                + (recheck.isRunning() ? "; not all were repeated" : "")
                 + (source == null ? "" : "; the log of " + source.node() + " did not arrive");
     }
 

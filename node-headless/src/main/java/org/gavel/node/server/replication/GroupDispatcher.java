@@ -3,6 +3,7 @@ package org.gavel.node.server.replication;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
@@ -96,6 +97,7 @@ final class GroupDispatcher {
             case MISMATCH -> onMismatch(from, (Message.Mismatch) message);
             case FENCED -> onFenced(from, (Message.Fenced) message);
             case DOUBTFUL -> onDoubtful(from, (Message.Doubtful) message);
+            case LOSS_REPLY -> onLossReply(from, (Message.LossReply) message);
             default -> roles.trace(TraceKind.UNEXPECTED, from.uid(), message.type() + " is not a replication message");
         }
     }
@@ -158,6 +160,16 @@ final class GroupDispatcher {
         // eviction.
         if (m.epoch() == roles.ownEpoch() && roles.isInGroup(from)) {
             roles.outdatedBy(m.promisedEpoch());
+        }
+    }
+
+    private void onLossReply(PeerId from, Message.LossReply m) {
+        if (peers.onLossReply(from, m)) {
+            String change = m.lost() ? "stops counting a lost log" : "counts a restored log again";
+            roles.startNewEpoch(
+                    TraceKind.FRESH_EPOCH,
+                    Uid.NOBODY,
+                    change + " towards the quorum, in epoch " + (roles.highestEpoch() + 1));
         }
     }
 

@@ -6,6 +6,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /** Sends a group's messages, and knows which incarnation of each node should get them. */
@@ -65,6 +66,11 @@ final class GroupLinks {
             trace.sent(to, message);
         }
         return isQueued;
+    }
+
+    /** Asks even a node that counts as dead because it has no replica. The caller repeats the question. */
+    void askAboutLoss(Acceptor replica) {
+        links.sendUnreliable(replica.node(), group, new Message.LossQuery(replica.logId()));
     }
 
     /** Returns the group's number on the wire, which differs between rings too. */

@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.Message;
 
 /** Passes news about the other nodes on to the {@link ReplicaTable}, and to this node's failover or leadership. */
 final class GroupPeers {
@@ -82,16 +83,43 @@ final class GroupPeers {
     boolean onForgotten(NodeRef node) {
         replicas.markForgotten(node);
         onDown(node, "an operator removed it");
+        askAboutLosses();
         return ownQuorum() != null
                 && !ownQuorum().excludesAll(roles.reachability().excludedLogIds());
     }
 
-    /** Returns true if this node's epoch waits for the lost replica, and a new epoch would not. */
-    boolean onLost(Acceptor replica) {
+    void onLost(Acceptor replica) {
+        boolean isNews = !replicas.isLost(replica);
         replicas.markLost(replica.logId());
         updatePause();
-        return ownQuorum() != null
-                && !ownQuorum().knowsLossOf(roles.reachability().lostLogIds());
+        if (isNews) {
+            askAboutLosses();
+        }
+    }
+
+    void askAboutLosses() {
+        roles.reachability().relevantLosses().forEach(links::askAboutLoss);
+    }
+
+    /** Returns true if the answer makes the quorum of this node's epoch too large or too small. */
+    boolean onLossReply(PeerId from, Message.LossReply reply) {
+        Acceptor replica = replicas.acceptors()
+                .filter(one -> one.logId() == reply.logId() && one.node().peer().equals(from))
+                .findFirst()
+                .orElse(null);
+        if (replica == null) {
+            return false;
+        }
+        replicas.onLossReply(reply);
+        updatePause();
+        Quorum quorum = ownQuorum();
+        if (quorum == null) {
+            return false;
+        }
+        return reply.lost()
+                ? !quorum.knowsLossOf(roles.reachability().lostLogIds())
+                        || !quorum.excludesAll(roles.reachability().excludedLogIds())
+                : quorum.knowsLossOf(Set.of(reply.logId()));
     }
 
     void onFound(long logId) {

@@ -2,7 +2,6 @@ package org.gavel.node.server.replication;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -73,7 +72,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         replicas = new ReplicaTable(self, replica, listener);
         reachability = new Reachability(replica.configurations(), replicas, listener);
         intake = new CommandIntake(replica, settings);
-        refill = new Refill(replica, listener);
+        refill = new Refill(replica, listener, host);
         acceptance = new Acceptance(replica, links, host, listener, settings, this, refill);
     }
 
@@ -196,6 +195,12 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         becomeCandidate(epoch);
     }
 
+    /** An epoch's quorum never changes, so counting other acceptors takes a new one. */
+    void startNewEpoch(TraceKind kind, Uid subject, String reason) {
+        trace(kind, subject, reason);
+        takeOver(highestEpoch + 1);
+    }
+
     private void becomeCandidate(long wanted) {
         leaveRole();
         role = GroupStatus.Role.CANDIDATE;
@@ -221,23 +226,16 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
      * by one that made the learner an acceptor. A failover asks only acceptors, so the learners are asked here.
      */
     void onDoubtful(NodeRef node, Message.Doubtful answer) {
+        replicas.onDoubt(node.peer(), answer.nonce());
         if (leadership == null || answer.epoch() != leadership.epoch()) {
             return;
         }
-        boolean isAcceptor =
-                replica.configurations().all().stream().anyMatch(one -> one.contains(node.uid(), answer.logId()));
-        // All learners are asked, or two doubtful ones could take turns in ending each other's epoch.
-        List<NodeRef> learners = replicas.rows().stream()
-                .filter(row -> !row.isAcceptor())
-                .map(ReplicaTable.Row::node)
-                .toList();
+        // All doubtful learners are asked, or two of them could take turns in ending each other's epoch.
+        List<NodeRef> recipients =
+                replicas.progress().stream().map(peer -> peer.node).toList();
         takeOver(highestEpoch + 1);
-        if (!isAcceptor) {
-            Message.Prepare prepare = new Message.Prepare(
-                    epoch(),
-                    replica.logId(),
-                    replica.configurations().committed().index());
-            Stream.concat(Stream.of(node), learners.stream()).distinct().forEach(one -> links.send(one, prepare));
+        if (failover != null) {
+            recipients.forEach(failover::announceIfDoubtful);
         }
     }
 
@@ -253,7 +251,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     }
 
     @Override
-    public void onFetchProgress() {
+    public void onProgress() {
         startFailoverTimer();
     }
 

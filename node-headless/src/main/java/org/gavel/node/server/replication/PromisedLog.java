@@ -10,6 +10,7 @@ import org.gavel.protocol.wire.Trust;
  * Describes the log that an acceptor had when it promised.
  *
  * @param timeMs the group's clock, as the acceptor last heard it from the leader of its last entry
+ * @param earlierEpoch the epoch that the acceptor had promised before
  * @param configurations the newest one that it knows to be committed, and all later ones
  */
 record PromisedLog(
@@ -20,6 +21,7 @@ record PromisedLog(
         long commitIndex,
         long timeMs,
         Trust trust,
+        long earlierEpoch,
         List<Configuration> configurations) {
     static PromisedLog of(NodeRef node, Message.Promise promise) throws MalformedException {
         return new PromisedLog(
@@ -30,6 +32,7 @@ record PromisedLog(
                 promise.commitIndex(),
                 promise.timeMs(),
                 promise.trust(),
+                promise.earlierEpoch(),
                 EntryBytes.configurations(promise.bytes()));
     }
 
@@ -39,7 +42,10 @@ record PromisedLog(
     }
 
     boolean isRepeatedBy(Message.Promise promise) {
-        return logId == promise.logId() && lastEpoch == promise.lastEpoch() && lastIndex == promise.lastIndex();
+        return logId == promise.logId()
+                && lastEpoch == promise.lastEpoch()
+                && lastIndex == promise.lastIndex()
+                && trust == promise.trust();
     }
 
     boolean contains(Configuration change) {

@@ -46,12 +46,16 @@ final class Reachability {
     private Set<Long> givenUp() {
         boolean coversLost = replicas.acceptors().anyMatch(replicas::isForgotten)
                 && replicas.acceptors()
-                        .allMatch(
-                                one -> replicas.isForgotten(one) || replicas.isLost(one) || replicas.isReachable(one));
+                        .allMatch(one -> replicas.isForgotten(one) || isBeyondHelp(one) || replicas.isReachable(one));
         return replicas.acceptors()
-                .filter(one -> replicas.isForgotten(one) || coversLost && replicas.isLost(one))
+                .filter(one -> replicas.isForgotten(one) || coversLost && isBeyondHelp(one))
                 .map(Acceptor::logId)
                 .collect(Collectors.toSet());
+    }
+
+    /** A dead node cannot confirm a loss, and the operator no longer sees one that a later incarnation has replaced. */
+    private boolean isBeyondHelp(Acceptor replica) {
+        return replicas.isConfirmedLost(replica) || replicas.isLost(replica) && !replicas.isUp(replica.node());
     }
 
     /**
@@ -95,15 +99,20 @@ final class Reachability {
 
     /** Returns the lost replica of each pair of acceptors. The other one has everything that the pair has committed. */
     Set<Long> lostLogIds() {
-        if (!listener.survivesLostLog()) {
-            return Set.of();
-        }
+        return pairs().filter(replicas::isConfirmedLost).map(Acceptor::logId).collect(Collectors.toSet());
+    }
+
+    /** Returns the lost replicas that a quorum may do without, if their nodes confirm the loss. */
+    List<Acceptor> relevantLosses() {
+        Stream<Acceptor> relevant =
+                replicas.acceptors().anyMatch(replicas::isForgotten) ? replicas.acceptors() : pairs();
+        return relevant.filter(replicas::isLostElsewhere).distinct().toList();
+    }
+
+    private Stream<Acceptor> pairs() {
         return configurations.all().stream()
                 .map(Configuration::acceptors)
-                .filter(acceptors -> acceptors.size() == 2)
-                .flatMap(List::stream)
-                .filter(replicas::isLost)
-                .map(Acceptor::logId)
-                .collect(Collectors.toSet());
+                .filter(acceptors -> acceptors.size() == 2 && listener.survivesLostLog())
+                .flatMap(List::stream);
     }
 }

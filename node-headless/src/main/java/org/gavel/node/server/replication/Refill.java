@@ -1,8 +1,8 @@
 package org.gavel.node.server.replication;
 
-import java.util.HashSet;
-import java.util.Set;
+import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Trust;
 
 /** Decides whom a doubtful replica follows, and when it is trusted again (protocol.md section 7, doubtful data). */
@@ -10,8 +10,10 @@ final class Refill {
     private final Replica replica;
     private final GroupListener listener;
 
-    /** The leaders that this process has told of its doubt. */
-    private final Set<PeerId> told = new HashSet<>();
+    private final Host host;
+
+    /** This process draws the number when it first reports its doubt. Until then, it is 0. */
+    private long nonce;
 
     /** The last epoch that is known to have begun after this process did, or 0, and the node that asked for it. */
     private long askedEpoch;
@@ -20,19 +22,23 @@ final class Refill {
 
     private boolean completing;
 
-    Refill(Replica replica, GroupListener listener) {
+    Refill(Replica replica, GroupListener listener, Host host) {
+        this.host = host;
         this.replica = replica;
         this.listener = listener;
     }
 
-    void onTold(PeerId leader) {
-        told.add(leader);
+    long nonce() {
+        if (nonce == 0) {
+            nonce = host.random() | 1;
+        }
+        return nonce;
     }
 
-    /** Any other candidate may have collected its promises before this replica made the one that it has forgotten. */
-    void onAsked(long epoch, PeerId candidate) {
-        if (told.contains(candidate)) {
-            onNewEpoch(epoch, candidate);
+    /** A request without the nonce may have been under way since before the restore. */
+    void onAsked(Message.Prepare prepare, PeerId candidate) {
+        if (nonce != 0 && prepare.nonce() == nonce) {
+            onNewEpoch(prepare.epoch(), candidate);
         }
     }
 

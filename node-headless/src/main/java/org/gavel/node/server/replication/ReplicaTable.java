@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Trust;
 import org.gavel.protocol.wire.Worded;
 
@@ -31,7 +32,7 @@ public final class ReplicaTable {
         DOUBTFUL,
         /** It is doubtful, but the user has accepted it with {@code --moved}. */
         MOVED,
-        /** Its node has reported having no log, or another one. */
+        /** A message has shown its node with no log, or another one. That message may have been late. */
         LOST
     }
 
@@ -59,6 +60,12 @@ public final class ReplicaTable {
     private final Replica own;
     private final GroupListener listener;
     private final Map<Long, State> states = BoundedCollections.map(STATES_MAX);
+
+    /** The lost replicas whose nodes have confirmed the loss. Only these make a quorum smaller. */
+    private final Set<Long> confirmedLost = BoundedCollections.set(STATES_MAX);
+
+    /** The last nonce with which each node has reported a doubtful replica. */
+    private final Map<PeerId, Long> nonces = BoundedCollections.map(STATES_MAX);
 
     /** An operator's decision holds in any state, because a forgotten node may wake up and then discard that log. */
     private final Set<Long> forgotten = new HashSet<>();
@@ -154,6 +161,14 @@ public final class ReplicaTable {
         return state(replica) == State.LOST;
     }
 
+    boolean isLostElsewhere(Acceptor replica) {
+        return isLost(replica) && !replica.node().sameStart(self);
+    }
+
+    boolean isConfirmedLost(Acceptor replica) {
+        return isLost(replica) && (replica.node().sameStart(self) || confirmedLost.contains(replica.logId()));
+    }
+
     /** Returns true if nobody expects the replica back, because its log or its node is gone. */
     public boolean isGone(Acceptor replica) {
         return isLost(replica) || isGone(replica.node());
@@ -173,6 +188,14 @@ public final class ReplicaTable {
         }
     }
 
+    void onDoubt(PeerId node, long nonce) {
+        nonces.put(node, nonce);
+    }
+
+    Map<PeerId, Long> nonces() {
+        return Map.copyOf(nonces);
+    }
+
     /** Drops all doubts, because a leader refills the doubtful replicas. */
     void onLeader() {
         states.values().removeIf(state -> state != State.LOST);
@@ -183,10 +206,22 @@ public final class ReplicaTable {
     }
 
     /**
-     * Takes a loss back, because the report was late or the log has only now been created. Returns true if it was lost.
+     * Takes an unconfirmed loss back, because the report was late or the log has only now been created. Returns true if
+     * there was one.
      */
     boolean markFound(long logId) {
-        return states.remove(logId, State.LOST);
+        return !confirmedLost.contains(logId) && states.remove(logId, State.LOST);
+    }
+
+    /** Records the node's own answer. It contradicts a confirmed loss only after its folder was restored. */
+    void onLossReply(Message.LossReply reply) {
+        if (reply.lost()) {
+            markLost(reply.logId());
+            confirmedLost.add(reply.logId());
+        } else {
+            confirmedLost.remove(reply.logId());
+            markFound(reply.logId());
+        }
     }
 
     void markForgotten(NodeRef node) {

@@ -277,7 +277,7 @@ public final class ReplicatedGroup implements EntrySource {
     /** Handles an incarnation that is confirmed dead. It must never answer again with its log ID. */
     public void onConfirmedDead(NodeRef node) {
         if (peers.onConfirmedDead(node)) {
-            startNewEpoch(
+            roles.startNewEpoch(
                     TraceKind.FRESH_EPOCH,
                     node.uid(),
                     "stops counting confirmed dead nodes towards the quorum, in epoch " + (highestEpoch() + 1));
@@ -289,27 +289,21 @@ public final class ReplicatedGroup implements EntrySource {
      */
     public void onForgotten(NodeRef node) {
         if (peers.onForgotten(node)) {
-            startNewEpoch(
+            roles.startNewEpoch(
                     TraceKind.FORGOTTEN,
                     node.uid(),
                     "stops counting nodes that an operator removed towards the quorum");
         }
     }
 
-    /** Handles a replica whose node no longer has it. */
+    /** Handles a sign that a node no longer has this replica. The quorum stays as it is until that node confirms it. */
     public void onLost(Acceptor lost) {
-        if (peers.onLost(lost)) {
-            startNewEpoch(
-                    TraceKind.FRESH_EPOCH,
-                    Uid.NOBODY,
-                    "stops counting a lost log towards the quorum, in epoch " + (highestEpoch() + 1));
-        }
+        peers.onLost(lost);
     }
 
-    /** An epoch's {@link Quorum} never changes, so counting fewer acceptors takes a new one. */
-    private void startNewEpoch(TraceKind kind, Uid subject, String reason) {
-        roles.trace(kind, subject, reason);
-        takeOver(highestEpoch() + 1);
+    /** Repeats the questions about the losses that bear on the quorum. Call it at every heartbeat. */
+    public void askAboutLosses() {
+        peers.askAboutLosses();
     }
 
     /** Takes {@link #onLost} back, because the node has shown that very replica since. */
@@ -375,6 +369,11 @@ public final class ReplicatedGroup implements EntrySource {
 
     public boolean isServing() {
         return role() == GroupStatus.Role.SERVING;
+    }
+
+    /** Returns true if this node leads, but reaches no quorum. */
+    public boolean isPausedLeader() {
+        return roles.leadership() != null && !roles.leadership().pauseReason().isEmpty();
     }
 
     /** Returns the epoch that this node leads, is a candidate for, or follows. It is 0 at first. */

@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Trust;
 
 /** Nodes of one group on one simulated network, with a judge that sees all of them: what was committed anywhere stays so everywhere. */
 final class TestCluster {
@@ -122,6 +123,16 @@ final class TestCluster {
         nodes.set((int) uid - 1, fresh);
         fresh.host.execute(() -> fresh.group.setMembers(nodes.stream().map(n -> n.ref).toList()));
         return fresh;
+    }
+
+    /** Restarts a node on a copy of its folder from before the first epoch. It keeps its log ID, and knows that it is doubtful. */
+    TestNode restore(TestNode node) {
+        node.host.crash();
+        long uid = node.ref.uid().value();
+        TestNode restored = new TestNode(this, network.restart(node.host, true, false), uid, node.ref.incarnation(), node.group.logId(), base, settings);
+        restored.trust = Trust.DOUBTFUL;
+        nodes.set((int) uid - 1, restored);
+        return restored;
     }
 
     Acceptor acceptor(TestNode node) {

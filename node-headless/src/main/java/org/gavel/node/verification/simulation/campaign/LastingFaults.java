@@ -3,17 +3,25 @@ package org.gavel.node.verification.simulation.campaign;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import org.gavel.node.server.NodeInspection;
+import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * Chooses a core, which is a majority of the machines with a quorum of the ring, and gives every other machine a
  * permanent fault. Leaders' machines are left out of the core more often than others, because their faults matter most.
  */
 final class LastingFaults {
+    private static final int PAUSED_LEADER_ODDS = 4;
+
     private final World world;
     private final Tolerance tolerance;
     private final Coverage coverage;
@@ -39,12 +47,38 @@ final class LastingFaults {
                 core.add(machine);
             }
         }
+        Optional<SimulatedNode> leader = nodesOn(faulty).stream()
+                .filter(node -> node.inside().isActive() || node.inside().isManager())
+                .findFirst();
+        if (leader.isPresent() && random.nextInt(PAUSED_LEADER_ODDS) == 0) {
+            coverage.count("lasting fault: a leader reaches one voter too few");
+            nodesOn(faulty).stream()
+                    .filter(node -> node != leader.get())
+                    .forEach(node -> node.isolate(InjectedFault.DURATION_MS_MAX));
+            leaveOneVoterShort(leader.get(), nodesOn(core));
+            return List.copyOf(core);
+        }
         for (String machine : faulty) {
             MachineFault fault = FaultDriver.pick(List.of(MachineFault.values()), random);
             coverage.count("lasting fault " + fault);
             fault.inject(world, machine, random.split());
         }
         return List.copyOf(core);
+    }
+
+    /** The voters that it still reaches must help to replace it. No relay bridges a partition between node IDs. */
+    private void leaveOneVoterShort(SimulatedNode leader, List<SimulatedNode> core) {
+        NodeInspection inside = leader.inside();
+        Configuration voters =
+                (inside.isActive() ? inside.auctionGroup() : inside.ringGroup()).committedConfiguration();
+        int othersNeeded = Quorum.majorityOf(voters.acceptors().size()) - (voters.contains(leader.uid()) ? 1 : 0);
+        List<Uid> cutOff = new ArrayList<>();
+        core.forEach(node -> cutOff.add(random.nextInt(cutOff.size() + 1), node.uid()));
+        cutOff.removeAll(cutOff.stream()
+                .filter(voters::contains)
+                .limit(Math.max(0, othersNeeded - 1))
+                .toList());
+        leader.inject(new InjectedFault(InjectedFault.Kind.PARTITION, InjectedFault.DURATION_MS_MAX, cutOff, 0, 0));
     }
 
     private List<String> inOrderOfFailure(List<String> machines) {

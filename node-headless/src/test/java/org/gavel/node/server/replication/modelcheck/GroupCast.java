@@ -37,7 +37,7 @@ record GroupCast(List<NodeRef> refs, List<Integer> acceptors, List<Integer> resi
     }
 
     static GroupCast allVoting(int nodes) {
-        GroupCast usual = of(false, false, false, false);
+        GroupCast usual = of(true, false, false, false);
         return new GroupCast(usual.refs().subList(0, nodes), IntStream.range(0, nodes).boxed().toList(), List.of(), List.of(), false, usual.settings());
     }
 

@@ -65,7 +65,7 @@ class GroupSubject implements Subject, StateMachine, GroupListener {
     public void apply(Stimulus stimulus) {
         if (stimulus instanceof Stimulus.Deliver deliver) {
             NodeRef from = cast.refs().get(deliver.from());
-            host.pass(() -> group.onMessage(from.peer(), from, deliver.message()));
+            host.pass(() -> receive(from, deliver.message()));
         } else if (stimulus instanceof Stimulus.Fire fire) {
             host.fire(fire.timer());
         } else if (stimulus instanceof Stimulus.Call call) {
@@ -73,6 +73,15 @@ class GroupSubject implements Subject, StateMachine, GroupListener {
         }
         if (!wanted.isEmpty() && learners == 0) {
             host.pass(this::change);
+        }
+    }
+
+    /** The node answers questions about a loss, because it may have no group. */
+    private void receive(NodeRef from, Message message) {
+        if (message instanceof Message.LossQuery query) {
+            host.send(from, 7, new Message.LossReply(query.logId(), query.logId() != group.logId()));
+        } else {
+            group.onMessage(from.peer(), from, message);
         }
     }
 

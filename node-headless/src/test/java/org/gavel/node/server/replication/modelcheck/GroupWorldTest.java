@@ -46,16 +46,17 @@ class GroupWorldTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "DOUBTFUL_LOG_TWO_FAILOVERS")
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = {"DOUBTFUL_LOG_TWO_FAILOVERS", "FORGOTTEN_PROMISE_OF_FIVE"})
     void shouldHoldWhenALogIsLostDoubtfulOrForgotten(Loss loss) {
         assertHolds(loss.open());
     }
 
     /** A doubtful replica must not follow the deposed leader. Such a fault shows after about 300,000 states. */
-    @Test
-    void shouldHoldInTheFirstStatesOfTwoFailoversWithADoubtfulLog() {
+    @ParameterizedTest
+    @EnumSource(names = {"DOUBTFUL_LOG_TWO_FAILOVERS", "FORGOTTEN_PROMISE_OF_FIVE"})
+    void shouldHoldInTheFirstStatesOfTwoFailoversWithADoubtfulLog(Loss loss) {
         Search.Limits limits = new Search.Limits(400_000, 10_000, Double.POSITIVE_INFINITY);
-        Search.Outcome outcome = Search.run(Loss.DOUBTFUL_LOG_TWO_FAILOVERS.open(), limits, line -> { });
+        Search.Outcome outcome = Search.run(loss.open(), limits, line -> { });
         assertThat(outcome.broken()).as(outcome::story).isNull();
         assertThat(outcome.bound()).isEqualTo("400,000 states");
     }

@@ -9,12 +9,24 @@ enum Loss {
     LOST_LOG(3),
     /** One of two nodes loses its log, and the other may continue alone once it has heard of that. */
     LOST_LOG_OF_TWO(2),
+    /** Neither of two nodes loses anything, but each may get a delayed report that the other has lost its log. */
+    LATE_REPORT_OF_LOSS(2),
     /**
      * Any one of three nodes forgets all its promises and entries. It keeps its log ID, and knows that it is doubtful.
      */
     DOUBTFUL_LOG(3),
     /** The same with two failovers, of which the build explores only the first states. */
     DOUBTFUL_LOG_TWO_FAILOVERS(3),
+    /**
+     * One of five nodes has promised an epoch to a candidate that sleeps, and has then become doubtful and been
+     * refilled. The candidate wakes while the bid is under way.
+     */
+    FORGOTTEN_PROMISE_OF_FIVE(5),
+    /**
+     * The leader is deposed without knowing it. Its request for a promise is still under way when one of the three
+     * becomes doubtful.
+     */
+    DELAYED_PREPARE(3),
     /** An operator makes the last node forget the leader, which is alive. The third acceptor makes that needless. */
     FORGOTTEN_MINORITY(3),
     /** An operator makes the last node forget both others, which are alive, and may hear from them again later. */
@@ -31,16 +43,22 @@ enum Loss {
         return switch (this) {
             case FORGOTTEN_MINORITY -> 1;
             case FORGOTTEN_MAJORITY -> 2;
-            case LOST_LOG, LOST_LOG_OF_TWO, DOUBTFUL_LOG, DOUBTFUL_LOG_TWO_FAILOVERS -> 0;
+            default -> 0;
         };
     }
 
     boolean keepsLogId() {
-        return this == DOUBTFUL_LOG || this == DOUBTFUL_LOG_TWO_FAILOVERS;
+        return nodes > 2 && this != LOST_LOG;
     }
 
     /** Opens the model. The system property {@code worlds.failovers} enlarges it. */
     LossWorld open() {
-        return new LossWorld(this, Integer.getInteger("worlds.failovers", this == DOUBTFUL_LOG_TWO_FAILOVERS ? 2 : 1));
+        int failovers =
+                switch (this) {
+                    case DOUBTFUL_LOG_TWO_FAILOVERS -> 2;
+                    case FORGOTTEN_PROMISE_OF_FIVE, DELAYED_PREPARE -> 0;
+                    default -> 1;
+                };
+        return new LossWorld(this, Integer.getInteger("worlds.failovers", failovers));
     }
 }

@@ -114,7 +114,7 @@ final class LossSubject implements Subject {
 
         @Override
         public boolean survivesLostLog() {
-            return loss == Loss.LOST_LOG_OF_TWO;
+            return loss.nodes == 2;
         }
 
         @Override

@@ -41,18 +41,34 @@ final class LossWorld extends Ensemble {
 
     @Override
     public List<int[]> initials() {
-        int[] state = after(empty(EXTRAS), call(0, GroupWorld.NOMINATE, 1));
-        for (IntList due = due(state); due.size() > 0; due = due(state)) {
-            state = after(state, due.get(0));
+        int[] state = settle(after(empty(EXTRAS), call(0, GroupWorld.NOMINATE, 1)), 0, 1, 2, 3, 4);
+        if (loss == Loss.FORGOTTEN_PROMISE_OF_FIVE) {
+            state = settle(after(state, call(4, GroupWorld.NOMINATE, 10)), 4, 1);
+            state = after(state, call(1, LossSubject.LOSE, 1));
+            state = settle(after(state, call(0, LossSubject.HEAR_OF_LOSS, 1)), 0, 1, 2, 3);
+            state[link(0, 4)] = 0; // The link to the sleeping node is renewed.
+            state[extra(HEARD)] = -1;
+        }
+        state = after(state, call(0, GroupWorld.BID, 1));
+        if (loss == Loss.DELAYED_PREPARE) {
+            state = settle(after(state, call(0, GroupWorld.NOMINATE, 2)), 0, 2);
+            state = settle(after(state, call(2, GroupWorld.NOMINATE, 3)), 1, 2);
+            state = after(after(state, call(1, LossSubject.LOSE, 1)), call(0, GroupWorld.BID, 2));
         }
         state[extra(NOMINATIONS)] = 0;
-        return List.of(after(state, call(0, GroupWorld.BID, 1)));
+        return List.of(state);
     }
 
-    private IntList due(int[] state) {
-        IntList moves = new IntList(nodes * nodes);
-        deliveries(state, DELIVER, moves);
-        return moves;
+    /** Delivers all messages among these nodes. The others stay under way. */
+    private int[] settle(int[] state, Integer... connected) {
+        IntList due = new IntList(nodes * nodes);
+        deliveries(state, DELIVER, due);
+        return IntStream.range(0, due.size())
+                .map(due::get)
+                .filter(move -> List.of(connected).containsAll(List.of(a(move), b(move))))
+                .mapToObj(move -> settle(after(state, move), connected))
+                .findFirst()
+                .orElse(state);
     }
 
     @Override
@@ -73,7 +89,11 @@ final class LossWorld extends Ensemble {
     private void addLoss(int[] state, int node, IntList out) {
         int victim = state[extra(VICTIM)] - 1;
         boolean isNews = victim >= 0 && node != victim && (state[extra(HEARD)] & 1 << node) == 0;
-        if (loss.forgotten() == 0 && victim < 0 && node < 2) { // The two followers are interchangeable.
+        if (loss == Loss.LATE_REPORT_OF_LOSS) {
+            if ((state[extra(HEARD)] & 1 << node) == 0) {
+                out.add(call(node, LossSubject.HEAR_OF_LOSS, 1 - node));
+            }
+        } else if (loss.forgotten() == 0 && victim < 0 && node < 2) { // The two followers are interchangeable.
             out.add(call(node, LossSubject.LOSE, node));
         } else if (loss.forgotten() == 0
                 && isNews
@@ -142,6 +162,9 @@ final class LossWorld extends Ensemble {
     void seen(int[] state, int node, Object what) {
         if (!(what instanceof GroupSeen.Applied applied)) {
             throw new Broken("no-corruption", name(node) + ": " + what);
+        }
+        if (loss == Loss.LATE_REPORT_OF_LOSS && !of(state, 1 - node).has((int) applied.index(), applied.checksum())) {
+            throw new Broken("committed-on-a-quorum", name(node) + " commits entry " + applied.index() + " alone");
         }
         boolean leadsNew = !isFirstGeneration(applied.leaderOf());
         if (leadsNew && state[extra(NEW_HISTORY)] == 0) {
