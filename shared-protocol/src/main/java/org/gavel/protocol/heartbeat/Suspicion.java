@@ -136,16 +136,12 @@ final class Suspicion {
                 && (exhausted || source != Source.QUESTION && rounds > 0 && rounds <= QUIET_ROUNDS);
     }
 
-    /**
-     * Returns how many probes other members should relay in this round, to rule out a single broken link. An overdue
-     * peer gets none. Its link has had time to find a detour, and a peer that only others can reach is of no use to
-     * this node.
-     */
+    /** Returns how many probes other members should relay in this round, to rule out a single broken link. */
     int relayedProbes(long nowMs) {
         if (evidence == Evidence.CRASH) {
             return 2;
         }
-        return nowMs >= aloneAtMs() - settings.aloneMs() && evidence == Evidence.SILENCE ? 1 : 0;
+        return nowMs >= aloneAtMs() - settings.aloneMs() && (exhausted || evidence == Evidence.SILENCE) ? 1 : 0;
     }
 
     /** Returns true if this node needs no witnesses for a verdict. */

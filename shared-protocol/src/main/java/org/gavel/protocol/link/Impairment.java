@@ -77,8 +77,8 @@ final class Impairment {
         return concerns(sender) && count(isolated || unheard.contains(sender.uid()) || chance(lostPercent));
     }
 
-    /** Returns whether the news that this peer's port is closed could not have arrived. */
-    boolean hidesCrashOf(PeerId peer) {
+    /** Returns whether a round trip to this peer fails, so that not even the news of its closed port could arrive. */
+    boolean separatesFrom(PeerId peer) {
         return isolated || unheard.contains(peer.uid()) || unreached.contains(peer.uid());
     }
 

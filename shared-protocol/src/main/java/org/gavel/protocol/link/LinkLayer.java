@@ -183,6 +183,9 @@ public final class LinkLayer implements Links, DatagramReceiver {
 
     @Override
     public void sendUnreliable(NodeRef to, long group, Message message) {
+        if (message instanceof Message.ProbeRequest request && impairment.separatesFrom(request.target().peer())) {
+            return; // No relay bridges an injected partition, so a relayed answer would keep a useless peer alive for ever.
+        }
         Address at = linkedAt(to.peer());
         sendUnreliable(at != null ? at : whereabouts.ofUnlinked(to.peer(), to.address()), to.peer(), group, message);
     }
@@ -485,7 +488,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     @Override
     public void onCrashHint(Address address) {
         PeerId peer = crashWatch.at(address);
-        if (peer != null && !impairment.hidesCrashOf(peer)) {
+        if (peer != null && !impairment.separatesFrom(peer)) {
             listener.onCrashHint(peer);
         }
     }

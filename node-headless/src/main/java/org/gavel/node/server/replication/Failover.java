@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -398,6 +399,14 @@ final class Failover {
     }
 
     private void recheckPromises(PromisedLog chosen) {
+        Optional<PromisedLog> silent = promises.values().stream()
+                .filter(log -> !log.node().sameStart(self) && !replicas.isUp(log.node()))
+                .findAny();
+        if (silent.isPresent()) {
+            discard(silent.get());
+            proceedOrFail();
+            return;
+        }
         rechecked = chosen;
         List<NodeRef> others = promises.values().stream()
                 .map(PromisedLog::node)

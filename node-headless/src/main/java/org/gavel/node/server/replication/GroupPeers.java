@@ -72,9 +72,10 @@ final class GroupPeers {
     boolean onConfirmedDead(NodeRef node) {
         onDown(node, "it is confirmed dead");
         Quorum quorum = ownQuorum();
-        return quorum != null
-                && roles.replica().configurations().all().stream()
-                        .anyMatch(one -> quorum.needsNewEpoch(one.acceptors(), replicas.confirmedDead()));
+        return countsExcluded()
+                || quorum != null
+                        && roles.replica().configurations().all().stream()
+                                .anyMatch(one -> quorum.needsNewEpoch(one.acceptors(), replicas.confirmedDead()));
     }
 
     /**
@@ -84,6 +85,10 @@ final class GroupPeers {
         replicas.markForgotten(node);
         onDown(node, "an operator removed it");
         askAboutLosses();
+        return countsExcluded();
+    }
+
+    private boolean countsExcluded() {
         return ownQuorum() != null
                 && !ownQuorum().excludesAll(roles.reachability().excludedLogIds());
     }
@@ -117,9 +122,9 @@ final class GroupPeers {
             return false;
         }
         return reply.lost()
-                ? !quorum.knowsLossOf(roles.reachability().lostLogIds())
-                        || !quorum.excludesAll(roles.reachability().excludedLogIds())
-                : quorum.knowsLossOf(Set.of(reply.logId()));
+                ? !quorum.knowsLossOf(roles.reachability().lostLogIds()) || countsExcluded()
+                : quorum.knowsLossOf(Set.of(reply.logId()))
+                        || quorum.excludes(replica) && !replicas.isForgotten(replica);
     }
 
     void onFound(long logId) {

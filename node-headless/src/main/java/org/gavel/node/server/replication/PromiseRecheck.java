@@ -15,8 +15,9 @@ import org.gavel.protocol.wire.Message;
  * restored, and leader L refills it in epoch 4. A bid commits on L, P and X. C wakes, gets the promise of Q, and wins
  * without that bid.
  *
- * <p>So a candidate that has its quorum asks once more, and needs the same answers. A restore changes an acceptor's
- * trust, and a refill its last epoch. Any refill that begins later meets this quorum, and so takes a higher epoch.
+ * <p>So a candidate that has its quorum asks once more, and needs the same answers. A restored acceptor is doubtful,
+ * and a refilled one has another last epoch. Any refill that begins later meets this quorum, and so takes a higher
+ * epoch.
  */
 final class PromiseRecheck {
 

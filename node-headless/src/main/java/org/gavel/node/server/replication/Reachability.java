@@ -53,9 +53,9 @@ final class Reachability {
                 .collect(Collectors.toSet());
     }
 
-    /** A dead node cannot confirm a loss, and the operator no longer sees one that a later incarnation has replaced. */
+    /** A node that is gone cannot confirm a loss. One that is only presumed dead may still have the log. */
     private boolean isBeyondHelp(Acceptor replica) {
-        return replicas.isConfirmedLost(replica) || replicas.isLost(replica) && !replicas.isUp(replica.node());
+        return replicas.isConfirmedLost(replica) || replicas.isLost(replica) && replicas.isGone(replica.node());
     }
 
     /**

@@ -61,7 +61,7 @@ public final class ReplicaTable {
     private final GroupListener listener;
     private final Map<Long, State> states = BoundedCollections.map(STATES_MAX);
 
-    /** The lost replicas whose nodes have confirmed the loss. Only these make a quorum smaller. */
+    /** The lost replicas whose nodes have confirmed the loss. A mere report makes no quorum smaller. */
     private final Set<Long> confirmedLost = BoundedCollections.set(STATES_MAX);
 
     /** The last nonce with which each node has reported a doubtful replica. */

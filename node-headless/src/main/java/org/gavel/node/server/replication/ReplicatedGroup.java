@@ -306,7 +306,7 @@ public final class ReplicatedGroup implements EntrySource {
         peers.askAboutLosses();
     }
 
-    /** Takes {@link #onLost} back, because the node has shown that very replica since. */
+    /** Takes an unconfirmed {@link #onLost} back, because the node has shown that very replica since. */
     public void onFound(long logId) {
         peers.onFound(logId);
     }

@@ -140,6 +140,16 @@ public final class SimulatedNode implements NodeControl {
         host.execute(() -> node.inject(fault));
     }
 
+    /** Separates this node from these others for an hour, as the command {@code partition} does. */
+    public void separateFrom(List<SimulatedNode> others) {
+        inject(partitionFrom(others));
+        others.forEach(other -> other.inject(partitionFrom(List.of(this))));
+    }
+
+    private static InjectedFault partitionFrom(List<SimulatedNode> nodes) {
+        return new InjectedFault(InjectedFault.Kind.PARTITION, InjectedFault.DURATION_MS_MAX, nodes.stream().map(SimulatedNode::uid).toList(), 0, 0);
+    }
+
     /** As the program does: it says why, and ends. */
     @Override
     public void onRefused(String sentence) {

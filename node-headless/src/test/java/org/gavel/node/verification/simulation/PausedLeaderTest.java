@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -27,8 +26,7 @@ class PausedLeaderTest {
     }
 
     private static void separate(World world, SimulatedNode leader, List<SimulatedNode> others) {
-        List<Uid> peers = others.stream().map(SimulatedNode::uid).toList();
-        leader.inject(new InjectedFault(InjectedFault.Kind.PARTITION, InjectedFault.DURATION_MS_MAX, peers, 0, 0));
+        leader.separateFrom(others);
         world.run(500); // A fault is announced before it acts.
     }
 

@@ -12,7 +12,6 @@ import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.election.Quorum;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
 
 /**
@@ -72,13 +71,13 @@ final class LastingFaults {
         Configuration voters =
                 (inside.isActive() ? inside.auctionGroup() : inside.ringGroup()).committedConfiguration();
         int othersNeeded = Quorum.majorityOf(voters.acceptors().size()) - (voters.contains(leader.uid()) ? 1 : 0);
-        List<Uid> cutOff = new ArrayList<>();
-        core.forEach(node -> cutOff.add(random.nextInt(cutOff.size() + 1), node.uid()));
+        List<SimulatedNode> cutOff = new ArrayList<>();
+        core.forEach(node -> cutOff.add(random.nextInt(cutOff.size() + 1), node));
         cutOff.removeAll(cutOff.stream()
-                .filter(voters::contains)
+                .filter(node -> voters.contains(node.uid()))
                 .limit(Math.max(0, othersNeeded - 1))
                 .toList());
-        leader.inject(new InjectedFault(InjectedFault.Kind.PARTITION, InjectedFault.DURATION_MS_MAX, cutOff, 0, 0));
+        leader.separateFrom(cutOff);
     }
 
     private List<String> inOrderOfFailure(List<String> machines) {
