@@ -51,8 +51,8 @@ public final class LogCommand {
 
     @Command(
             name = "verify",
-            description =
-                    "Checks each log file for damage. Says whether the folder is trusted. Exits with 0, or with 4 if a log has lost data.")
+            description = "Checks each log file for damage. Says whether the folder is trusted, if Gavel can tell."
+                    + " Exits with 0, or with 4 if a log has lost data.")
     int verify(
             @Parameters(paramLabel = "DIR", description = PATH_HELP) Path path,
             @Option(names = "--json", description = JSON) boolean json) {
@@ -98,6 +98,11 @@ public final class LogCommand {
                 out.accept(finding.sentence());
             }
         }
+        if (check.cannotTell()) {
+            out.accept("Gavel cannot tell whether the data folder " + SystemText.name(folder)
+                    + " was restored from a copy; if it was, start its node once with --moved");
+            return;
+        }
         String conclusion = check.needsConfirmation()
                 ? "doubtful: a node uses it only with --moved"
                 : check.isTrusted() ? "trusted" : "doubtful: its node does not vote with this data";
@@ -127,6 +132,7 @@ public final class LogCommand {
                 "bytes",
                 log.bytes());
         folder.ifPresent(check -> line.addProperty("folder", check.isTrusted() ? "trusted" : "doubtful"));
+        folder.ifPresent(check -> line.addProperty("cannotTell", check.cannotTell()));
         return line;
     }
 

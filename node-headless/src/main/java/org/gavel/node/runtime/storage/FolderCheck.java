@@ -52,6 +52,7 @@ public final class FolderCheck {
     private final StoreCheck store;
     private final boolean hasSenselessFacts;
     private final List<Finding> findings = new ArrayList<>();
+    private boolean conclusive = true;
 
     private FolderCheck(Path folder, StoreCheck store) {
         this.folder = folder;
@@ -96,8 +97,10 @@ public final class FolderCheck {
     private void checkOrigin(NodeFile stored, String machine, boolean interrupted) throws IOException {
         Optional<Path> checkpoint = Checkpoint.find(folder);
         // An interrupted start may have created a checkpoint that node.json does not know yet.
-        Optional<String> difference =
-                new CopyCheck(folder, stored).difference(machine, interrupted ? null : checkpoint.orElse(null));
+        CopyCheck.Result origin =
+                new CopyCheck(folder, stored).compare(machine, interrupted ? null : checkpoint.orElse(null));
+        conclusive = origin.conclusive();
+        Optional<String> difference = origin.difference();
         if (difference.isEmpty() && store.checkpoint() == Checkpoint.Relation.CONTRADICTS) {
             difference = Optional.of(
                     "its logs are not the ones that this node wrote last; they may have been restored from a backup");
@@ -160,9 +163,17 @@ public final class FolderCheck {
         return hasSenselessFacts;
     }
 
-    /** Returns whether there is no reason for doubt. */
+    /** Returns whether there is no reason for doubt. See also {@link #cannotTell}. */
     public boolean isTrusted() {
         return findings.isEmpty();
+    }
+
+    /**
+     * Returns true if there is no reason for doubt, but a restored copy would have given none either. A node votes with
+     * such a folder, because it could otherwise never restart on this file system.
+     */
+    public boolean cannotTell() {
+        return isTrusted() && !conclusive;
     }
 
     /** Returns whether a node refuses the folder without {@code --moved}. */

@@ -10,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.text.AtomicFile;
@@ -32,9 +31,6 @@ public record FolderLocation(String machine, String path, long madeUs) {
             + "changed; this system cannot tell which";
     private static final List<Path> MACHINE_IDS =
             List.of(Path.of("/etc/machine-id"), Path.of("/var/lib/dbus/machine-id"));
-    /** These file systems keep a file's change time exactly. */
-    private static final Set<String> EXACT =
-            Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "zfs", "tmpfs", "apfs", "hfs");
 
     /** Returns the present location. The lock file is created once and is never written or replaced. */
     static FolderLocation of(Path directory, Path lockFile, String machine) throws IOException {
@@ -42,19 +38,9 @@ public record FolderLocation(String machine, String path, long madeUs) {
     }
 
     private static long madeUs(Path lockFile) throws IOException {
-        return isOnExactFileSystem(lockFile)
+        return Evidence.at(lockFile) == Evidence.INODES
                 ? ((FileTime) Files.getAttribute(lockFile, "unix:ctime")).to(TimeUnit.MICROSECONDS)
                 : 0;
-    }
-
-    /** Returns whether the file system keeps this file's inode and times exactly. */
-    static boolean isOnExactFileSystem(Path file) {
-        try {
-            return file.getFileSystem().supportedFileAttributeViews().contains("unix")
-                    && EXACT.contains(Files.getFileStore(file).type());
-        } catch (IOException e) {
-            return false; // in a chroot, Java does not find out which file system it is
-        }
     }
 
     /**
@@ -125,10 +111,16 @@ public record FolderLocation(String machine, String path, long madeUs) {
     /**
      * Returns why the directory, at another path than before, may be a copy. A mere rename is no reason.
      *
-     * @param sameFiles whether the files are known to be the ones that were used last
+     * @param sameFiles whether the files appear to be the ones that were used last
      */
-    Optional<String> pathDifferenceTo(FolderLocation now, boolean sameFiles) {
-        boolean renamed = sameFiles && !Files.exists(SystemText.path(path));
-        return path.equals(now.path) || renamed ? Optional.empty() : Optional.of("it was last used in " + path);
+    Optional<String> pathDifferenceTo(FolderLocation now, boolean sameFiles) throws IOException {
+        boolean same = path.equals(now.path) || sameFiles && !hasAnotherFolderThan(now);
+        return same ? Optional.empty() : Optional.of("it was last used in " + path);
+    }
+
+    /** The former path still leads to a renamed folder if only the case has changed, or a link was left there. */
+    private boolean hasAnotherFolderThan(FolderLocation now) throws IOException {
+        Path former = SystemText.path(path);
+        return Files.exists(former) && !Files.isSameFile(former, SystemText.path(now.path));
     }
 }

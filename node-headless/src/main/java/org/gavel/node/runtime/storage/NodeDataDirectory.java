@@ -193,7 +193,7 @@ public final class NodeDataDirectory implements AutoCloseable {
         if (stored == null || start.moved()) {
             checkpoint.reset();
         }
-        upgraded = stored != null && stored.format() < NodeFile.FORMAT;
+        upgraded = stored != null && stored.format() == 1;
         identity = stored == null ? NodeIdentity.first(start.wanted(), start.drawn(), start.nowMs())
                 : new NodeIdentity(known, stored.incarnation(), stored.home()).restarted(start.drawn(), start.nowMs());
         save();
@@ -343,7 +343,7 @@ public final class NodeDataDirectory implements AutoCloseable {
         return List.copyOf(notices);
     }
 
-    /** Returns whether the previous start was one of a version that wrote an earlier format. */
+    /** Returns whether the previous start was one of a version that wrote format 1. */
     boolean wasUpgraded() {
         return upgraded;
     }

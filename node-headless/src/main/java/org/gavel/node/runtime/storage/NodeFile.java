@@ -17,13 +17,16 @@ import org.gavel.protocol.wire.MalformedException;
  * The content of {@code node.json}.
  *
  * @param lastUsed is null in the files of the earliest versions
- * @param fingerprint is null in format 1, and on a file system whose inodes may change
+ * @param fingerprint is null in format 1, and in format 2 on a file system without stable inodes
  */
 record NodeFile(
         long format, String uid, long incarnation, long home, FolderLocation lastUsed, Fingerprint fingerprint) {
     static final String NAME = "node.json";
-    /** Format 2 adds the fingerprint and the checkpoint beside the file. A file without a number has format 1. */
-    static final int FORMAT = 2;
+    /**
+     * Format 2 adds the fingerprint and the checkpoint beside the file, and format 3 a fingerprint for every file
+     * system. A file without a number has format 1.
+     */
+    static final int FORMAT = 3;
 
     private static final int MARK_CHARS_MAX = 200;
     private static final int PATH_CHARS_MAX = 10_000;

@@ -74,7 +74,8 @@ class LogCommandTest {
     @Test
     void shouldReportIntactFiles() {
         assertThat(program.run("log", "verify", data.toString())).isZero();
-        assertThat(program.out).hasSize(3).endsWith("the data folder " + data + " is trusted");
+        assertThat(program.out).hasSize(3);
+        assertThat(program.out.get(2)).as("node.json has no fingerprint").contains("cannot tell", data.toString());
         assertThat(program.out.subList(0, 2)).allMatch(line -> line.contains(" is intact: "));
         assertThat(program.out.get(0)).startsWith(file() + " (the auction with group number 42)");
         assertThat(program.out.get(1)).contains("(the node itself)");

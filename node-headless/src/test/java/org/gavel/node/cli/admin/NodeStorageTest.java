@@ -212,7 +212,7 @@ class NodeStorageTest {
 
     @Test
     void shouldRefuseANodeFileOfALaterFormat() throws Exception {
-        String later = "{\"format\":3,\"uid\":\"2a\",\"incarnation\":5}";
+        String later = "{\"format\":4,\"uid\":\"2a\",\"incarnation\":5}";
         Files.writeString(Files.createDirectories(data).resolve("node.json"), later);
         assertRefused("later version");
         assertThat(data.resolve("node.json")).hasContent(later);

@@ -148,13 +148,14 @@ class FolderCheckTest {
         if (target == Target.NODE_LOCK) {
             FolderTools.assumeCreationTimes(scratch);
         }
+        String unharmed = FolderCheck.of(data, "").cannotTell() ? "cannot tell" : "is trusted";
         FolderHarm.apply(target, harm, data, earlier);
         Set<Long> readable = StoreContents.read(data.resolve("log")).groups();
 
         assertThat(kinds().stream().filter(found -> found != Kind.LEFT_BEHIND))
                 .isEqualTo(kind == null ? List.of() : List.of(kind));
         assertThat(program.run("log", "verify", data.toString())).isEqualTo(exitCode);
-        assertThat(program.out).last().asString().contains(kind == null ? "is trusted" : "is doubtful");
+        assertThat(program.out).last().asString().contains(kind == null ? unharmed : "is doubtful");
 
         for (int start = 0; start < 2; start++) {
             run(false, store -> {

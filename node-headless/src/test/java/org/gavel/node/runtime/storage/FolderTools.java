@@ -84,7 +84,7 @@ public final class FolderTools {
 
     /** Skips the test unless Java reports inodes and creation times for this folder. */
     public static void assumeCreationTimes(Path folder) throws IOException {
-        assumeThat(Fingerprint.reportsCreationTimes(folder))
+        assumeThat(Evidence.at(folder) == Evidence.INODES && Fingerprint.reportsCreationTimes(folder))
                 .as("Java reports inodes and creation times on this system")
                 .isTrue();
     }

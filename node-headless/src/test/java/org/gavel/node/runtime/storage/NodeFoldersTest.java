@@ -122,20 +122,49 @@ class NodeFoldersTest {
     }
 
     /** Rewrites node.json as the released versions wrote it. */
-    private static void toFormat1(Path data) throws IOException {
+    private static void toFormat(int format, Path data) throws IOException {
         Path file = data.resolve("node.json");
         String text = Files.readString(file);
-        Files.writeString(file, text.replace("\"format\":2,", "").replaceFirst(",\"fingerprint\".*", "}"));
+        if (format == 1) {
+            Files.writeString(file, text.replace("\"format\":3,", "").replaceFirst(",\"fingerprint\".*", "}"));
+        } else if (format == 2) {
+            String added = text.contains("INODES") ? "\"evidence\":\"INODES\"," : ",\"fingerprint\".*(?=})";
+            Files.writeString(file, text.replace("\"format\":3", "\"format\":2").replaceFirst(added, ""));
+        }
+    }
+
+    @Test
+    void shouldUpgradeFormat2WithoutANotice() throws IOException {
+        Path data = useDefaultFolder();
+        toFormat(2, data);
+        Files.createDirectory(data.resolveSibling("node@hall.2"));
+        assertThat(useDefaultFolder()).isEqualTo(data);
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void shouldBeUnableToTellUntilAStartHasRecordedAFingerprint() throws IOException {
+        FolderTools.assumeCreationTimes(home);
+        Path data = useDefaultFolder();
+        toFormat(1, data);
+        assertThat(FolderCheck.of(data, "").cannotTell()).isTrue();
+        useDefaultFolder();
+        assertThat(FolderCheck.of(data, "").cannotTell()).isFalse();
+    }
+
+    @Test
+    void shouldAcceptARenameThatChangesOnlyTheCase() throws IOException {
+        NodeDataDirectory.open(home.resolve("amber"), start()).close();
+        Path renamed = Files.move(Files.move(home.resolve("amber"), home.resolve("between")), home.resolve("Amber"));
+        assertThat(FolderCheck.of(renamed, HERE).findings()).isEmpty();
     }
 
     @ParameterizedTest(name = "format {0}")
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 3})
     void shouldStayInItsFolderAfterAChangeOfOwnerModeAndLinks(int format) throws IOException {
         FolderTools.assumeCreationTimes(home);
         Path data = useDefaultFolder();
-        if (format == 1) {
-            toFormat1(data);
-        }
+        toFormat(format, data);
         FolderTools.chown(data);
         FolderTools.chmod(data);
         FolderTools.link(data, home.resolve("backup"));
@@ -144,13 +173,11 @@ class NodeFoldersTest {
     }
 
     @ParameterizedTest(name = "format {0}")
-    @ValueSource(ints = {1, 2})
+    @ValueSource(ints = {1, 2, 3})
     void shouldRefuseARestoredFolderInsteadOfTakingTheNext(int format) throws IOException {
         FolderTools.assumeCreationTimes(home);
         Path data = useDefaultFolder();
-        if (format == 1) {
-            toFormat1(data);
-        }
+        toFormat(format, data);
         FolderTools.copy(data, home.resolve("backup"));
         FolderTools.delete(data);
         FolderTools.copy(home.resolve("backup"), data);
@@ -163,7 +190,7 @@ class NodeFoldersTest {
     @Test
     void shouldMentionTheFolderThatAnEarlierVersionMayHaveMovedOnTo() throws IOException {
         Path data = useDefaultFolder();
-        toFormat1(data);
+        toFormat(1, data);
         Files.createDirectory(data.resolveSibling("node@hall.2"));
         useDefaultFolder();
         useDefaultFolder();
@@ -185,9 +212,9 @@ class NodeFoldersTest {
     @Test
     void shouldAcceptOnlyAnExplainedChangeWithoutCreationTimes() {
         Fingerprint.FileId id = new Fingerprint.FileId("2a", 0);
-        Fingerprint before = new Fingerprint(id, id, id, "0:0:420:1");
+        Fingerprint before = new Fingerprint(Evidence.INODES, id, id, id, "0:0:420:1");
         assertThat(before.differenceTo(before, false)).isEmpty();
-        assertThat(before.differenceTo(new Fingerprint(id, id, id, "7:7:420:1"), true))
+        assertThat(before.differenceTo(new Fingerprint(Evidence.INODES, id, id, id, "7:7:420:1"), true))
                 .isEmpty();
         assertThat(before.differenceTo(before, true)).isPresent();
     }
@@ -216,10 +243,7 @@ class NodeFoldersTest {
     void shouldTellARenamedFolderFromARestoredOne() throws IOException {
         Path data = home.resolve("amber");
         NodeDataDirectory.open(data, start()).close();
-        assumeThat(data.resolve("node.json"))
-                .as("this file system has reliable timestamps")
-                .content()
-                .doesNotContain("\"madeUs\":0");
+        assumeThat(FolderCheck.of(data, HERE).cannotTell()).isFalse();
         Path renamed = Files.move(data, home.resolve("birch"));
         NodeDataDirectory.open(renamed, start()).close();
 
