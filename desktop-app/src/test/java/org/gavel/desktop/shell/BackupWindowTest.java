@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens and saves backups, and resumes a copied folder, in a window whose events are faked. */
 @Tag("full")
@@ -107,6 +109,21 @@ class BackupWindowTest {
 
         assertThat(event.calls)
                 .containsExactly("resume " + FakeEvent.NAME, "resume " + FakeEvent.NAME, "salvage " + FakeEvent.NAME);
+    }
+
+    @ParameterizedTest(name = "running: {0}")
+    @ValueSource(booleans = {true, false})
+    void shouldLetTheOrganiserDeclareACopyThatWasNotDetected(boolean running) {
+        event.remember(running, "lan");
+        TestWindow.run(window.window()::startWithChoice);
+        press("start-restored-" + FakeEvent.NAME);
+        await(".label", "no other computer uses the original");
+        assertThat(event.calls).isEmpty();
+
+        press(Ids.yes(HostingDialogs.RESTORED));
+        await("#event-title", FakeEvent.TITLE);
+
+        assertThat(event.calls).containsExactly("resume the copy of " + FakeEvent.NAME);
     }
 
     @Test

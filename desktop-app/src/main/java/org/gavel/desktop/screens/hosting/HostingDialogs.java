@@ -32,6 +32,7 @@ public final class HostingDialogs {
     public static final String HOST = "host-event";
     public static final String JOIN = "join-event";
     public static final String RESUME = "resume-event";
+    public static final String RESTORED = "restored-computer";
     public static final String REJOIN = "rejoin-event";
     public static final String DAMAGED = "damaged-event";
     public static final String STOP = "stop-event";
@@ -109,11 +110,34 @@ public final class HostingDialogs {
                                 "Try again",
                                 STARTING,
                                 () -> onlyCopy.isSelected()
-                                        ? () -> running(access.resumeCopy(event.name()))
+                                        ? () -> resumeCopy(event)
                                         : () -> resumeOrOffer(event, onlyCopy),
                                 resumed -> resumed.next().run(),
                                 Resumed::notice))
                 .start();
+    }
+
+    /** Resumes or restarts an event whose files were restored, which Gavel cannot always detect by itself. */
+    public void resumeRestored(KnownEvent event) {
+        VBox text = new VBox(
+                GAP_PX,
+                Labels.wrapping(
+                        "If this computer or the event's folder was restored from a copy, it may lack the latest"
+                                + " bids. Gavel cannot always detect that."),
+                Labels.wrapping("If the event has other computers, resume it there too. This one counts again once it"
+                        + " has caught up from most of them, or once all are on. Bidding may pause until then."),
+                Labels.wrapping("Continue only if no other computer uses the original of this copy.", "strong"));
+        new TaskDialog<>(
+                desk,
+                RESTORED,
+                "Was this computer restored from a copy?",
+                text,
+                new TaskDialog.Task<Resumed>(
+                        event.running() ? "Restart as a copy" : "Resume as a copy",
+                        STARTING,
+                        () -> () -> resumeCopy(event),
+                        resumed -> resumed.next().run(),
+                        Resumed::notice));
     }
 
     /** What follows an attempt to resume, and the notice that stands in for it if the dialog was closed. */
@@ -132,16 +156,28 @@ public final class HostingDialogs {
         try {
             return running(access.resume(event.name()));
         } catch (EventException e) {
-            if (e.kind() == EventException.Kind.DAMAGED || e.kind() == EventException.Kind.LOST) {
-                Runnable offer = () -> reportDamage(event, e);
-                return new Resumed(
-                        offer,
-                        Notice.warning(event.saved().title(), "The event is damaged, and has not started.")
-                                .withAction("Show", offer));
-            }
             desk.ui().execute(() -> Visibility.show(e.kind() == EventException.Kind.COPIED, confirmation));
-            throw e;
+            return offerRepairOrThrow(event, e);
         }
+    }
+
+    private Resumed resumeCopy(KnownEvent event) throws InterruptedException {
+        try {
+            return running(access.resumeCopy(event.name()));
+        } catch (EventException e) {
+            return offerRepairOrThrow(event, e);
+        }
+    }
+
+    private Resumed offerRepairOrThrow(KnownEvent event, EventException failure) {
+        if (failure.kind() != EventException.Kind.DAMAGED && failure.kind() != EventException.Kind.LOST) {
+            throw failure;
+        }
+        Runnable offer = () -> reportDamage(event, failure);
+        return new Resumed(
+                offer,
+                Notice.warning(event.saved().title(), "The event is damaged, and has not started.")
+                        .withAction("Show", offer));
     }
 
     private void reportDamage(KnownEvent event, EventException damage) {

@@ -14,6 +14,7 @@ import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
@@ -252,9 +253,21 @@ public final class StartScreen {
         HBox box = new HBox(icon, words, open);
         if (row instanceof StartRow.Remembered one && !desk.readOnly()) {
             box.getChildren().add(2, deleteButton(one));
+            if (one.event().saved().runsNodes()) {
+                words.getChildren().add(restoredLink(one));
+            }
         }
         box.getStyleClass().addAll("start-row", "divided");
         return box;
+    }
+
+    private Hyperlink restoredLink(StartRow.Remembered row) {
+        Hyperlink link = new Hyperlink("Restored from a copy?");
+        link.setId("start-restored-" + row.event().name());
+        link.getStyleClass().add("small");
+        link.setAccessibleText("Was " + row.title() + " restored from a copy?");
+        link.setOnAction(pressed -> dialogs().resumeRestored(row.event()));
+        return link;
     }
 
     /** An event that cannot be resumed can be deleted only here. */
