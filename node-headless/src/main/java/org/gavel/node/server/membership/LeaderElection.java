@@ -268,9 +268,18 @@ public abstract class LeaderElection {
     }
 
     /**
-     * Handles the messages of pre-votes and of LCR. A leader without a quorum leaves the tokens of others unanswered,
-     * so that it is skipped. With the highest ID, it would otherwise be nominated in vain again and again.
+     * A node that reaches no quorum leaves tokens unanswered, so that it is skipped. It would otherwise pass them
+     * around the few members that it reaches, and be nominated in vain again and again.
      */
+    private boolean reachesQuorum() {
+        return !group.isPausedLeader()
+                && group.isQuorumWith(preVote.voters().stream()
+                        .filter(voter -> !health.isDead(voter))
+                        .map(NodeRef::peer)
+                        .collect(Collectors.toSet()));
+    }
+
+    /** Handles the messages of pre-votes and of LCR. */
     public final void onMessage(NodeRef sender, Message message) {
         if (message instanceof Message.PreVote question) {
             if (isLedBy(sender) && question.epoch() >= group.epoch()) {
@@ -284,7 +293,7 @@ public abstract class LeaderElection {
             preVote.onQuestion(sender, question);
         } else if (message instanceof Message.PreVoteReply reply) {
             preVote.onReply(sender, reply);
-        } else if (lcr.isRunning() || !group.isPausedLeader()) {
+        } else if (reachesQuorum()) {
             if (message instanceof Message.Token token) {
                 onViewSeen(sender, token.view());
                 installRing();

@@ -49,6 +49,24 @@ class PausedLeaderTest {
         assertThat(bid).isCompleted();
     }
 
+    /** That member would return each token to its sender, and its ID is now the highest. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldSkipAMemberThatReachesOnlyOneOther(int reached) {
+        World world = settled(1, 5);
+        List<SimulatedNode> core = List.copyOf(world.nodes().subList(0, 3));
+
+        separate(
+                world,
+                world.nodes().get(3),
+                core.stream().filter(one -> one != core.get(reached)).toList());
+        world.manager().powerOff();
+
+        assertThat(world.runUntil(
+                        () -> core.stream().anyMatch(one -> one.inside().isManager()), BOUND_MS))
+                .isTrue();
+    }
+
     /** The manager has the highest ID, so it would win every election in which it took part. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
