@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.client.Passphrases;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
@@ -119,6 +120,14 @@ public final class EventFolder {
             throw unwritable(e);
         }
         write(event);
+    }
+
+    void declareRestored() {
+        try {
+            NodeDataDirectory.declareRestored(nodeData());
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
     }
 
     void createDirectory() throws IOException {

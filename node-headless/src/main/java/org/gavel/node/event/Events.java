@@ -295,6 +295,9 @@ public final class Events {
                 || !network.equals(folder.read().network())) {
             service.stop(folder);
         }
+        if (moved) {
+            folder.declareRestored();
+        }
         if (!folder.isRunning()) {
             List<ClusterListing> answering = folder.read().runsNodes() ? search(network) : List.of();
             requireNoRival(folder.read(), answering);

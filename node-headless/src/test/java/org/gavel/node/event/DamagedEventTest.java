@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.NextStep;
+import org.gavel.node.runtime.storage.FolderCheck;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.recovery.StoredEvent;
@@ -85,6 +86,17 @@ class DamagedEventTest {
                 List.of(Optional.of(photo), Optional.<StoredPicture>empty()).iterator();
         folder = BackupRestorer.store(events, pictures::next, saved, BackupFileTest.WORDS, NETWORK);
         folder.write(folder.read().withRole(ComputerRole.MEMBER));
+    }
+
+    @Test
+    void shouldRememberADeclaredRestoreWhenTheStartFails() throws IOException {
+        harm(saleLog(), Harm.CHANGED);
+        Events events = new Events(null, Map.of(), Computer.Platform.LINUX, home.toString(), line -> {});
+
+        assertThatThrownBy(() -> events.resume(folder, NETWORK, true)).isInstanceOf(EventException.class);
+
+        assertThat(FolderCheck.of(folder.nodeData(), "").findings())
+                .anyMatch(found -> found.kind() == FolderCheck.Kind.INTERRUPTED);
     }
 
     private Path logs() {

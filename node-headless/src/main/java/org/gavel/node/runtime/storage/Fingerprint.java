@@ -95,16 +95,19 @@ record Fingerprint(Evidence evidence, FileId directory, FileId checkpoint, FileI
         if (!Files.isWritable(directory)) {
             return false;
         }
-        Path probe = Files.createTempFile(directory, "probe", ".new");
+        Path probe = null;
         try {
+            probe = Files.createTempFile(directory, "probe", ".new");
             long createdUs = createdUs(probe);
             long laterUs = createdUs + TimeUnit.DAYS.toMicros(1);
             Files.setLastModifiedTime(probe, FileTime.from(laterUs, TimeUnit.MICROSECONDS));
             return createdUs > 0 && createdUs(probe) == createdUs;
         } catch (IOException e) {
-            return false; // Some mounts let only their owner set a time.
+            return false; // The disk may be full, and some mounts let only their owner set a time.
         } finally {
-            FileNames.delete(probe);
+            if (probe != null) {
+                FileNames.delete(probe);
+            }
         }
     }
 

@@ -204,6 +204,13 @@ public final class NodeDataDirectory implements AutoCloseable {
         marker.delete(disk);
     }
 
+    /** Makes the next start behave as with {@code --moved}, even if the one that the user has asked for fails. No node may be using the folder. */
+    public static void declareRestored(Path directory) throws IOException {
+        if (hasIdentity(directory)) {
+            DoubtMarker.in(directory).write(Trust.CONFIRMED);
+        }
+    }
+
     /** Checks the folder, and throws if the node must not use it. */
     private FolderCheck check(Start start) {
         FolderCheck check;
