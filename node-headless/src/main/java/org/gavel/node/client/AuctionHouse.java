@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -323,6 +324,11 @@ public interface AuctionHouse extends AutoCloseable {
     /** Reads the state of a hosted event that has its quorums. */
     default CompletableFuture<EventSnapshot> eventSnapshot() {
         return CompletableFuture.failedFuture(new RefusedException("this cluster is not a hosted event"));
+    }
+
+    /** Returns the reader of the histories of all auctions. */
+    default AuctionHistories histories() {
+        return new ConfinedHistories(null);
     }
 
     /** Continues an auction from this replica alone. Whatever only other replicas have is lost. */

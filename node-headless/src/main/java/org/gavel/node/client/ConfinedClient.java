@@ -15,6 +15,7 @@ import org.gavel.node.client.web.NewTokens;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -311,6 +312,11 @@ public class ConfinedClient implements AuctionHouse {
     @Override
     public CompletableFuture<EventSnapshot> eventSnapshot() {
         return call(AuctionClient::eventSnapshot);
+    }
+
+    @Override
+    public AuctionHistories histories() {
+        return new ConfinedHistories(this);
     }
 
     @Override

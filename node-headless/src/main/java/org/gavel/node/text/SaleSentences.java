@@ -64,6 +64,7 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
             case RESUME -> "the sale resumes";
             case PADDLE -> "a paddle was assigned to " + outcome.name();
             case WITHDRAW -> lot + " is withdrawn" + because(outcome);
+            case REMOVE_BIDS -> "the bids of " + outcome.name() + " were removed" + because(outcome);
             case RESTORE -> lot + " is back in the sale";
             case REOFFER -> lot + " is offered again, without its bids" + because(outcome);
             case END -> "the sale has ended";

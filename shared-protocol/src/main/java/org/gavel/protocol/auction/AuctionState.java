@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.JsonFields;
@@ -32,6 +33,23 @@ public final class AuctionState {
     private Reason reason = Reason.NONE;
     /** Null in an auction of one item. */
     private Sale sale;
+    private final HistoryRecorder recorder;
+    private final BidCorrections corrections;
+
+    /** Creates the state that a node keeps, which includes the history. */
+    public AuctionState() {
+        this(new BidHistory());
+    }
+
+    private AuctionState(BidHistory history) {
+        recorder = new HistoryRecorder(bidders, history);
+        corrections = new BidCorrections(recorder);
+    }
+
+    /** Creates a client's replica, which has no history and must be given its entries with {@link #follow}. */
+    public static AuctionState withoutHistory() {
+        return new AuctionState(null);
+    }
 
     /**
      * Applies the command of one committed entry.
@@ -51,12 +69,28 @@ public final class AuctionState {
 
     /** Applies the command of a log entry. Only this form knows the index, which a repeat of a relayed bid receives as its seq. */
     public Outcome apply(LogEntry entry) {
-        return apply(entry.index(), entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.bytes(), LogEntry.HEADER_BYTES);
+        return apply(entry, Recomputed.NOTHING);
+    }
+
+    /** Applies an entry to a client's replica. The nodes' outcome brings what only the history can tell. */
+    public Outcome follow(LogEntry entry, byte[] outcomeOfNodes) {
+        return apply(entry, Recomputed.in(outcomeOfNodes));
+    }
+
+    private Outcome apply(LogEntry entry, Recomputed ofNodes) {
+        corrections.begin(ofNodes);
+        return decide(entry.index(), entry.timeMs(), new CommandId(entry.client(), entry.session(), entry.sequence()), entry.bytes(), LogEntry.HEADER_BYTES);
     }
 
     Outcome apply(long index, long entryTimeMs, CommandId id, byte[] bytes, int start) {
+        corrections.begin(Recomputed.NOTHING);
+        return decide(index, entryTimeMs, id, bytes, start);
+    }
+
+    private Outcome decide(long index, long entryTimeMs, CommandId id, byte[] bytes, int start) {
         Uid client = id.client();
         timeMs = Math.max(timeMs, Math.min(entryTimeMs, TIME_MS_MAX));
+        recorder.begin(index, timeMs, client, bytes, start, phase.isOver());
         if (RelayedBid.isRelayed(bytes, start)) {
             return relayed.apply(index, id, bytes, start);
         }
@@ -119,7 +153,7 @@ public final class AuctionState {
         }
         terms = opened;
         standing = Standing.opening(opened.item().startPriceCents(), timeMs + opened.durationMs());
-        sale = opened.item().sale() == null ? null : new Sale(opened, bidders, rules, standing.endsAtMs());
+        sale = opened.item().sale() == null ? null : new Sale(opened, bidders, rules, standing.endsAtMs(), recorder, corrections);
         phase = AuctionPhase.RUNNING;
         return outcome("open", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
@@ -131,6 +165,7 @@ public final class AuctionState {
         }
         Participant joined = sale == null ? bidders.admitted(client, name, false) : bidders.admittedWithPaddle(client, name, paddle);
         bidders.put(joined);
+        recorder.onNamed(joined);
         if (client.equals(standing.leader())) {
             standing = standing.withLeaderName(joined.name());
         }
@@ -169,11 +204,13 @@ public final class AuctionState {
             refusal = bidders.checkAdmission(client, command.name());
         }
         if (refusal.isPresent()) {
+            recorder.onRefused("", SaleWord.bid(kind, "", amountCents, 0), known != null ? known : bidders.admitted(client, command.name(), false), refusal.get());
             return told(CommandResult.rejectedBid(kind, amountCents, null, null, refusal.get()), client);
         }
         Participant bidder = known == null ? bidders.admitted(client, command.name(), false) : known;
         BidEffect effect = PriceRules.of(terms.item()).place(kind, standing, highBid.maximumCents(), bidder, amountCents);
         bidders.put(effect.placesBid() ? bidder.withBid() : bidder);
+        recorder.onBid("", kind, amountCents, bidder, false, effect);
         highBid = highBid.after(kind, effect);
         leadingBid = effect.isWonBy(client) ? id : leadingBid;
         if (effect.placesBid()) {
@@ -230,7 +267,8 @@ public final class AuctionState {
         }
         if (sale != null) {
             sale.endMaximums(bidder);
-        } else if (bidder.equals(standing.leader())) {
+        } else if (maximumOf(bidder, "") > 0) {
+            recorder.onMaximumEnded("", bidder);
             highBid = highBid.withoutMaximum();
         }
         return outcome(EndMaximums.TYPE, Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
@@ -282,6 +320,7 @@ public final class AuctionState {
             return outcome(EntryKind.END_EARLY.word(), Result.REJECTED, client, 0, refusal.get());
         }
         standing = standing.withEnd(timeMs);
+        recorder.onEndedEarly();
         return finish();
     }
 
@@ -295,7 +334,32 @@ public final class AuctionState {
         } else if (!sold) {
             reason = standing.bids() == 0 ? ReasonCode.NO_BIDS.with() : ReasonCode.RESERVE_NOT_REACHED.with(terms.item().reserveCents());
         }
+        if (sale == null) {
+            recorder.onHammer("", sold, standing.leader(), standing.priceCents(), false);
+        }
+        recorder.onFinished(Stream.concat(Stream.of(terms.seller()), sale == null ? Stream.empty() : sale.clerks().stream()).toList());
         return outcome("closed", Result.ACCEPTED, Uid.NOBODY, 0, reason);
+    }
+
+    /** Records a bid that the auctioneer has refused because its guest is blocked. */
+    void onBlocked(RelayedBid bid) {
+        Optional<String> number = sale == null ? Optional.of("") : lot(bid.lot()).map(lot -> lot.lot().number());
+        number.ifPresent(lot -> recorder.onRefused(lot, bid.command().word(), new Participant(bid.guest(), bid.name(), 0, bid.paddle()), ReasonCode.GUEST_BLOCKED.with()));
+    }
+
+    /** Returns the history, which callers must not change, or null in a client's replica. */
+    public BidHistory history() {
+        return recorder.history();
+    }
+
+    /** Returns what the last entry has worked out from the history. */
+    public Recomputed recomputed() {
+        return corrections.result();
+    }
+
+    /** Says what removing a paddle's bids would do. It needs the history. */
+    public RemovalPreview previewRemoval(int paddle) {
+        return sale == null ? RemovalPreview.of(List.of(), history(), paddle) : sale.previewRemoval(paddle, timeMs);
     }
 
     Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
@@ -408,8 +472,14 @@ public final class AuctionState {
                 relayed.snapshot());
     }
 
-    /** Puts a snapshot's state in place of the present one. */
+    /** Puts a snapshot's state in place of the present one. The history then has only the bids that the snapshot names. */
     public void restore(AuctionSnapshot snapshot) {
+        restore(snapshot, null);
+    }
+
+    /** Restores a snapshot together with its history, unless that is null. */
+    public void restore(AuctionSnapshot snapshot, BidHistory history) {
+        recorder.restore(() -> history != null ? history : OlderHistory.of(snapshot));
         terms = snapshot.terms();
         phase = snapshot.phase();
         standing = snapshot.standing();
@@ -420,7 +490,7 @@ public final class AuctionState {
         reason = snapshot.reason();
         bidders.replaceAll(snapshot.participants());
         relayed.restore(snapshot.guests());
-        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders, RuleSet.FORMAT_7, standing.endsAtMs());
+        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders, RuleSet.FORMAT_7, standing.endsAtMs(), recorder, corrections);
         if (snapshot.sale() != null) {
             sale.restore(snapshot.sale());
         }

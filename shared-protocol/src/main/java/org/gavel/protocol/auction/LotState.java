@@ -32,7 +32,7 @@ public record LotState(
         RunnerUp runnerUp,
         long maximumCents,
         Purchases purchases) {
-    /** The number of bids in a row that can be undone. A longer run of bids is unlikely to be a mistake. */
+    /** A client can undo this many steps by itself. Further ones are worked out from the history. */
     static final int EARLIER_MAX = 3;
 
     static final int CALLS_MAX = 2;

@@ -146,6 +146,11 @@ public enum ReasonCode {
             "the reserve of lot {0} has not been reached; wait for a higher bid, or enter 'passed'; "
                     + "'accept' sells it below the reserve"),
     NOTHING_TO_UNDO("nothing-to-undo", "there is nothing to undo yet"),
+    NO_BIDS_TO_REMOVE("no-bids-to-remove", "paddle {0} has no bid on a lot that is still running"),
+    UNDO_BEYOND_HISTORY(
+            "undo-beyond-history",
+            "the history of lot {0} goes no further back; remove that guest's bids, or close the lot and offer it again"),
+    WORKED_OUT_AGAIN("worked-out-again", "worked out again after other bids were taken back"),
     NO_BID_TO_UNDO("no-bid-to-undo", "lot {0} has no bid that can be undone"),
     TOO_LATE_TO_UNDO(
             "too-late-to-undo",

@@ -1,5 +1,6 @@
 package org.gavel.protocol.auction;
 
+import com.google.gson.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.gavel.protocol.identity.Sha256;
@@ -47,16 +48,29 @@ public record RelayedBid(
 
     /** Returns the command as it stands in the log. */
     public byte[] toBytes() {
-        return JsonFields.bytes(Json.object(
-                "type", TYPE,
-                "guest", guest.toString(),
-                "name", name,
-                "paddle", paddle,
-                "key", new Uid(key).toString(),
-                "kind", kind.type(),
-                "lot", lot,
-                "cents", cents,
-                "count", count == 1 ? null : count));
+        return JsonFields.bytes(toJson());
+    }
+
+    private JsonObject toJson() {
+        return Json.object(
+                "type",
+                TYPE,
+                "guest",
+                guest.toString(),
+                "name",
+                name,
+                "paddle",
+                paddle,
+                "key",
+                new Uid(key).toString(),
+                "kind",
+                kind.type(),
+                "lot",
+                lot,
+                "cents",
+                cents,
+                "count",
+                count == 1 ? null : count);
     }
 
     /**
@@ -66,7 +80,7 @@ public record RelayedBid(
      * @param why {@link ReasonCode#GUEST_BLOCKED} or {@link ReasonCode#UNKNOWN_GUEST}
      */
     public byte[] refusal(ReasonCode why) {
-        return JsonFields.bytes(Json.object("type", TYPE, "guest", guest.toString(), "refused", why.code()));
+        return JsonFields.bytes(Json.add(toJson(), "refused", why.code()));
     }
 
     /** Reads a command that {@link #toBytes} wrote. */

@@ -57,6 +57,9 @@ final class RelayedBids {
         ReasonCode why = ReasonCode.find(json.text("refused", CODE_CHARS_MAX))
                 .filter(REFUSALS::contains)
                 .orElse(ReasonCode.MALFORMED_COMMAND);
+        if (why == ReasonCode.GUEST_BLOCKED && json.has("kind")) {
+            auction.onBlocked(RelayedBid.fromJson(json));
+        }
         return noBid(Result.REJECTED, json.uid("guest"), why.with());
     }
 

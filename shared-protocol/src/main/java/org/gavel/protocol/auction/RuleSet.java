@@ -18,9 +18,12 @@ public enum RuleSet {
      */
     FORMAT_8(8),
     /** An undo takes back one unit of a purchase, and not all that one command has bought. */
-    FORMAT_11(11);
+    FORMAT_11(11),
 
-    public static final RuleSet CURRENT = FORMAT_11;
+    /** An undo goes back as far as the history, and a clerk can remove all bids of a guest. */
+    FORMAT_18(18);
+
+    public static final RuleSet CURRENT = FORMAT_18;
 
     /** The field that holds the {@link #number} in entries, snapshots and histories. */
     public static final String FIELD = "rules";

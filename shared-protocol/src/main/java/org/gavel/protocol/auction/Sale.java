@@ -21,6 +21,8 @@ final class Sale {
 
     private final Bidders bidders;
     private final SaleDesk desk;
+    private final HistoryRecorder recorder;
+    private final BidCorrections corrections;
     private final SaleList lots = new SaleList();
     /** The keys of the lots that a clerk has closed and that the clock has yet to sell or pass. */
     private final Set<String> closing = new LinkedHashSet<>();
@@ -46,7 +48,15 @@ final class Sale {
     /** The earliest end of any open lot, or -1 if it must be recomputed. */
     private long nextEndMs = -1;
 
-    Sale(AuctionTerms auction, Bidders bidders, RuleSet rules, long lastsUntilMs) {
+    Sale(
+            AuctionTerms auction,
+            Bidders bidders,
+            RuleSet rules,
+            long lastsUntilMs,
+            HistoryRecorder recorder,
+            BidCorrections corrections) {
+        this.recorder = recorder;
+        this.corrections = corrections;
         terms = auction.item().sale();
         this.auction = auction;
         this.lastsUntilMs = lastsUntilMs;
@@ -72,6 +82,10 @@ final class Sale {
         return desk.isClerk(client);
     }
 
+    List<Uid> clerks() {
+        return desk.clerks();
+    }
+
     long maximumOf(Uid bidder, String number) {
         LotState lot = lots.lot(number);
         return lot == null ? 0 : lot.maximumOf(bidder);
@@ -82,6 +96,9 @@ final class Sale {
     }
 
     void endMaximums(Uid bidder) {
+        lots.all().stream()
+                .filter(lot -> lot.maximumHolders().anyMatch(bidder::equals))
+                .forEach(lot -> recorder.onMaximumEnded(lot.lot().number(), bidder));
         lots.change(lot -> lot.maximumHolders().anyMatch(bidder::equals) ? lot.withoutMaximums(bidder::equals) : lot);
     }
 
@@ -113,6 +130,16 @@ final class Sale {
 
     /** Applies a command at the given auction time. */
     CommandResult apply(CommandId id, SaleWord word, long timeMs) {
+        CommandResult result = decide(id, word, timeMs);
+        if (result.accepted()) {
+            recorder.onCommand(word, result);
+        } else if (word.bidKind() != null && result.lot() != null) {
+            recorder.onRefused(result.lot().lot().number(), word, result.bidder(), result.reason());
+        }
+        return result;
+    }
+
+    private CommandResult decide(CommandId id, SaleWord word, long timeMs) {
         SaleAction action = word.action();
         if (word.bidKind() == null && action != SaleAction.CLERK && !isClerk(id.client())) {
             return CommandResult.rejected(ReasonCode.CLERKS_ONLY, word.type());
@@ -127,7 +154,8 @@ final class Sale {
             case NEXT -> next(word.lot(), timeMs);
             case CALL -> call();
             case SOLD, PASSED -> hammer(word.lot(), action == SaleAction.SOLD, timeMs);
-            case UNDO -> undo(word.lot(), word.paddle()).withRemark(Reason.ofText(word.text()));
+            case UNDO -> undo(word.lot(), word.paddle(), Reason.ofText(word.text()));
+            case REMOVE_BIDS -> removeBids(word.paddle(), Reason.ofText(word.text()), timeMs);
             case WITHDRAW -> withdraw(word.lot()).withRemark(Reason.ofText(word.text()));
             case CLOSE_LOTS -> closeLots(word.lot(), timeMs);
             case ACCEPT -> accept(word.lot(), word.amountCents(), timeMs);
@@ -296,6 +324,7 @@ final class Sale {
             lots.put(before.settled());
         }
         front = lot.lot().key();
+        recorder.rewrite(lot, Strikes::ofNewOffer);
         nextEndMs = -1;
         return lots.put(lot.opened(endOfSingleLot(timeMs)));
     }
@@ -383,10 +412,11 @@ final class Sale {
                     lot.standing().bids() == 0 ? ReasonCode.LOT_HAS_NO_BIDS : ReasonCode.LOT_BELOW_RESERVE,
                     lot.lot().number());
         }
-        return end(lot.withEnd(timeMs), sold);
+        return end(lot.withEnd(timeMs), sold, true);
     }
 
-    private CommandResult end(LotState lot, boolean sold) {
+    private CommandResult end(LotState lot, boolean sold, boolean byClerk) {
+        recorder.onHammer(lot.lot().number(), sold, lot.standing().leader(), lot.hammerCents(), byClerk);
         nextEndMs = -1;
         soldCents += sold ? lot.hammerCents() : 0;
         closing.remove(lot.lot().key());
@@ -399,20 +429,23 @@ final class Sale {
                 lots.put(terms.way() == SaleWay.SILENT ? ended.settled() : ended));
     }
 
-    private CommandResult undo(String number, int paddle) {
+    private CommandResult undo(String number, int paddle, Reason remark) {
         LotState lot = lots.lot(number.isEmpty() ? front : number);
         if (lot == null) {
             return CommandResult.rejected(number.isEmpty() ? ReasonCode.NOTHING_TO_UNDO.with() : unknown(number));
         }
         if (lot.lot().hasFixedPrice() && (paddle != 0 || lot.phase() == LotPhase.OPEN)) {
-            return undoPurchase(lot, paddle);
+            return undoPurchase(lot, paddle, remark);
         }
         boolean isCurrent = lot.lot().key().equals(front);
         if (isClosing(lot)) {
             return CommandResult.rejected(ReasonCode.LOT_TIME_OVER, lot.lot().number());
         }
         if (lot.phase() == LotPhase.OPEN && !lot.earlier().isEmpty()) {
-            return undone(lot.lastEntered(bidders), putCountingBids(lot, lot.withoutLastBid()));
+            return undone(lot.lastEntered(bidders), putCountingBids(lot, lot.withoutLastBid()), remark);
+        }
+        if (lot.phase() == LotPhase.OPEN && lot.standing().bids() > 0 && rules.includes(RuleSet.FORMAT_18)) {
+            return undoFromHistory(lot, remark);
         }
         if (terms.way() == SaleWay.LIVE
                 && isCurrent
@@ -421,7 +454,7 @@ final class Sale {
             Undone hammer = lot.phase() == LotPhase.SOLD
                     ? Undone.of(Undone.Kind.SOLD, bidders.of(lot.standing().leader()), lot.hammerCents())
                     : Undone.of(Undone.Kind.PASSED, null, 0);
-            return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)));
+            return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)), remark);
         }
         return CommandResult.rejected(
                 lot.phase() == LotPhase.OPEN
@@ -431,7 +464,7 @@ final class Sale {
     }
 
     /** Takes back the last unit that a paddle holds, or that anybody holds if the paddle is 0. */
-    private CommandResult undoPurchase(LotState lot, int paddle) {
+    private CommandResult undoPurchase(LotState lot, int paddle, Reason remark) {
         Purchases before = lot.purchases();
         Purchases.Order unit = before.lastUnit(paddle, bidders::of).orElse(null);
         if (unit == null) {
@@ -446,11 +479,53 @@ final class Sale {
         return undone(
                 Undone.of(
                         Undone.Kind.PURCHASE, before.holderOf(unit, bidders::of).orElseThrow(), taken.totalCents()),
-                lots.put(unsold ? now.withPhase(LotPhase.PASSED) : now));
+                lots.put(unsold ? now.withPhase(LotPhase.PASSED) : now),
+                remark);
     }
 
-    private CommandResult undone(Undone what, LotState lot) {
-        CommandResult result = CommandResult.done(lot);
+    private CommandResult undoFromHistory(LotState lot, Reason remark) {
+        Recomputed undo = corrections.undo(lot, replayRules());
+        return adopt(undo) && undo.undone() != null
+                ? announceUndo(undo.undone(), lots.lot(lot.lot().number()), remark)
+                : CommandResult.rejected(
+                        ReasonCode.UNDO_BEYOND_HISTORY, lot.lot().number());
+    }
+
+    private CommandResult removeBids(int paddle, Reason remark, long timeMs) {
+        if (!rules.includes(RuleSet.FORMAT_18)) {
+            return CommandResult.rejected(ReasonCode.UNKNOWN_SALE_COMMAND);
+        }
+        Participant guest = bidders.ofPaddle(paddle);
+        return guest != null && adopt(corrections.remove(running("", timeMs), guest, remark, replayRules()))
+                ? CommandResult.doneFor(guest).withRemark(remark)
+                : CommandResult.rejected(ReasonCode.NO_BIDS_TO_REMOVE, paddle);
+    }
+
+    RemovalPreview previewRemoval(int paddle, long timeMs) {
+        return corrections.preview(running("", timeMs), paddle, replayRules());
+    }
+
+    private LotReplay.Rules replayRules() {
+        return new LotReplay.Rules(terms, bidders, bills);
+    }
+
+    /** Stores the new prices, and returns false if there are none. */
+    private boolean adopt(Recomputed recomputed) {
+        for (LotState now : recomputed.lots()) {
+            Optional.ofNullable(lots.lot(now.lot().number()))
+                    .ifPresent(before -> putCountingBids(before, now.withLot(before.lot())));
+        }
+        return !recomputed.lots().isEmpty();
+    }
+
+    private CommandResult undone(Undone what, LotState lot, Reason remark) {
+        recorder.rewrite(lot, lines -> Strikes.ofUndo(lines, what.kind(), lot));
+        return announceUndo(what, lot, remark);
+    }
+
+    private CommandResult announceUndo(Undone what, LotState lot, Reason remark) {
+        recorder.onUndone(lot, what, remark);
+        CommandResult result = CommandResult.done(lot).withRemark(remark);
         return rules.includes(RuleSet.FORMAT_8) ? result.withUndone(what) : result;
     }
 
@@ -482,14 +557,15 @@ final class Sale {
             return CommandResult.rejected(ReasonCode.NO_BID_TO_ACCEPT, lot.lot().number());
         }
         if (!rules.includes(RuleSet.FORMAT_8)) {
-            return end(lot.withEnd(timeMs), true);
+            return end(lot.withEnd(timeMs), true, true);
         }
         if (expectedCents != 0 && expectedCents != lot.acceptCents()) {
             return CommandResult.rejected(
                     ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
         }
         Standing lifted = PriceRules.of(lot.lot(), terms).liftedTo(lot.standing(), lot.acceptCents());
-        return end(putCountingBids(lot, lot.withStanding(lifted.withEnd(timeMs))), true);
+        recorder.onLifted(lot, lifted);
+        return end(putCountingBids(lot, lot.withStanding(lifted.withEnd(timeMs))), true, true);
     }
 
     private CommandResult reoffer(String number, long timeMs) {
@@ -521,6 +597,7 @@ final class Sale {
         nextEndMs = -1;
         // A new list may have changed the reserve while the lot was withdrawn.
         Standing standing = PriceRules.of(lot.lot(), terms).liftedToReserve(lot.standing(), lot.maximumCents());
+        recorder.onLifted(lot, standing);
         LotState reopened = lot.withPhase(LotPhase.OPEN).withStanding(standing.withEnd(endOfSingleLot(timeMs)));
         return CommandResult.done(putCountingBids(lot, reopened));
     }
@@ -529,6 +606,7 @@ final class Sale {
      * Discards a lot's bids, but no purchase. It opens at once in a silent sale that has begun, and otherwise waits.
      */
     private LotState offerAfresh(LotState lot, long timeMs) {
+        recorder.rewrite(lot, Strikes::ofNewOffer);
         nextEndMs = -1;
         boolean opens = begun && terms.way() == SaleWay.SILENT;
         return lots.put(
@@ -584,6 +662,7 @@ final class Sale {
         nextEndMs = -1;
         for (LotState lot : number.isEmpty() ? lots.in(LotPhase.OPEN).toList() : List.of(first)) {
             lots.put(lot.withEnd(timeMs));
+            recorder.onClosed(lot);
             if (rules.includes(RuleSet.FORMAT_8)) {
                 closing.add(lot.lot().key());
             }
@@ -637,6 +716,7 @@ final class Sale {
             return CommandResult.rejected(rejection.get());
         }
         bidders.put(named);
+        recorder.onNamed(named);
         rename(named);
         return CommandResult.doneFor(named);
     }
@@ -672,6 +752,7 @@ final class Sale {
     /** Records a purchase. A lot that is sold out stays open, so that an undo or a higher quantity takes effect. */
     private CommandResult purchase(LotState lot, Participant buyer, SaleWord word) {
         bidders.put(buyer.withBid());
+        recorder.onPurchase(lot, buyer, word);
         bids++;
         soldCents += word.count() * word.amountCents();
         Purchases purchases = lot.purchases().with(buyer.uid(), word.count(), word.amountCents());
@@ -731,6 +812,7 @@ final class Sale {
         BidEffect effect = partner.isPresent()
                 ? prices.takeOver(lot.standing(), bidder, word.amountCents())
                 : prices.place(kind, lot.standing(), lot.maximumCents(), bidder, word.amountCents());
+        recorder.onBid(lot.lot().number(), kind, word.amountCents(), bidder, word.isClerks(), effect);
         LotState now;
         if (effect.placesBid()) {
             bidders.put(bidder.withBid());
@@ -742,7 +824,7 @@ final class Sale {
             now = lots.put(lot.withMaximum(effect.maximumCents()));
         }
         if (kind == BidKind.BUY_NOW) {
-            now = end(now.withEnd(timeMs), true).lot();
+            now = end(now.withEnd(timeMs), true, false).lot();
         }
         CommandResult result = CommandResult.acceptedBid(kind, effect, now, bidder, bidders);
         return partner.map(ReasonCode.SAME_BILL_LEADS::with)
@@ -794,7 +876,7 @@ final class Sale {
                 .findFirst()
                 .orElse(null);
         if (ended != null) {
-            return end(ended, ended.canBeSold());
+            return end(ended, ended.canBeSold(), false);
         }
         LotState next = lots.first(LotPhase.WAITING);
         return next == null ? null : CommandResult.announce(SaleAction.NEXT, open(next, timeMs));
@@ -814,7 +896,7 @@ final class Sale {
      */
     CommandResult closeOne(long timeMs) {
         LotState open = lots.first(LotPhase.OPEN);
-        return open == null ? null : end(open.withEnd(timeMs), open.canBeSold());
+        return open == null ? null : end(open.withEnd(timeMs), open.canBeSold(), false);
     }
 
     /** Returns the totals of all lots: the amount sold and the number of bids so far. */

@@ -36,6 +36,7 @@ public enum SaleAction implements Worded {
     OPEN_DESK,
     EDIT,
     REMOVE,
+    REMOVE_BIDS,
     /** Any other word, which a sale rejects. */
     UNKNOWN;
 

@@ -140,6 +140,13 @@ public record SaleWord(
         return of(SaleAction.REOFFER, lot, reason);
     }
 
+    /**
+     * Removes all bids and maxima of a paddle from the lots that are still running, and works their prices out again.
+     */
+    public static SaleWord removeBids(int paddle, String reason) {
+        return new SaleWord(SaleAction.REMOVE_BIDS, "", paddle, 0, reason, List.of());
+    }
+
     /** Brings a withdrawn lot back. It keeps its bids if it is the current lot or belongs to a silent sale. */
     public static SaleWord restore(String lot) {
         return of(SaleAction.RESTORE, lot, "");

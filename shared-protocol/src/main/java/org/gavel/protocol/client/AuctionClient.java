@@ -18,6 +18,7 @@ import org.gavel.protocol.client.requests.CensusCalls;
 import org.gavel.protocol.client.requests.DirectCalls;
 import org.gavel.protocol.client.requests.ErasureCalls;
 import org.gavel.protocol.client.requests.FaultCalls;
+import org.gavel.protocol.client.requests.HistoryCalls;
 import org.gavel.protocol.client.requests.LedgerReader;
 import org.gavel.protocol.client.requests.LedgerWriter;
 import org.gavel.protocol.client.requests.NameClaim;
@@ -73,6 +74,7 @@ public final class AuctionClient {
     private final RecoveryCalls recoveries;
     private final DirectCalls direct;
     private final BackupCalls backups;
+    private final HistoryCalls histories;
     private final CensusCalls censuses;
     private final WebDirectoryReader webDirectory;
     private final WebCalls web;
@@ -95,6 +97,7 @@ public final class AuctionClient {
         recoveries = new RecoveryCalls(calls, polls);
         direct = new DirectCalls(host, links, settings.bidder());
         backups = new BackupCalls(host, direct, this::status);
+        histories = new HistoryCalls(host, calls, direct, id -> sessions.containsKey(id) ? sessions.get(id).replica().index() : 0);
         censuses = new CensusCalls(host, links, settings.bidder(), this::status);
         ReplicaCalls replicas = new ReplicaCalls(host, polls, settings.bidder(), this::status);
         ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
@@ -333,6 +336,11 @@ public final class AuctionClient {
     /** Returns a hosted event's state, with everything that was acknowledged before this call. It needs a clerk, and a quorum in the ring and in every sale. */
     public CompletableFuture<EventSnapshot> eventSnapshot() {
         return backups.read();
+    }
+
+    /** Returns the reader of the histories of all auctions. */
+    public AuctionHistories histories() {
+        return histories;
     }
 
     /** Asks every node of a hosted event about its own copy. */

@@ -294,7 +294,11 @@ public sealed interface Message {
     record Recover(long epoch) implements Message { }
 
     /** The active, or, where there is none, whoever knows it, to the INM until the ring has it: the auction's result, as JSON. */
-    record Finished(String auctionId, String result) implements Message { }
+    record Finished(String auctionId, String result, String history) implements Message {
+        public Finished(String auctionId, String result) {
+            this(auctionId, result, "");
+        }
+    }
 
     /**
      * A node of an auction to whoever answers for the ring, at each heartbeat while no INM learns from an active how it stands. For people: nothing is decided by it.

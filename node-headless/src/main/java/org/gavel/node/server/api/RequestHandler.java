@@ -35,6 +35,7 @@ public final class RequestHandler {
     private final ListRequests lists;
     private final ItemRequests items;
     private final BackupRequests backups;
+    private final HistoryRequests histories;
     private final DiskEraser eraser;
     private final QueryQueue queries;
 
@@ -58,6 +59,7 @@ public final class RequestHandler {
         lists = new ListRequests(context, current, reporter);
         items = new ItemRequests(context, current);
         backups = new BackupRequests(context, current, auctions);
+        histories = new HistoryRequests(context, current, auctions);
     }
 
     public void onRequest(NodeRef client, Message.Request request) {
@@ -145,6 +147,8 @@ public final class RequestHandler {
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
             case SURVIVOR -> reply(client, request, ReplyCode.OK, GSON.toJson(survivorReport()));
+            case HISTORY, REPLICA_HISTORY, LATE_BID ->
+                context.links().send(client, Links.NODE_GROUP, histories.answer(kind, client, request));
             case BACKUP -> backups.onRequest(client, request);
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }

@@ -48,6 +48,11 @@ enum RequestKind {
     SURVIVOR("survivor"),
     /** Asks the leader of a group for its state. Every node answers it. */
     BACKUP("backup"),
+    /** Asks the ring for a history, or for the nodes that have it. */
+    HISTORY("history"),
+    /** Asks one of those nodes. */
+    REPLICA_HISTORY("replica-history"),
+    LATE_BID("late-bid"),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -70,7 +75,12 @@ enum RequestKind {
 
     /** Returns true if nodes other than the manager and the read-only responder answer the request too. */
     boolean isForEveryNode() {
-        return this == WEB || this == ERASED || this == REPLICA || this == SURVIVOR || this == BACKUP;
+        return this == WEB
+                || this == ERASED
+                || this == REPLICA
+                || this == SURVIVOR
+                || this == BACKUP
+                || this == REPLICA_HISTORY;
     }
 
     /** Returns true if the request changes nothing, so that a node can answer it without a quorum. */
@@ -79,6 +89,7 @@ enum RequestKind {
                 || this == STATUS
                 || this == AUCTIONS
                 || this == LEDGER
+                || this == HISTORY
                 || this == CONTACTS
                 || this == SHORT_CODES
                 || isForEveryNode();

@@ -11,6 +11,7 @@ import org.gavel.node.server.replication.SubmitResult;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.ClockStamp;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.Timers;
@@ -77,6 +78,7 @@ public final class Auctioneer {
     private final Map<PeerId, Message.ResendFrom> turnedAway = new LinkedHashMap<>();
 
     private TotalOrderMulticast delivery;
+    private ClockStamp stamps = new ClockStamp();
     /** The manager that received the latest report, or null if none has. */
     private NodeRef reportedTo;
 
@@ -128,6 +130,7 @@ public final class Auctioneer {
         stop();
         serving = true;
         proposedClose = false;
+        stamps = new ClockStamp();
         replacement.start();
         delivery = new TotalOrderMulticast(context.links(), replica.number(), log, this::onTooSlow);
         context.trace(
@@ -137,7 +140,7 @@ public final class Auctioneer {
                 Uid.NOBODY,
                 "is the auctioneer of " + replica.auctionId());
         if (state().phase() == AuctionPhase.PENDING) {
-            log.propose(AuctionCommand.open(replica.terms()), 0);
+            propose(AuctionCommand.open(replica.terms()), 0);
         }
         extendLotsAfterInterruption();
         setEndTimer();
@@ -205,7 +208,7 @@ public final class Auctioneer {
         } else if (mustCloseWait(-leftMs)) {
             timers.set(Timer.END, QUORUM_CHECK_MS);
         } else if (!proposedClose) {
-            proposedClose = log.propose(AuctionCommand.close(), clock.nowMs()) >= 0;
+            proposedClose = propose(AuctionCommand.close(), clock.nowMs()) >= 0;
             timers.set(Timer.END, CLOSE_RETRY_MS);
         }
     }
@@ -233,7 +236,7 @@ public final class Auctioneer {
     private void extendLotsAfterInterruption() {
         owesExtension = false;
         if (isRunning() && state().isSale()) {
-            owesExtension = log.propose(AuctionCommand.goOn(), clock.nowMs()) < 0;
+            owesExtension = propose(AuctionCommand.goOn(), clock.nowMs()) < 0;
         }
     }
 
@@ -317,7 +320,7 @@ public final class Auctioneer {
             rememberTurnedAway(client, submit);
             return;
         }
-        SubmitResult result = log.submit(access.screened(submit), clock.nowMs());
+        SubmitResult result = submit(access.screened(submit), clock.nowMs());
         trace.onSubmitted(client, submit, result);
         switch (result.kind()) {
             case APPENDED, QUEUED, DUPLICATE_PENDING -> {}
@@ -330,6 +333,28 @@ public final class Auctioneer {
             case NOT_SERVING -> detachAsNotAuctioneer(client);
             case REFUSED -> detach(client, DetachReason.REFUSED, result.sentence());
         }
+    }
+
+    private SubmitResult submit(Message.Submit command, long timeMs) {
+        byte[] stamped =
+                stamps.stampIfDue(command.bytes(), timeMs, context.host().wallClockMs());
+        if (stamped == command.bytes()) {
+            return log.submit(command, timeMs);
+        }
+        SubmitResult result = log.submit(command.withBytes(stamped), timeMs);
+        if (result.kind() == SubmitResult.Kind.APPENDED) {
+            stamps.onLogged(stamped, timeMs);
+        }
+        return result;
+    }
+
+    private long propose(byte[] command, long timeMs) {
+        byte[] stamped = stamps.stampIfDue(command, timeMs, context.host().wallClockMs());
+        long index = log.propose(stamped, timeMs);
+        if (index > 0) {
+            stamps.onLogged(stamped, timeMs);
+        }
+        return index;
     }
 
     private void rememberTurnedAway(NodeRef client, Message.Submit submit) {
@@ -436,6 +461,9 @@ public final class Auctioneer {
             }
             if (entry.kind() == LogEntry.Kind.COMMAND && state().isSale()) {
                 ledgerCopy.onOutcome(outcome.json());
+                if (!state().recomputed().lots().isEmpty()) {
+                    blockedMaximums.check(); // The history may have brought one back.
+                }
             }
         }
         if (entry.index() == replica.endIndex()) {

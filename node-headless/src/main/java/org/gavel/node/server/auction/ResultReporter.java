@@ -3,6 +3,7 @@ package org.gavel.node.server.auction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
 
@@ -12,6 +13,9 @@ import org.gavel.protocol.wire.Message;
  * does. That is safe because the entry that ended the auction is committed.
  */
 final class ResultReporter {
+    /** A result and its history must fit into a message of 5 MiB, and so must their entry in the ring's log. */
+    private static final int REPORT_BYTES_MAX = 5_000_000;
+
     private final NodeContext context;
     private final AuctionReplica replica;
     private final DirectoryView directory;
@@ -19,6 +23,9 @@ final class ResultReporter {
     private final Supplier<NodeRef> manager;
 
     private final BooleanSupplier isLedByAnother;
+
+    /** This is null until it is first needed. */
+    private Message.Finished report;
 
     ResultReporter(
             NodeContext context,
@@ -45,11 +52,19 @@ final class ResultReporter {
      */
     void sendOnce(NodeRef refuser) {
         if (replica.isOver()) {
-            context.links().sendUnreliable(refuser, replica.number(), finished());
+            context.links().send(refuser, replica.number(), finished());
         }
     }
 
     private Message.Finished finished() {
-        return new Message.Finished(replica.auctionId(), replica.state().resultJson());
+        if (report == null) {
+            String result = replica.state().resultJson();
+            int resultBytes = new RingCommand.Settle(replica.auctionId(), result).toBytes().length;
+            report = new Message.Finished(
+                    replica.auctionId(),
+                    result,
+                    replica.state().history().encodeWithin(REPORT_BYTES_MAX - resultBytes));
+        }
+        return report;
     }
 }

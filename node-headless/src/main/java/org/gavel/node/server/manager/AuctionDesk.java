@@ -260,7 +260,7 @@ public final class AuctionDesk {
         // After a recovery, a former member may have the result of a replica that was overruled.
         List<NodeRef> trusted = EpochGeneration.of(auction.group().epoch()) == 0 ? auction.group().everNamed() : auction.group().members();
         if (isActive(from, auction) || !isLed(auction) && trusted.stream().anyMatch(m -> m.sameStart(from))) {
-            ring.group().propose(new RingCommand.Settle(auction.auctionId(), finished.result()).toBytes(), 0);
+            ring.group().propose(new RingCommand.Settle(auction.auctionId(), finished.result(), finished.history()).toBytes(), 0);
         } else {
             strays.drop(from, auction.assignment().group(), finished, "the sender is not the auctioneer");
         }

@@ -1,5 +1,6 @@
 package org.gavel.node.server.state;
 
+import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
@@ -84,13 +85,15 @@ final class AuctionLifecycle {
         return RingOutcome.accepted(command.type(), lapsed);
     }
 
-    RingOutcome settle(RingCommand.Settle command) {
+    RingOutcome settle(RingCommand.Settle command, HistoryArchive histories) {
         DirectoryEntry entry = directory.byId(command.auctionId()).orElse(null);
         if (entry == null) {
             return RingOutcome.rejected(command.type(), unknown(command.auctionId()));
         }
+        BidHistory history;
         Outcome result;
         try {
+            history = command.history().isEmpty() ? null : BidHistory.decode(command.history());
             result = Outcome.fromJson(command.result());
         } catch (MalformedException e) {
             return RingOutcome.rejected(command.type(), entry, e.getMessage());
@@ -115,6 +118,9 @@ final class AuctionLifecycle {
             items.settle(settled, result.sold());
         }
         directory.put(settled);
+        if (history != null) {
+            histories.add(entry.auctionId(), history, directory);
+        }
         return RingOutcome.accepted(command.type(), settled);
     }
 

@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Pseudonyms;
+import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -59,7 +61,18 @@ final class NameEraser {
                 command.getAsJsonObject().addProperty("said", MOVE_NAME + " " + ERASED);
             }
         }
+        if (snapshot.has(HistoryArchive.FIELD)) {
+            HistoryArchive histories = HistoryArchive.fromSnapshot(JsonFields.of(snapshot, "the ring's snapshot"));
+            histories.eraseNames(eraser::pseudonymOf);
+            snapshot.add(HistoryArchive.FIELD, histories.toJson());
+        }
         return snapshot;
+    }
+
+    private String pseudonymOf(HistoryLine.Person person) {
+        JsonObject named = Json.object("id", person.id().toString(), "name", person.name());
+        visit(named);
+        return text(named, "name");
     }
 
     /** Visits a field whose text is itself JSON. */

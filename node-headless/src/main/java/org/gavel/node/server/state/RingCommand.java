@@ -6,6 +6,7 @@ import java.util.Locale;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -176,10 +177,22 @@ public sealed interface RingCommand {
     }
 
     /** The result that an active reported, as JSON of its last outcome. */
-    record Settle(String auctionId, String result) implements RingCommand {
+    record Settle(String auctionId, String result, String history) implements RingCommand {
+        public Settle(String auctionId, String result) {
+            this(auctionId, result, "");
+        }
+
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId, "result", result);
+            Json.add(json, "auctionId", auctionId, "result", result, "history", history.isEmpty() ? null : history);
+        }
+    }
+
+    /** Adds an attempt that came after the end to an auction's history. */
+    record Late(LateBid bid, long atMs) implements RingCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "bid", bid.toJson(), "atMs", atMs);
         }
     }
 
@@ -350,7 +363,9 @@ public sealed interface RingCommand {
                     in.uids("members", DirectoryEntry.Group.MEMBERS_MAX));
             case "members" -> new Members(auctionId(in), in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode));
             case "lapse" -> new Lapse(auctionId(in), in.textOr("reason", TEXT_CHARS_MAX, ""));
-            case "settle" -> new Settle(auctionId(in), in.text("result", DirectoryEntry.RESULT_CHARS_MAX + DirectoryEntry.RECORD_CHARS_MAX));
+            case "settle" -> new Settle(auctionId(in), in.text("result", DirectoryEntry.RESULT_CHARS_MAX + DirectoryEntry.RECORD_CHARS_MAX),
+                    in.textOr("history", Integer.MAX_VALUE, ""));
+            case "late" -> new Late(LateBid.fromJson(in.object("bid", "the late bid")), in.number("atMs"));
             case "retitle" -> new Retitle(auctionId(in), in.text("title", Item.TITLE_CHARS_MAX));
             case "refuse" -> new Refuse(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("reason", TEXT_CHARS_MAX),
                 in.has("code") ? in.word("code", RefusalCode.class) : RefusalCode.OTHER);

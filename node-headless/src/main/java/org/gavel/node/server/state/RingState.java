@@ -42,6 +42,7 @@ public final class RingState implements StateMachine {
 
     private final ItemStock items = new ItemStock();
     private final AuctionDirectory directory = new AuctionDirectory();
+    private HistoryArchive histories = new HistoryArchive();
     private final ClaimRules claims = new ClaimRules(this);
     private final AuctionLifecycle course = new AuctionLifecycle(directory, items, claims);
     private final OwnedNames people = new OwnedNames();
@@ -130,7 +131,8 @@ public final class RingState implements StateMachine {
             case "activated" -> course.activate((RingCommand.Activated) command);
             case "members" -> course.regroup((RingCommand.Members) command);
             case "lapse" -> course.lapse((RingCommand.Lapse) command);
-            case "settle" -> course.settle((RingCommand.Settle) command);
+            case "settle" -> course.settle((RingCommand.Settle) command, histories);
+            case "late" -> histories.addLate((RingCommand.Late) command);
             case "retitle" -> course.retitle((RingCommand.Retitle) command);
             case "freed" -> course.free((RingCommand.Freed) command);
             case "name" -> once(((RingCommand.Name) command).requestId(), command, () -> name((RingCommand.Name) command));
@@ -490,6 +492,11 @@ public final class RingState implements StateMachine {
         return directory.byId(auctionId);
     }
 
+    /** Returns the histories of the auctions that are over. */
+    public HistoryArchive histories() {
+        return histories;
+    }
+
     public Optional<DirectoryEntry> auctionOfGroup(long group) {
         return directory.all().stream().filter(e -> e.assignment().group() == group).findFirst();
     }
@@ -578,7 +585,7 @@ public final class RingState implements StateMachine {
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
             "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson(),
             "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null, "united", united ? true : null,
-            "skippedPaddles", paddles.gapsToJson());
+            "skippedPaddles", paddles.gapsToJson(), HistoryArchive.FIELD, histories.toJson());
     }
 
     @Override
@@ -596,6 +603,7 @@ public final class RingState implements StateMachine {
         EventPaddles restoredPaddles = EventPaddles.fromSnapshot(in);
         ExternalItems restoredExternal = ExternalItems.fromSnapshot(in);
         WebState restoredWeb = WebState.fromJson(in.object("web", "the web directory"), restoredLedger.givenNames());
+        HistoryArchive restoredHistories = HistoryArchive.fromSnapshot(in);
         boolean restoredFounded = in.flagOr("founded", false);
         boolean restoredDissolved = in.flagOr("dissolved", false);
         boolean restoredSharing = in.flagOr("sharesNodes", false);
@@ -610,6 +618,7 @@ public final class RingState implements StateMachine {
         view = restored;
         items.replaceWith(restoredItems);
         directory.replaceAll(entries);
+        histories = restoredHistories;
         answers.replaceAll(restoredAnswers);
         people.replaceAll(restoredPeople);
         machines.replaceAll(restoredMachines);

@@ -38,6 +38,7 @@ final class SaleLines {
                     REOFFER -> Op.ofWord(command.type());
             case EDIT -> Op.LOTS;
             case CALL,
+                    REMOVE_BIDS,
                     CLOSE_LOTS,
                     MOVE_END,
                     CLOSES,

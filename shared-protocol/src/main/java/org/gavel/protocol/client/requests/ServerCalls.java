@@ -45,9 +45,9 @@ public final class ServerCalls {
     /** An error message names this many other clusters. */
     private static final int NAMED_MAX = 5;
     /** Requests that may safely go to a second ring. */
-    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions", "contacts", "short-codes");
+    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions", "contacts", "short-codes", "history");
     /** The reads that every web node repeats all evening. */
-    private static final Set<String> POLLS = Set.of("ledger", "web", "auctions");
+    private static final Set<String> POLLS = Set.of("ledger", "web", "auctions", "history");
 
     /** A reply names only a few nodes, so those of the latest replies are all kept as relays. */
     private static final int RELAYS_MAX = 16;

@@ -1,9 +1,11 @@
 package org.gavel.protocol.client.session;
 
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.Recomputed;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -361,7 +363,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
 
     @Override
     public void onEntry(LogEntry entry, byte[] answer) {
-        Outcome outcome = Outcome.of(answer);
+        Outcome outcome = Outcome.of(Recomputed.detachedFrom(answer));
         boolean own = commands.isOwn(entry.client(), entry.session());
         Command<?> answered = own ? commands.answered(entry.sequence()) : null;
         boolean wasCurrent = replica.isCurrent();
@@ -380,7 +382,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     private void onAnswer(Message.Answer answer) {
         Command<?> answered = commands.isOwn(context.settings().bidder(), answer.session()) ? commands.answered(answer.sequence()) : null;
         if (answered != null) {
-            Outcome outcome = Outcome.of(answer.outcome());
+            Outcome outcome = Outcome.of(Recomputed.detachedFrom(answer.outcome().getBytes(StandardCharsets.UTF_8)));
             part.note(answered, outcome);
             endIfDone();
             answer(answered, answer.index(), outcome);

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.Recomputed;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -21,7 +22,7 @@ public final class LogReplica {
         DIVERGED
     }
 
-    private final AuctionState state = new AuctionState();
+    private final AuctionState state = AuctionState.withoutHistory();
     private final byte[] outcomeBuffer = new byte[512];
     private Status status = Status.EMPTY;
     private long index;
@@ -54,8 +55,8 @@ public final class LogReplica {
             index = entry.index();
             return null;
         }
-        Outcome outcome = state.apply(entry);
-        if (!Arrays.equals(outcome.toJson(outcomeBuffer), expected)) {
+        Outcome outcome = state.follow(entry, expected);
+        if (!Arrays.equals(outcome.toJson(outcomeBuffer), Recomputed.detachedFrom(expected))) {
             status = Status.DIVERGED;
             return null;
         }

@@ -335,7 +335,7 @@ final class ReferenceSale {
                 over = lots.stream().noneMatch(lot -> lot.is(LotPhase.OPEN));
                 yield over ? DONE : REFUSED;
             }
-            case UNKNOWN -> REFUSED;
+            case REMOVE_BIDS, UNKNOWN -> REFUSED;
         };
     }
 

@@ -1,0 +1,213 @@
+package org.gavel.node.server.api;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.BidHistory;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.auction.LateBid;
+import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.client.requests.HistoryCalls;
+import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ring.NodeJson;
+import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+
+/** Answers clients' questions about the history of an auction, from its replica or from the ring's archive. */
+final class HistoryRequests {
+
+    private static final Gson GSON = new Gson();
+    private static final int ID_CHARS_MAX = 200;
+
+    /** A history as this node has it, and as one client may see it. */
+    private record Found(
+            BidHistory history,
+            boolean isSale,
+            boolean isStaff,
+            HistoryPage.Status status,
+            long lineage,
+            IntFunction<RemovalPreview> removal) {}
+
+    private final NodeContext context;
+    private final CurrentRing current;
+    private final Auctions auctions;
+
+    HistoryRequests(NodeContext context, CurrentRing current, Auctions auctions) {
+        this.context = context;
+        this.current = current;
+        this.auctions = auctions;
+    }
+
+    Message.Reply answer(RequestKind kind, NodeRef client, Message.Request request) {
+        try {
+            JsonFields question = JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request");
+            if (current.ring() != null
+                    && current.ring()
+                            .state()
+                            .people()
+                            .isOwnedByOther(request.client(), context.links().keyOf(client.peer()))) {
+                return ReplyCode.REFUSED.reply(
+                        request.requestId(), "this bidder ID belongs to someone on another machine");
+            }
+            Optional<JsonObject> answer =
+                    switch (kind) {
+                        case LATE_BID -> addLate(LateBid.fromJson(question));
+                        case HISTORY -> Optional.of(fromRing(question, client, request.client()));
+                        default -> fromReplica(question, client, request.client());
+                    };
+            return answer.map(json -> ReplyCode.OK.reply(request.requestId(), json.toString()))
+                    .orElseGet(() ->
+                            ReplyCode.NOT_MANAGER.reply(request.requestId(), "this node does not have that history"));
+        } catch (MalformedException e) {
+            return ReplyCode.REFUSED.reply(request.requestId(), e.getMessage());
+        }
+    }
+
+    private DirectoryEntry entry(String auctionId) {
+        return current.ring()
+                .state()
+                .auction(auctionId)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "there is no auction '" + auctionId + "'; 'list' shows the auctions"));
+    }
+
+    /** The client repeats its request until the ring has the result, and then the attempt. */
+    private Optional<JsonObject> addLate(LateBid bid) {
+        boolean isDue = current.ring().state().histories().lacks(bid);
+        if (isDue) {
+            current.ring()
+                    .group()
+                    .propose(new RingCommand.Late(bid, context.host().wallClockMs()).toBytes(), 0);
+        }
+        return !isDue && entry(bid.auctionId()).stage().isOver() ? Optional.of(new JsonObject()) : Optional.empty();
+    }
+
+    private JsonObject fromRing(JsonFields question, NodeRef client, Uid asker) throws MalformedException {
+        DirectoryEntry auction = entry(question.text("auctionId", ID_CHARS_MAX));
+        if (!auction.stage().isOver()) {
+            List<NodeRef> nodes = auction.group().members().stream()
+                    .sorted(Comparator.comparing(
+                            node -> !node.uid().equals(auction.group().active())))
+                    .map(context.links()::current)
+                    .toList();
+            return Json.object(
+                    HistoryCalls.GROUP,
+                    new Uid(auction.assignment().group()).toString(),
+                    HistoryCalls.NODES,
+                    Json.array(nodes, NodeJson::write));
+        }
+        if (auction.stage() == AuctionStage.CANCELLED) {
+            throw new IllegalArgumentException(auction.auctionId()
+                    + " was cancelled, so its bids are only in the logs of its nodes; 'log print' shows those");
+        }
+        BidHistory history = current.ring().state().histories().of(auction);
+        return answer(
+                question,
+                asker,
+                new Found(
+                        history,
+                        auction.assignment().item().sale() != null,
+                        history.wasStaff(asker) || isStaffEverywhere(client, asker),
+                        HistoryPage.Status.OVER,
+                        lineage(current.ring().foundation(), current.ring().group()),
+                        paddle -> RemovalPreview.of(List.of(), history, paddle)));
+    }
+
+    private Optional<JsonObject> fromReplica(JsonFields question, NodeRef client, Uid asker) throws MalformedException {
+        AuctionGroup auction = auctions.byNumber(question.hex(HistoryCalls.GROUP));
+        boolean isArchived = auction != null
+                && current.ring() != null
+                && current.ring()
+                        .state()
+                        .auctionOfGroup(auction.number())
+                        .filter(entry -> entry.stage().isOver())
+                        .isPresent();
+        if (auction == null || isArchived || auction.machine().state().terms() == null) {
+            return Optional.empty();
+        }
+        AuctionState state = auction.machine().state();
+        boolean isCurrent = auction.isAuctioneer()
+                && !auction.isPaused()
+                && auction.group().committedIndex() >= question.number(HistoryCalls.SEEN);
+        HistoryPage.Status status = auction.isOver()
+                ? HistoryPage.Status.OVER
+                : isCurrent ? HistoryPage.Status.RUNNING : HistoryPage.Status.PROVISIONAL;
+        boolean isStaff = state.isClerk(asker) || state.history().wasStaff(asker) || isStaffEverywhere(client, asker);
+        return Optional.of(answer(
+                question,
+                asker,
+                new Found(
+                        state.history(),
+                        state.isSale(),
+                        isStaff,
+                        status,
+                        lineage(auction.number(), auction.group()),
+                        state::previewRemoval)));
+    }
+
+    /** A new generation may have lost lines that a client has read. */
+    private static long lineage(long group, ReplicatedGroup log) {
+        return group + (EpochGeneration.of(log.lastEpoch()) << Integer.SIZE);
+    }
+
+    private boolean isStaffEverywhere(NodeRef client, Uid asker) {
+        Operators operators = context.host().operators();
+        RingState ring = current.ring() == null ? null : current.ring().state();
+        return operators.exist()
+                ? operators.mayOperate(context.links().keyOf(client.peer()))
+                        || ring != null && ring.checkoutDesk().isClerk(asker)
+                : ring != null && ring.web().event().isEvent();
+    }
+
+    private static JsonObject answer(JsonFields question, Uid asker, Found found) throws MalformedException {
+        if (question.has(HistoryCalls.PADDLE)) {
+            return preview((int) question.number(HistoryCalls.PADDLE), found);
+        }
+        HistoryQuery asked = HistoryQuery.fromJson(question);
+        HistoryQuery query = found.isSale
+                ? asked
+                : new HistoryQuery(
+                        asked.auctionId(), "", asked.afterSeq(), asked.beforeSeq(), asked.limit(), asked.reader());
+        boolean isOwnView = query.reader() == null;
+        return found.history
+                .page(
+                        query,
+                        isOwnView ? asker : query.reader(),
+                        isOwnView && found.isStaff,
+                        found.status,
+                        found.lineage)
+                .toJson();
+    }
+
+    private static JsonObject preview(int paddle, Found found) {
+        if (!found.isStaff) {
+            throw new IllegalArgumentException("only a clerk of this sale may remove bids; ask one to admit you");
+        }
+        return Json.add(
+                GSON.toJsonTree(found.removal.apply(paddle)).getAsJsonObject(),
+                "seq",
+                found.history.seq(),
+                "status",
+                found.status.word());
+    }
+}

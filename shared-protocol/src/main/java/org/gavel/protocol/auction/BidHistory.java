@@ -1,0 +1,289 @@
+package org.gavel.protocol.auction;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.HistoryLine.Person;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.MalformedException;
+
+/** The history of one auction, as part of its replicated state and later of the ring's (protocol.md section 12). */
+public final class BidHistory {
+
+    public static final int LOT_LINES = 1_000;
+
+    /** These take about 1.2 MB, so a history and the largest result fit into one message. */
+    public static final int LINES = 100_000;
+
+    public static final int LOT_REFUSALS = 200;
+    public static final int REFUSALS = 10_000;
+
+    /** After this many new people, those who have no line any more are forgotten. */
+    private static final int NEW_PEOPLE_MAX = 2 * AuctionState.PARTICIPANTS_MAX;
+
+    private static final int FORMAT = 1;
+
+    private final LineTable accepted = new LineTable(LOT_LINES, LINES);
+    private final LineTable refused = new LineTable(LOT_REFUSALS, REFUSALS);
+    private HistoryPeople people = new HistoryPeople();
+    private long peopleInUse;
+    private long seq;
+    private long revision;
+
+    /** The wall clock at auction time 0, as the last stamp has implied it, or 0. */
+    private long originMs;
+
+    /** The seller and the clerks of an auction that is over. */
+    private List<Uid> staff = List.of();
+
+    // ---------------------------------------------------------------- recording
+
+    void add(HistoryLine line) {
+        seq = Math.max(seq, line.seq());
+        if ((line.kind().isRefusal() ? refused : accepted).add(line, people)) {
+            revision++;
+        }
+        if (people.size() > peopleInUse + NEW_PEOPLE_MAX) {
+            forgetUnusedPeople();
+        }
+    }
+
+    private void forgetUnusedPeople() {
+        people = new HistoryPeople();
+        lots().forEach(lot -> lot.moveTo(people));
+        peopleInUse = people.size();
+    }
+
+    void rename(Person person) {
+        revision += people.update(person) ? 1 : 0;
+    }
+
+    /** Returns the lines of a lot, without its refusals. */
+    Optional<LotLines> find(String lot) {
+        return accepted.find(lot);
+    }
+
+    /** Lets a function strike or insert lines of a lot. */
+    void rewrite(String lot, UnaryOperator<List<HistoryLine>> change) {
+        find(lot).ifPresent(stored -> {
+            List<HistoryLine> before = stored.lines();
+            List<HistoryLine> after = change.apply(before);
+            if (!after.equals(before)) {
+                stored.replace(after);
+                revision++;
+            }
+        });
+    }
+
+    void setUnrecorded(String lot, long bids) {
+        accepted.open(lot, people).setUnrecorded(bids);
+    }
+
+    void setClock(long auctionTimeMs, long wallClockMs) {
+        originMs = wallClockMs - auctionTimeMs;
+    }
+
+    OptionalLong wallClockAt(long auctionTimeMs) {
+        return originMs == 0 ? OptionalLong.empty() : OptionalLong.of(originMs + auctionTimeMs);
+    }
+
+    /** Forgets the amounts of all maxima, which nothing needs after the end. */
+    void finish(List<Uid> sellerAndClerks) {
+        staff = List.copyOf(sellerAndClerks);
+        accepted.all()
+                .forEach(lot -> rewrite(
+                        lot.lot(),
+                        lines -> lines.stream().map(HistoryLine::withoutSecret).toList()));
+    }
+
+    // ---------------------------------------------------------------- after the end
+
+    /** Returns true if the lot has been offered, and this attempt is not listed yet. */
+    public boolean lacks(LateBid bid) {
+        Optional<LotLines> lot = find(bid.lot());
+        return lot.isPresent()
+                && refused.find(bid.lot()).stream()
+                        .flatMap(stored -> stored.lines().stream())
+                        .noneMatch(line -> line.seq() > lot.get().lastSeq()
+                                && line.bidder().id().equals(bid.bidder().id())
+                                && line.amountCents() == bid.amountCents());
+    }
+
+    public void addLate(LateBid bid, long atMs) {
+        if (lacks(bid)) {
+            add(bid.toLine(seq + 1, atMs, find(bid.lot()).orElseThrow().lot()));
+        }
+    }
+
+    /** Drops the oldest outbid lines and refusals beyond these numbers. */
+    public void trimTo(int lines, int refusals) {
+        if (accepted.trimTo(lines) | refused.trimTo(refusals)) {
+            forgetUnusedPeople();
+            revision++;
+        }
+    }
+
+    /** Replaces all names, and removes the clerks' remarks, which may mention some. */
+    public void eraseNames(Function<Person, String> pseudonym) {
+        people.all()
+                .forEach(person -> people.update(new Person(person.id(), pseudonym.apply(person), person.paddle())));
+        lots().forEach(lot -> lot.replace(lot.lines().stream()
+                .map(line -> line.withReason(
+                        new Reason(line.reason().code(), line.reason().arguments(), "")))
+                .toList()));
+        revision++;
+    }
+
+    public boolean wasStaff(Uid client) {
+        return staff.contains(client);
+    }
+
+    // ---------------------------------------------------------------- reading
+
+    /** Returns the place of the newest line. */
+    public long seq() {
+        return seq;
+    }
+
+    public long revision() {
+        return revision;
+    }
+
+    /** Returns the number of lines other than refusals. */
+    public int size() {
+        return accepted.size();
+    }
+
+    public int refusals() {
+        return refused.size();
+    }
+
+    /** Returns the place in the order up to which lines of this lot may be gone, or 0. */
+    public long gapSeq(String lot) {
+        return find(lot).map(LotLines::gapSeq).orElse(0L);
+    }
+
+    /** Returns all lines in their order. While the auction runs, they include the secret amounts of maxima. */
+    public List<HistoryLine> lines() {
+        return lots().flatMap(lot -> lot.lines().stream())
+                .sorted(Comparator.comparingLong(HistoryLine::seq))
+                .toList();
+    }
+
+    private Stream<LotLines> lots() {
+        return Stream.concat(accepted.all().stream(), refused.all().stream());
+    }
+
+    /**
+     * Answers a query.
+     *
+     * @param lineage tells this history from others of the same auction, such as that before a recovery
+     */
+    public HistoryPage page(HistoryQuery query, Uid reader, boolean isStaff, HistoryPage.Status status, long lineage) {
+        List<LotLines> ofBids = selected(accepted, query);
+        List<LotLines> all = Stream.concat(ofBids.stream(), selected(refused, query).stream())
+                .toList();
+        List<HistoryLine> lines = all.stream()
+                .filter(lot -> lot.lastSeq() > query.afterSeq())
+                .flatMap(lot -> visible(lot.lines(), reader, isStaff).stream())
+                .filter(line -> line.seq() > query.afterSeq() && line.seq() < query.beforeSeq())
+                .sorted(Comparator.comparingLong(HistoryLine::seq))
+                .toList();
+        int first = Math.max(0, lines.size() - query.limit());
+        while (first > 0 && lines.get(first - 1).seq() == lines.get(first).seq()) {
+            first--;
+        }
+        return new HistoryPage(
+                query,
+                lines.subList(first, lines.size()),
+                first > 0,
+                seq,
+                lineage + 2 * revision + (isStaff ? 1 : 0),
+                (isStaff ? all : ofBids).stream().mapToLong(LotLines::dropped).sum(),
+                ofBids.stream().mapToLong(LotLines::unrecorded).sum(),
+                status);
+    }
+
+    private static List<LotLines> selected(LineTable table, HistoryQuery query) {
+        return query.lot().isEmpty()
+                ? List.copyOf(table.all())
+                : table.find(query.lot()).stream().toList();
+    }
+
+    /** To a rival, the bid that a new maximum places must look like a plain one. */
+    private static List<HistoryLine> visible(List<HistoryLine> lines, Uid reader, boolean isStaff) {
+        List<HistoryLine> shown = new ArrayList<>(lines.size());
+        HistoryLine hidden = null;
+        for (HistoryLine line : lines) {
+            if (isStaff || !reader.isNobody() && line.bidder().id().equals(reader)) {
+                shown.add(line.withoutSecret());
+            } else if (line.kind().isPrivate()) {
+                hidden = line;
+            } else {
+                boolean isOfHidden = hidden != null
+                        && hidden.seq() == line.seq()
+                        && hidden.bidder().equals(line.bidder());
+                shown.add(isOfHidden ? line.withSource(hidden.source()) : line);
+            }
+        }
+        return shown;
+    }
+
+    // ---------------------------------------------------------------- storing
+
+    /** Returns the history in Base64. */
+    public String encode() {
+        Varints out = new Varints()
+                .put(FORMAT)
+                .put(seq)
+                .put(revision)
+                .put(originMs)
+                .put(peopleInUse)
+                .put(staff.size());
+        staff.forEach(id -> out.put(id.value()));
+        people.write(out);
+        accepted.write(out);
+        refused.write(out);
+        return out.toBase64();
+    }
+
+    /** Encodes a copy that is shortened as far as necessary, which takes very many long remarks or names. */
+    public String encodeWithin(int charsMax) {
+        String encoded = encode();
+        for (int lines = size(); encoded.length() > charsMax && lines > 0; ) {
+            lines = lines * 2 / 3;
+            BidHistory copy =
+                    read(new Varints.Reader(ByteBuffer.wrap(Base64.getDecoder().decode(encoded))));
+            copy.trimTo(lines, lines / (LINES / REFUSALS));
+            encoded = copy.encode();
+        }
+        return encoded;
+    }
+
+    public static BidHistory decode(String encoded) throws MalformedException {
+        return Varints.parse(encoded, BidHistory::read);
+    }
+
+    private static BidHistory read(Varints.Reader in) {
+        if (in.number() != FORMAT) {
+            throw new IllegalArgumentException("it has an unknown format");
+        }
+        BidHistory read = new BidHistory();
+        read.seq = in.number();
+        read.revision = in.number();
+        read.originMs = in.number();
+        read.peopleInUse = in.number();
+        read.staff = in.list(() -> new Uid(in.number()));
+        read.people = HistoryPeople.read(in);
+        read.accepted.read(in, read.people);
+        read.refused.read(in, read.people);
+        return read;
+    }
+}

@@ -1,0 +1,145 @@
+package org.gavel.protocol.auction;
+
+import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
+
+/**
+ * One line of an auction's history (protocol.md section 12).
+ *
+ * @param seq the index of the log entry, which may have several lines; 0 if older data does not have it
+ * @param atMs the auctioneer's clock in ms since 1970, unless older data does not have it
+ * @param lot the lot's number; empty in a single auction, and if the line concerns the whole sale
+ * @param bidder whose bid it is, or who has bought the lot; otherwise {@link Person#NOBODY}
+ * @param author the clerk or seller who gave the command; {@link Person#NOBODY} if the bidder or the clock did
+ * @param amountCents the bid, the hammer price or the price of one unit; 0 if there is none, or it is a secret maximum
+ * @param count the units of a purchase, or the bids of a removal; otherwise 1
+ * @param struck whether it was undone, removed or discarded later
+ * @param reason why a bid was refused, or the clerk's remark
+ */
+public record HistoryLine(
+        long seq,
+        OptionalLong atMs,
+        String lot,
+        Kind kind,
+        Source source,
+        Person bidder,
+        Person author,
+        long amountCents,
+        int count,
+        boolean struck,
+        Reason reason) {
+
+    /** What has happened. The positions are stored, so new constants go at the end. */
+    public enum Kind implements Worded {
+        BID,
+        /** A maximum was set or changed. The bids that it places are lines of their own. */
+        MAXIMUM,
+        /** A maximum was ended because its guest is blocked. */
+        MAXIMUM_ENDED,
+        PURCHASE,
+        REFUSED_BID,
+        REFUSED_MAXIMUM,
+        UNDO,
+        /** All bids of one guest were removed. */
+        REMOVAL,
+        WITHDRAWN,
+        RESTORED,
+        REOFFERED,
+        /** A clerk has stopped the bidding. */
+        CLOSED,
+        SOLD,
+        PASSED,
+        /** The author has ended the auction before its time. */
+        ENDED,
+        /** Any other command of a clerk. The reason's code is the word of its {@link SaleAction}. */
+        COMMAND;
+
+        @Override
+        public String word() {
+            return Worded.super.word().replace('_', '-');
+        }
+
+        public boolean isRefusal() {
+            return this == REFUSED_BID || this == REFUSED_MAXIMUM;
+        }
+
+        /** Returns true if only the staff and the line's bidder may see it. */
+        public boolean isPrivate() {
+            return isRefusal() || this == MAXIMUM || this == MAXIMUM_ENDED || this == COMMAND;
+        }
+    }
+
+    /** How it came. The positions are stored, so new constants go at the end. */
+    public enum Source implements Worded {
+        /** From the app, the terminal or a program. */
+        CLIENT,
+        PHONE,
+        CLERK,
+        MAXIMUM,
+        /** From the auctioneer, for example because the time was up. */
+        CLOCK,
+        /** Older data does not say. */
+        UNKNOWN
+    }
+
+    /**
+     * A bidder, a clerk or a seller.
+     *
+     * @param name the latest name in the auction, which is empty for a paddle that has none there
+     * @param paddle the paddle, or 0
+     */
+    public record Person(Uid id, String name, int paddle) {
+
+        public static final Person NOBODY = new Person(Uid.NOBODY, "", 0);
+
+        static Person of(Participant participant) {
+            return new Person(participant.uid(), participant.name(), participant.paddle());
+        }
+
+        /** Returns the name with the paddle, as in "Anna (501)". */
+        public String label() {
+            return name.isEmpty() || paddle == 0 ? Participant.shownName(name, paddle) : name + " (" + paddle + ")";
+        }
+    }
+
+    /** Returns true for a bid that still counts, whether or not it has been outbid. */
+    public boolean isStandingBid() {
+        return kind == Kind.BID && !struck;
+    }
+
+    /** Returns this line under other names, such as those of the guest list. */
+    public HistoryLine withPeople(UnaryOperator<Person> rename) {
+        return new HistoryLine(
+                seq,
+                atMs,
+                lot,
+                kind,
+                source,
+                rename.apply(bidder),
+                rename.apply(author),
+                amountCents,
+                count,
+                struck,
+                reason);
+    }
+
+    HistoryLine asStruck() {
+        return new HistoryLine(seq, atMs, lot, kind, source, bidder, author, amountCents, count, true, reason);
+    }
+
+    HistoryLine withSource(Source other) {
+        return new HistoryLine(seq, atMs, lot, kind, other, bidder, author, amountCents, count, struck, reason);
+    }
+
+    HistoryLine withReason(Reason other) {
+        return new HistoryLine(seq, atMs, lot, kind, source, bidder, author, amountCents, count, struck, other);
+    }
+
+    HistoryLine withoutSecret() {
+        return kind != Kind.MAXIMUM
+                ? this
+                : new HistoryLine(seq, atMs, lot, kind, source, bidder, author, 0, count, struck, reason);
+    }
+}

@@ -1,0 +1,248 @@
+package org.gavel.protocol.auction;
+
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.gavel.protocol.auction.HistoryLine.Kind;
+import org.gavel.protocol.auction.HistoryLine.Person;
+import org.gavel.protocol.auction.HistoryLine.Source;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * Turns what the rules have decided about one entry into lines of the history. A client's replica has no history, and
+ * its recorder does nothing.
+ */
+final class HistoryRecorder {
+
+    private final Bidders bidders;
+
+    /** This is null in a client's replica. */
+    private BidHistory history;
+
+    private boolean isRecording;
+    private long seq;
+    private long timeMs;
+    private Uid sender = Uid.NOBODY;
+    private boolean isRelayed;
+
+    HistoryRecorder(Bidders bidders, BidHistory history) {
+        this.bidders = bidders;
+        this.history = history;
+    }
+
+    BidHistory history() {
+        return history;
+    }
+
+    void restore(Supplier<BidHistory> restored) {
+        history = history == null ? null : restored.get();
+    }
+
+    /** Begins an entry. The history stays as it was at the end, so that every replica reports the same one. */
+    void begin(long index, long auctionTimeMs, Uid client, byte[] bytes, int start, boolean isOver) {
+        isRecording = history != null && !isOver;
+        if (isRecording) {
+            seq = Math.max(index, history.seq() + 1);
+            timeMs = auctionTimeMs;
+            sender = client;
+            isRelayed = RelayedBid.isRelayed(bytes, start);
+            long wallClockMs = ClockStamp.read(bytes, start);
+            if (wallClockMs != 0) {
+                history.setClock(timeMs, wallClockMs);
+            }
+        }
+    }
+
+    OptionalLong nowMs() {
+        return history.wallClockAt(timeMs);
+    }
+
+    // ---------------------------------------------------------------- bids
+
+    void onBid(String lot, BidKind kind, long amountCents, Participant bidder, boolean byClerk, BidEffect effect) {
+        if (!isRecording) {
+            return;
+        }
+        if (bidder.bids() == 0) {
+            onNamed(bidder);
+        } // A refusal may have listed this bidder without a name.
+        Source source = sourceOf(byClerk);
+        if (kind == BidKind.MAXIMUM) {
+            add(lot, Kind.MAXIMUM, source, Person.of(bidder), amountCents, 1, Reason.NONE);
+        }
+        if (effect.after().bids() - effect.before().bids() > 1) {
+            addBid(lot, effect.loser().bidder(), effect.loser().amountCents(), bidder, kind, source);
+        }
+        if (effect.placesBid()) {
+            addBid(lot, effect.after().leader(), effect.after().priceCents(), bidder, kind, source);
+        }
+    }
+
+    private void addBid(String lot, Uid whose, long cents, Participant commander, BidKind kind, Source source) {
+        boolean isOwn = whose.equals(commander.uid());
+        history.add(new HistoryLine(
+                seq,
+                nowMs(),
+                lot,
+                Kind.BID,
+                isOwn && kind != BidKind.MAXIMUM ? source : Source.MAXIMUM,
+                isOwn ? Person.of(commander) : person(whose),
+                isOwn && source == Source.CLERK ? person(sender) : Person.NOBODY,
+                cents,
+                1,
+                false,
+                Reason.NONE));
+    }
+
+    /** Records the bid with which a maximum meets a reserve, if the price has changed. */
+    void onLifted(LotState before, Standing after) {
+        if (after.bids() > before.standing().bids()) {
+            add(
+                    before.lot().number(),
+                    Kind.BID,
+                    Source.MAXIMUM,
+                    person(after.leader()),
+                    after.priceCents(),
+                    1,
+                    Reason.NONE);
+        }
+    }
+
+    void onPurchase(LotState lot, Participant buyer, SaleWord word) {
+        onNamed(buyer);
+        add(
+                lot.lot().number(),
+                Kind.PURCHASE,
+                sourceOf(word.isClerks()),
+                Person.of(buyer),
+                word.amountCents(),
+                word.count(),
+                Reason.NONE);
+    }
+
+    /** The name may be the very reason for the refusal, and is then left out. */
+    void onRefused(String lot, SaleWord word, Participant bidder, Reason reason) {
+        if (isRecording) {
+            boolean isMaximum = word.bidKind() == BidKind.MAXIMUM;
+            Person person = Participant.checkName(bidder.name()).isEmpty() ? Person.of(bidder) : person(bidder.uid());
+            add(
+                    lot,
+                    isMaximum ? Kind.REFUSED_MAXIMUM : Kind.REFUSED_BID,
+                    sourceOf(word.isClerks()),
+                    person,
+                    isMaximum ? 0 : word.amountCents(),
+                    word.count(),
+                    reason);
+        }
+    }
+
+    void onMaximumEnded(String lot, Uid bidder) {
+        add(lot, Kind.MAXIMUM_ENDED, Source.CLOCK, person(bidder), 0, 1, Reason.NONE);
+    }
+
+    void onNamed(Participant participant) {
+        if (isRecording) {
+            history.rename(Person.of(participant));
+        }
+    }
+
+    // ---------------------------------------------------------------- the clerks and the clock
+
+    /** Records an accepted command of a clerk, unless the lines of its effects already show it. */
+    void onCommand(SaleWord word, CommandResult result) {
+        String lot = result.lot() == null ? "" : result.lot().lot().number();
+        switch (word.action()) {
+            case BID, MAXIMUM, BUY_NOW, SOLD, PASSED, ACCEPT, UNDO, CLOSE_LOTS, REMOVE_BIDS, CLERK, UNKNOWN -> {}
+            case WITHDRAW -> addClerks(lot, Kind.WITHDRAWN, result.reason());
+            case RESTORE -> addClerks(lot, Kind.RESTORED, Reason.NONE);
+            case REOFFER -> addClerks(lot, Kind.REOFFERED, result.reason());
+            default -> addClerks(lot, Kind.COMMAND, new Reason(word.type(), List.of(), details(word)));
+        }
+    }
+
+    private static String details(SaleWord word) {
+        return switch (word.action()) {
+            case LOTS ->
+                word.lots().size() == 1
+                        ? "lot " + word.lots().get(0).number()
+                        : word.lots().size() + " lots";
+            case EDIT, REMOVE -> "lot " + word.lots().get(0).number();
+            case MOVE_END ->
+                TimeUnit.MILLISECONDS.toSeconds(Math.abs(word.byMs())) + (word.byMs() > 0 ? " s later" : " s earlier");
+            case CLOSES -> "in " + TimeUnit.MILLISECONDS.toMinutes(word.atMs() - word.sentAtMs()) + " min";
+            case PADDLE -> word.paddle() + " " + word.text();
+            default -> word.text();
+        };
+    }
+
+    void onClosed(LotState lot) {
+        addClerks(lot.lot().number(), Kind.CLOSED, Reason.NONE);
+    }
+
+    /** @param byClerk whether a clerk has decided it, and not the clock or a buy-now */
+    void onHammer(String lot, boolean isSold, Uid buyer, long cents, boolean byClerk) {
+        add(
+                lot,
+                isSold ? Kind.SOLD : Kind.PASSED,
+                byClerk ? Source.CLERK : Source.CLOCK,
+                isSold ? person(buyer) : Person.NOBODY,
+                isSold ? cents : 0,
+                1,
+                Reason.NONE);
+    }
+
+    void onEndedEarly() {
+        add("", Kind.ENDED, Source.CLIENT, Person.NOBODY, 0, 1, Reason.NONE);
+    }
+
+    void onFinished(List<Uid> staff) {
+        if (isRecording) {
+            history.finish(staff);
+        }
+    }
+
+    void onUndone(LotState lot, Undone what, Reason remark) {
+        Participant bidder = what.paddle() == 0 ? null : bidders.ofPaddle(what.paddle());
+        add(
+                lot.lot().number(),
+                Kind.UNDO,
+                Source.CLERK,
+                bidder == null ? Person.NOBODY : Person.of(bidder),
+                what.amountCents(),
+                1,
+                remark);
+    }
+
+    void onRemoved(LotState lot, Participant guest, int bids, Reason remark) {
+        add(lot.lot().number(), Kind.REMOVAL, Source.CLERK, Person.of(guest), 0, bids, remark);
+    }
+
+    void rewrite(LotState lot, UnaryOperator<List<HistoryLine>> change) {
+        if (isRecording) {
+            history.rewrite(lot.lot().number(), change);
+        }
+    }
+
+    private void addClerks(String lot, Kind kind, Reason reason) {
+        add(lot, kind, Source.CLERK, Person.NOBODY, 0, 1, reason);
+    }
+
+    private void add(String lot, Kind kind, Source source, Person bidder, long cents, int count, Reason reason) {
+        if (isRecording) {
+            Person author = source == Source.CLERK || kind == Kind.ENDED ? person(sender) : Person.NOBODY;
+            history.add(new HistoryLine(seq, nowMs(), lot, kind, source, bidder, author, cents, count, false, reason));
+        }
+    }
+
+    private Source sourceOf(boolean byClerk) {
+        return isRelayed ? Source.PHONE : byClerk ? Source.CLERK : Source.CLIENT;
+    }
+
+    /** Somebody who has left keeps the name that the history has. */
+    private Person person(Uid id) {
+        Participant known = bidders.of(id);
+        return known != null ? Person.of(known) : id.isNobody() ? Person.NOBODY : new Person(id, id.shortForm(), 0);
+    }
+}

@@ -1,0 +1,152 @@
+package org.gavel.protocol.auction;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.gavel.protocol.auction.HistoryLine.Kind;
+import org.gavel.protocol.auction.HistoryLine.Source;
+import org.gavel.protocol.identity.Uid;
+
+/** The lines of one lot. They stay encoded, so that they need little memory and a snapshot only copies them. */
+final class LotLines {
+
+    /** Of the lines that have this in common, the last is worth keeping. */
+    private record Subject(Uid bidder, Kind kind, boolean isAutomatic) {}
+
+    private final String lot;
+    private HistoryPeople people;
+    private Varints bytes = new Varints();
+    private LineCodec writer;
+    private int size;
+    private long addedSinceTrim;
+    private long dropped;
+    private long unrecorded;
+
+    /** The lines after this place in the order are complete. */
+    private long gapSeq;
+
+    LotLines(String lot, HistoryPeople people) {
+        this.lot = lot;
+        this.people = people;
+        writer = new LineCodec(people);
+    }
+
+    void add(HistoryLine line) {
+        writer.write(bytes, line);
+        size++;
+        addedSinceTrim++;
+    }
+
+    List<HistoryLine> lines() {
+        return readWith(new LineCodec(people));
+    }
+
+    private List<HistoryLine> readWith(LineCodec codec) {
+        List<HistoryLine> lines = new ArrayList<>(size);
+        for (Varints.Reader in = bytes.reader(); in.in().hasRemaining(); ) {
+            lines.add(codec.read(in, lot));
+        }
+        return lines;
+    }
+
+    void replace(List<HistoryLine> lines) {
+        bytes = new Varints();
+        writer = new LineCodec(people);
+        size = lines.size();
+        lines.forEach(line -> writer.write(bytes, line));
+    }
+
+    void moveTo(HistoryPeople others) {
+        List<HistoryLine> lines = lines();
+        people = others;
+        replace(lines);
+    }
+
+    /**
+     * Keeps the newest lines and all purchases. It also keeps up to half as many older ones: each bidder's last of each
+     * kind, so that a flood of bids does not wipe out the other bidders.
+     */
+    void trimTo(int newest) {
+        addedSinceTrim = 0;
+        if (size <= newest) {
+            return;
+        }
+        List<HistoryLine> lines = lines();
+        List<HistoryLine> kept = new ArrayList<>();
+        Set<Subject> seen = new HashSet<>();
+        boolean hasBid = false;
+        for (int i = size - 1; i >= 0; i--) {
+            HistoryLine line = lines.get(i);
+            boolean isNeeded = i >= size - newest
+                    || !hasBid && line.isStandingBid()
+                    || line.kind() == Kind.PURCHASE && !line.struck();
+            if (isNeeded
+                    || !line.struck()
+                            && seen.size() < newest / 2
+                            && seen.add(
+                                    new Subject(line.bidder().id(), line.kind(), line.source() == Source.MAXIMUM))) {
+                kept.add(line);
+                hasBid |= line.isStandingBid();
+            } else {
+                dropped++;
+                gapSeq = Math.max(gapSeq, line.seq());
+            }
+        }
+        Collections.reverse(kept);
+        replace(kept);
+    }
+
+    String lot() {
+        return lot;
+    }
+
+    int size() {
+        return size;
+    }
+
+    long addedSinceTrim() {
+        return addedSinceTrim;
+    }
+
+    long lastSeq() {
+        return writer.lastSeq();
+    }
+
+    long gapSeq() {
+        return gapSeq;
+    }
+
+    long dropped() {
+        return dropped;
+    }
+
+    long unrecorded() {
+        return unrecorded;
+    }
+
+    void setUnrecorded(long bids) {
+        unrecorded = bids;
+    }
+
+    void write(Varints out) {
+        out.put(lot)
+                .put(addedSinceTrim)
+                .put(dropped)
+                .put(unrecorded)
+                .put(gapSeq)
+                .put(bytes);
+    }
+
+    static LotLines read(Varints.Reader in, HistoryPeople people) {
+        LotLines read = new LotLines(in.text(), people);
+        read.addedSinceTrim = in.number();
+        read.dropped = in.number();
+        read.unrecorded = in.number();
+        read.gapSeq = in.number();
+        read.bytes = in.block();
+        read.size = read.readWith(read.writer).size(); // This also checks the bytes, and positions the writer.
+        return read;
+    }
+}

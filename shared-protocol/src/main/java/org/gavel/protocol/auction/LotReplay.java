@@ -1,0 +1,174 @@
+package org.gavel.protocol.auction;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.gavel.protocol.auction.HistoryLine.Kind;
+import org.gavel.protocol.auction.HistoryLine.Person;
+import org.gavel.protocol.auction.HistoryLine.Source;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * Works out an open lot's prices again, from the commands in its history that are not struck (protocol.md section 12).
+ */
+final class LotReplay {
+
+    /**
+     * The rules under which a sale's bids are placed.
+     *
+     * @param bills see {@link Amendments#bills}
+     */
+    record Rules(SaleTerms terms, Bidders bidders, Map<Integer, Integer> bills) {}
+
+    private final LotState present;
+    private final Rules rules;
+    private final long gapSeq;
+    private final OptionalLong nowMs;
+    private final List<HistoryLine> lines = new ArrayList<>();
+    private final Map<Uid, Person> people = new HashMap<>();
+    private LotState lot;
+
+    /** The place of the last command that an undo would take back. */
+    private long lastStepSeq;
+
+    LotReplay(LotState present, List<HistoryLine> history, long gapSeq, Rules rules, OptionalLong nowMs) {
+        this.present = present;
+        this.rules = rules;
+        this.gapSeq = gapSeq;
+        this.nowMs = nowMs;
+        lot = present.opened(present.standing().endsAtMs());
+        int start = 0;
+        for (int end = 1; end <= history.size(); end++) {
+            long seq = history.get(start).seq();
+            if (end == history.size() || seq == 0 || history.get(end).seq() != seq) {
+                replay(history.subList(start, end));
+                start = end;
+            }
+        }
+        // The command behind an automatic bid may be among the lines that are gone.
+        lines.replaceAll(line -> line.isStandingBid()
+                        && (lot.standing().bids() == 0
+                                || line.amountCents() > lot.standing().priceCents())
+                ? line.asStruck()
+                : line);
+    }
+
+    private void replay(List<HistoryLine> entry) {
+        List<HistoryLine> placed = new ArrayList<>();
+        for (HistoryLine line : entry) {
+            people.put(line.bidder().id(), line.bidder());
+            if (line.kind() == Kind.MAXIMUM_ENDED) {
+                lot = lot.withoutMaximums(line.bidder().id()::equals);
+            } else if (line.kind() == Kind.PASSED) {
+                lot = lot.withoutMaximums();
+            } else if (!line.struck()
+                    && (line.kind() == Kind.MAXIMUM || line.kind() == Kind.BID && line.source() != Source.MAXIMUM)) {
+                place(line).forEach(bid -> placed.add(lineOf(bid, entry)));
+            }
+        }
+        if (entry.get(0).seq() <= gapSeq
+                || placed.equals(
+                        entry.stream().filter(HistoryLine::isStandingBid).toList())) {
+            lines.addAll(entry);
+            return;
+        }
+        entry.stream()
+                .filter(line -> !placed.contains(line))
+                .map(line -> line.isStandingBid() ? line.asStruck() : line)
+                .forEach(lines::add);
+        lines.addAll(placed);
+    }
+
+    /** Returns the bids that a command places. It was valid when it came, so it need not reach a full increment now. */
+    private List<RunnerUp> place(HistoryLine command) {
+        Standing before = lot.standing();
+        Person person = command.bidder();
+        BidKind kind = command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID;
+        boolean changesOwnMaximum = kind == BidKind.MAXIMUM && before.leader().equals(person.id());
+        long leastCents =
+                before.bids() > 0 ? before.priceCents() + 1 : kind == BidKind.MAXIMUM ? before.minimumCents() : 0;
+        if (!changesOwnMaximum && command.amountCents() < leastCents) {
+            return List.of();
+        }
+        long cents = changesOwnMaximum ? Math.max(command.amountCents(), before.priceCents()) : command.amountCents();
+        Participant bidder = new Participant(person.id(), person.name(), 0, person.paddle());
+        PriceRules prices = PriceRules.of(lot.lot(), rules.terms);
+        BidEffect effect = kind == BidKind.MAXIMUM && cents > lot.maximumCents() && sharesBillWithLeader(person)
+                ? prices.takeOver(before, bidder, cents)
+                : prices.place(kind, before, lot.maximumCents(), bidder, cents);
+        boolean isStep = effect.placesBid() || command.source() == Source.CLERK;
+        lastStepSeq = isStep ? command.seq() : lastStepSeq;
+        if (!effect.placesBid()) {
+            lot = isStep ? lot.withClerksMaximum(cents) : lot.withMaximum(cents);
+            return List.of();
+        }
+        // The history has no sessions, but its places tell the commands apart just as well.
+        CommandId leading =
+                effect.isWonBy(person.id()) ? new CommandId(person.id(), 0, command.seq()) : lot.leadingBid();
+        lot = lot.withBid(effect, leading, before.endsAtMs());
+        RunnerUp winning = new RunnerUp(effect.after().leader(), effect.after().priceCents());
+        return effect.after().bids() - before.bids() > 1 ? List.of(effect.loser(), winning) : List.of(winning);
+    }
+
+    private boolean sharesBillWithLeader(Person bidder) {
+        Person leader = people.getOrDefault(lot.standing().leader(), Person.NOBODY);
+        Integer bill = rules.bills.get(bidder.paddle());
+        return bill != null && leader.paddle() != bidder.paddle() && bill.equals(rules.bills.get(leader.paddle()));
+    }
+
+    /** Returns the entry's line of that bid, or a new one if only now does a maximum place it. */
+    private HistoryLine lineOf(RunnerUp bid, List<HistoryLine> entry) {
+        HistoryLine first = entry.get(0);
+        return entry.stream()
+                .filter(line -> line.isStandingBid()
+                        && line.bidder().id().equals(bid.bidder())
+                        && line.amountCents() == bid.amountCents())
+                .findFirst()
+                .orElseGet(() -> new HistoryLine(
+                        first.seq(),
+                        nowMs,
+                        first.lot(),
+                        Kind.BID,
+                        Source.MAXIMUM,
+                        people.get(bid.bidder()),
+                        Person.NOBODY,
+                        bid.amountCents(),
+                        1,
+                        false,
+                        ReasonCode.WORKED_OUT_AGAIN.with()));
+    }
+
+    List<HistoryLine> lines() {
+        return lines;
+    }
+
+    long lastStepSeq() {
+        return lastStepSeq;
+    }
+
+    /** Returns the lot with its last steps, for an undo. Its number of bids leaves out the lines that are gone. */
+    LotState replayed() {
+        return lot;
+    }
+
+    /**
+     * Returns the new state of the lot.
+     *
+     * @param before the lines that belong to its present state
+     */
+    LotState result(List<HistoryLine> before) {
+        Standing now = lot.standing();
+        long bids = now.bids() == 0
+                ? 0
+                : Math.max(1, present.standing().bids() - standingBids(before) + standingBids(lines));
+        return lot.settled()
+                .withStanding(new Standing(
+                        now.priceCents(), now.leader(), now.leaderName(), now.minimumCents(), bids, now.endsAtMs()));
+    }
+
+    private static long standingBids(List<HistoryLine> lines) {
+        return lines.stream().filter(HistoryLine::isStandingBid).count();
+    }
+}

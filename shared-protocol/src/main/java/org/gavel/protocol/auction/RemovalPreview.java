@@ -1,0 +1,37 @@
+package org.gavel.protocol.auction;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What {@link SaleWord#removeBids} would do now. Further bids may change it.
+ *
+ * @param changes the running lots on which the guest has bid
+ * @param closedLots the numbers of the other lots on which the guest has bid or bought, which only the desk can correct
+ */
+public record RemovalPreview(List<Change> changes, List<String> closedLots) {
+
+    /**
+     * The effect on one lot.
+     *
+     * @param bids how many bids of the guest are removed
+     * @param after the high bid afterwards, or null if no bid is left
+     */
+    public record Change(String lot, int bids, PlacedBid before, PlacedBid after) {}
+
+    /** Adds the lots of the history that these changes leave out. */
+    public static RemovalPreview of(List<Change> changes, BidHistory history, int paddle) {
+        Set<String> changed = changes.stream().map(Change::lot).collect(Collectors.toSet());
+        return new RemovalPreview(
+                changes,
+                history.lines().stream()
+                        .filter(line -> line.bidder().paddle() == paddle
+                                && !line.struck()
+                                && (line.kind() == HistoryLine.Kind.BID || line.kind() == HistoryLine.Kind.PURCHASE))
+                        .map(HistoryLine::lot)
+                        .filter(lot -> !changed.contains(lot))
+                        .distinct()
+                        .toList());
+    }
+}
