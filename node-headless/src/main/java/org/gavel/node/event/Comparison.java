@@ -32,14 +32,15 @@ import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Says what only this computer has: the bids and payments in the logs that it no longer uses, which the event lacks.
+ * Says what only this computer has: the bids, payments and other changes in the logs that it no longer uses, which the
+ * event lacks.
  *
  * @param missing a sentence for each of them, apart from those that the user has dealt with
  * @param seen identifies the logs and the sentences, without naming a guest
  */
 public record Comparison(List<String> missing, Set<String> seen) {
     public static final String NOTHING_MISSING =
-            "Nothing is missing: the event has every bid and payment that this computer's old copy has.";
+            "Nothing is missing: the event has every change that this computer's old copy has.";
 
     public static final String HEADING =
             "Only this computer has the following. Guests may have been told that it counts, so enter again what still matters,"
@@ -48,7 +49,7 @@ public record Comparison(List<String> missing, Set<String> seen) {
     static final String REPEATED = "The event has another entry just like it, so it may have been entered again.";
 
     public static final String UNKNOWN =
-            "This computer will list any bid or payment that only its old copy has. That takes a moment, and the event must be running.";
+            "This computer will list any change that only its old copy has. That takes a moment, and the event must be running.";
 
     /** Returns true if this computer has an old copy, or unused logs that have not been compared yet. It may block. */
     public static boolean isDue(EventFolder folder) {
@@ -143,7 +144,16 @@ public record Comparison(List<String> missing, Set<String> seen) {
     /** Returns the sentences by their keys. */
     static Map<String, String> describe(Difference difference, Ledger event, AmountNotation notation) {
         Map<String, String> sentences = new LinkedHashMap<>();
-        difference.bids().forEach(bid -> sentences.put(key(bid.toString()), PlainText.line(describe(bid, notation))));
+        difference
+                .checkIns()
+                .forEach(guest -> sentences.put(key(guest.toString()), PlainText.line(guest.label() + " checked in.")));
+        difference
+                .commands()
+                .forEach(command -> sentences.put(
+                        key(command.auctionId() + command.line()),
+                        PlainText.line(MissingChanges.describe(command, notation))));
+        difference.requests().forEach((id, request) -> MissingChanges.describe(request)
+                .ifPresent(text -> sentences.put(key(id), PlainText.line(text))));
         Set<LedgerEntry> matched = new HashSet<>();
         Map<List<LedgerEntry>, Ledger> ledgers = new IdentityHashMap<>();
         for (Difference.Entry missing : difference.entries()) {
@@ -159,23 +169,13 @@ public record Comparison(List<String> missing, Set<String> seen) {
                     key(entry.toString()),
                     PlainText.line("At the checkout: " + change + "." + (isRepeated ? " " + REPEATED : "")));
         }
+        difference
+                .otherHolders()
+                .forEach(other -> sentences.put(key(other.toString()), PlainText.line(MissingChanges.describe(other))));
         return sentences;
     }
 
     private static String key(String text) {
         return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
-    }
-
-    private static String describe(Difference.Bid bid, AmountNotation notation) {
-        String amount = notation.display(bid.cents(), bid.currency());
-        String what =
-                switch (bid.kind()) {
-                    case BID -> "bid " + amount;
-                    case MAXIMUM -> "set a maximum of " + amount;
-                    case PURCHASE -> "bought for " + amount;
-                    case EARLIER_BID -> "placed earlier bids, whose amounts the copy no longer shows";
-                };
-        return "'" + bid.title() + "'" + (bid.lot().isEmpty() ? "" : ", lot " + bid.lot()) + ": "
-                + (bid.bidder().isEmpty() ? "a guest" : bid.bidder()) + " " + what + ".";
     }
 }

@@ -186,7 +186,9 @@ class EarlierDataFolderTest {
                 new ConfinedClient(client.host()::execute, client.client(), "closed").eventSnapshot();
         assertThat(world.runUntil(event::isDone, 60_000)).isTrue();
         Difference missing = new Difference(givenUp.host().diskContents().readSetAside(), event.join());
-        assertThat(missing.bids()).extracting(Difference.Bid::cents).containsExactly(15_000L);
+        assertThat(missing.commands())
+                .extracting(one -> one.line().amountCents())
+                .containsExactly(15_000L);
         assertThat(missing.entries())
                 .extracting(entry -> entry.entry().reason() + entry.entry().change())
                 .singleElement()

@@ -187,7 +187,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
                 return new AuctionCommand(type, "", 0, null);
             }
             default -> {
-                return new AuctionCommand(type, "", 0, null, SaleWord.parse(type, in));
+                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, SaleWord.parse(type, in));
             }
         }
     }

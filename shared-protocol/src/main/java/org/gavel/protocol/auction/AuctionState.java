@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -100,6 +101,7 @@ public final class AuctionState {
         } catch (MalformedException e) {
             return outcome("unknown", Result.REJECTED, client, 0, ReasonCode.MALFORMED_COMMAND.with());
         }
+        recorder.onSigned(command.name());
         if (command.holder() != null && !client.isNobody() && isNewHolder(command.holder())) {
             return bidders.admitIfAccepted(command.holder(), () -> say(id, command.word()));
         }
@@ -120,7 +122,7 @@ public final class AuctionState {
                 return client.isNobody() ? close() : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             case GO_ON -> {
-                return client.isNobody() ? goOn(command.rules()) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
+                return client.isNobody() ? goOn(command.rules(), bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             case END_MAXIMUMS -> {
                 return client.isNobody() ? endMaximums(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
@@ -246,9 +248,25 @@ public final class AuctionState {
                 ruling.reason(), CommandId.NONE, ruling.lot() == null ? "" : ruling.lot().lot().number(), leader == null ? 0 : leader.paddle(), ruling.details());
     }
 
-    private Outcome goOn(RuleSet rules) {
+    /**
+     * Returns the auctioneer's command after an interruption. The one that upgrades a sale carries this replica's history. Each replica has made its own from
+     * wherever its old log began, and from now on prices depend on it.
+     */
+    public byte[] goOnCommand() {
+        return sale == null || !sale.predatesHistory() ? AuctionCommand.goOn()
+                : JsonFields.bytes(Json.object("type", EntryKind.GO_ON.word(), RuleSet.FIELD, RuleSet.CURRENT.number(), "history", history().encode()));
+    }
+
+    private Outcome goOn(RuleSet rules, byte[] bytes, int start) {
         if (sale == null || phase != AuctionPhase.RUNNING) {
             return outcome("go-on", Result.VOID, Uid.NOBODY, 0, ReasonCode.NOTHING_TO_EXTEND.with());
+        }
+        try {
+            if (sale.predatesHistory()) {
+                recorder.adoptFrom(bytes, start);
+            }
+        } catch (MalformedException e) {
+            return outcome("unknown", Result.REJECTED, Uid.NOBODY, 0, ReasonCode.MALFORMED_COMMAND.with());
         }
         sale.adopt(rules);
         sale.extendAfterOutage(timeMs);

@@ -1,6 +1,8 @@
 package org.gavel.protocol.auction;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -9,6 +11,8 @@ import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * Turns what the rules have decided about one entry into lines of the history. A client's replica has no history, and
@@ -25,6 +29,7 @@ final class HistoryRecorder {
     private long seq;
     private long timeMs;
     private Uid sender = Uid.NOBODY;
+    private String senderName = "";
     private boolean isRelayed;
 
     HistoryRecorder(Bidders bidders, BidHistory history) {
@@ -47,12 +52,29 @@ final class HistoryRecorder {
             seq = Math.max(index, history.seq() + 1);
             timeMs = auctionTimeMs;
             sender = client;
+            senderName = "";
             isRelayed = RelayedBid.isRelayed(bytes, start);
             long wallClockMs = ClockStamp.read(bytes, start);
             if (wallClockMs != 0) {
                 history.setClock(timeMs, wallClockMs);
             }
         }
+    }
+
+    /** Takes over the history that a {@code go-on} carries, if it has one. */
+    void adoptFrom(byte[] bytes, int start) throws MalformedException {
+        String encoded = JsonFields.parse(Arrays.copyOfRange(bytes, start, bytes.length), "the command")
+                .textOr("history", Integer.MAX_VALUE, "");
+        if (isRecording && !encoded.isEmpty()) {
+            OptionalLong stamped = nowMs();
+            history = BidHistory.decode(encoded);
+            stamped.ifPresent(wallClockMs -> history.setClock(timeMs, wallClockMs));
+        }
+    }
+
+    /** Notes the name in the command, for a sender who has not joined. */
+    void onSigned(String name) {
+        senderName = name;
     }
 
     OptionalLong nowMs() {
@@ -138,8 +160,19 @@ final class HistoryRecorder {
         }
     }
 
+    /** This also covers a maximum that is outbid, because an undo or a removal would bring it back. */
     void onMaximumEnded(String lot, Uid bidder) {
-        add(lot, Kind.MAXIMUM_ENDED, Source.CLOCK, person(bidder), 0, 1, Reason.NONE);
+        boolean hasOne = isRecording
+                && history.find(lot).stream()
+                        .flatMap(stored -> stored.lines().stream())
+                        .filter(line -> !line.struck() && line.bidder().id().equals(bidder))
+                        .map(HistoryLine::kind)
+                        .filter(kind -> kind == Kind.MAXIMUM || kind == Kind.MAXIMUM_ENDED)
+                        .reduce((earlier, later) -> later)
+                        .equals(Optional.of(Kind.MAXIMUM));
+        if (hasOne) {
+            add(lot, Kind.MAXIMUM_ENDED, Source.CLOCK, person(bidder), 0, 1, Reason.NONE);
+        }
     }
 
     void onNamed(Participant participant) {
@@ -232,6 +265,9 @@ final class HistoryRecorder {
     private void add(String lot, Kind kind, Source source, Person bidder, long cents, int count, Reason reason) {
         if (isRecording) {
             Person author = source == Source.CLERK || kind == Kind.ENDED ? person(sender) : Person.NOBODY;
+            if (!senderName.isEmpty()) {
+                history.rename(author);
+            }
             history.add(new HistoryLine(seq, nowMs(), lot, kind, source, bidder, author, cents, count, false, reason));
         }
     }
@@ -243,6 +279,11 @@ final class HistoryRecorder {
     /** Somebody who has left keeps the name that the history has. */
     private Person person(Uid id) {
         Participant known = bidders.of(id);
-        return known != null ? Person.of(known) : id.isNobody() ? Person.NOBODY : new Person(id, id.shortForm(), 0);
+        boolean isSigned = id.equals(sender)
+                && !senderName.isBlank()
+                && Participant.checkName(senderName).isEmpty();
+        return known != null
+                ? Person.of(known)
+                : id.isNobody() ? Person.NOBODY : new Person(id, isSigned ? senderName : id.shortForm(), 0);
     }
 }

@@ -66,7 +66,7 @@ final class LotLines {
 
     /**
      * Keeps the newest lines and all purchases. It also keeps up to half as many older ones: each bidder's last of each
-     * kind, so that a flood of bids does not wipe out the other bidders.
+     * kind, so that a flood of bids does not wipe out the other bidders. Those of the high bidder always stay.
      */
     void trimTo(int newest) {
         addedSinceTrim = 0;
@@ -76,22 +76,22 @@ final class LotLines {
         List<HistoryLine> lines = lines();
         List<HistoryLine> kept = new ArrayList<>();
         Set<Subject> seen = new HashSet<>();
-        boolean hasBid = false;
+        Uid leader = lines.stream()
+                .filter(HistoryLine::isStandingBid)
+                .map(line -> line.bidder().id())
+                .reduce(Uid.NOBODY, (earlier, later) -> later);
         for (int i = size - 1; i >= 0; i--) {
             HistoryLine line = lines.get(i);
-            boolean isNeeded = i >= size - newest
-                    || !hasBid && line.isStandingBid()
-                    || line.kind() == Kind.PURCHASE && !line.struck();
+            boolean isNeeded = i >= size - newest || line.kind() == Kind.PURCHASE && !line.struck();
             if (isNeeded
                     || !line.struck()
-                            && seen.size() < newest / 2
+                            && (seen.size() < newest / 2 || line.bidder().id().equals(leader))
                             && seen.add(
                                     new Subject(line.bidder().id(), line.kind(), line.source() == Source.MAXIMUM))) {
                 kept.add(line);
-                hasBid |= line.isStandingBid();
             } else {
                 dropped++;
-                gapSeq = Math.max(gapSeq, line.seq());
+                gapSeq = Math.max(gapSeq, lines.get(size - newest - 1).seq());
             }
         }
         Collections.reverse(kept);

@@ -2,9 +2,11 @@ package org.gavel.protocol.auction;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryLine.Source;
@@ -28,6 +30,13 @@ final class LotReplay {
     private final OptionalLong nowMs;
     private final List<HistoryLine> lines = new ArrayList<>();
     private final Map<Uid, Person> people = new HashMap<>();
+
+    /**
+     * The commands that lowered a maximum below the price that it would reach under the present terms or bills. Each
+     * also limits its bidder's earlier maxima, so that nobody is held to an offer that was taken back in time.
+     */
+    private final Set<HistoryLine> lowerings = new HashSet<>();
+
     private LotState lot;
 
     /** The place of the last command that an undo would take back. */
@@ -38,6 +47,16 @@ final class LotReplay {
         this.rules = rules;
         this.gapSeq = gapSeq;
         this.nowMs = nowMs;
+        for (int known = -1; known < lowerings.size(); ) {
+            known = lowerings.size();
+            replayAll(history);
+        }
+        matchPriceInGap();
+    }
+
+    private void replayAll(List<HistoryLine> history) {
+        lines.clear();
+        lastStepSeq = 0;
         lot = present.opened(present.standing().endsAtMs());
         int start = 0;
         for (int end = 1; end <= history.size(); end++) {
@@ -47,12 +66,36 @@ final class LotReplay {
                 start = end;
             }
         }
-        // The command behind an automatic bid may be among the lines that are gone.
+    }
+
+    /** An automatic bid, or the command behind it, may be among the lines that are gone. */
+    private void matchPriceInGap() {
         lines.replaceAll(line -> line.isStandingBid()
                         && (lot.standing().bids() == 0
                                 || line.amountCents() > lot.standing().priceCents())
                 ? line.asStruck()
                 : line);
+        RunnerUp winning = new RunnerUp(lot.standing().leader(), lot.standing().priceCents());
+        if (lot.standing().bids() > 0 && lines.stream().noneMatch(line -> shows(line, winning))) {
+            int end = (int)
+                    lines.stream().filter(line -> line.seq() <= lastStepSeq).count();
+            lines.add(end, lineOf(winning, lines.subList(end - 1, end)));
+        }
+    }
+
+    private static boolean shows(HistoryLine line, RunnerUp bid) {
+        return line.isStandingBid()
+                && line.bidder().id().equals(bid.bidder())
+                && line.amountCents() == bid.amountCents();
+    }
+
+    private long amountOf(HistoryLine command) {
+        return lowerings.stream()
+                .filter(later -> command.kind() == Kind.MAXIMUM
+                        && later.bidder().equals(command.bidder())
+                        && later.seq() > command.seq())
+                .mapToLong(HistoryLine::amountCents)
+                .reduce(command.amountCents(), Math::min);
     }
 
     private void replay(List<HistoryLine> entry) {
@@ -83,16 +126,23 @@ final class LotReplay {
 
     /** Returns the bids that a command places. It was valid when it came, so it need not reach a full increment now. */
     private List<RunnerUp> place(HistoryLine command) {
-        Standing before = lot.standing();
+        long cents = amountOf(command);
+        // The start price may have been raised while the lot was withdrawn.
+        Standing before = lot.standing().bids() > 0
+                ? lot.standing()
+                : Standing.opening(
+                        Math.min(lot.standing().priceCents(), cents),
+                        lot.standing().endsAtMs());
         Person person = command.bidder();
         BidKind kind = command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID;
         boolean changesOwnMaximum = kind == BidKind.MAXIMUM && before.leader().equals(person.id());
-        long leastCents =
-                before.bids() > 0 ? before.priceCents() + 1 : kind == BidKind.MAXIMUM ? before.minimumCents() : 0;
-        if (!changesOwnMaximum && command.amountCents() < leastCents) {
+        if (changesOwnMaximum && cents < before.priceCents()) {
+            lowerings.add(command);
             return List.of();
         }
-        long cents = changesOwnMaximum ? Math.max(command.amountCents(), before.priceCents()) : command.amountCents();
+        if (!changesOwnMaximum && before.bids() > 0 && cents <= before.priceCents()) {
+            return List.of();
+        }
         Participant bidder = new Participant(person.id(), person.name(), 0, person.paddle());
         PriceRules prices = PriceRules.of(lot.lot(), rules.terms);
         BidEffect effect = kind == BidKind.MAXIMUM && cents > lot.maximumCents() && sharesBillWithLeader(person)
@@ -122,9 +172,7 @@ final class LotReplay {
     private HistoryLine lineOf(RunnerUp bid, List<HistoryLine> entry) {
         HistoryLine first = entry.get(0);
         return entry.stream()
-                .filter(line -> line.isStandingBid()
-                        && line.bidder().id().equals(bid.bidder())
-                        && line.amountCents() == bid.amountCents())
+                .filter(line -> shows(line, bid))
                 .findFirst()
                 .orElseGet(() -> new HistoryLine(
                         first.seq(),

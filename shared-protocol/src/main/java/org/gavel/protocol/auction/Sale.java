@@ -74,6 +74,10 @@ final class Sale {
         rules = named.includes(rules) ? named : rules;
     }
 
+    boolean predatesHistory() {
+        return !rules.includes(RuleSet.FORMAT_18);
+    }
+
     private boolean isClosing(LotState lot) {
         return closing.contains(lot.lot().key());
     }
@@ -97,7 +101,7 @@ final class Sale {
 
     void endMaximums(Uid bidder) {
         lots.all().stream()
-                .filter(lot -> lot.maximumHolders().anyMatch(bidder::equals))
+                .filter(lot -> lot.phase() != LotPhase.SOLD)
                 .forEach(lot -> recorder.onMaximumEnded(lot.lot().number(), bidder));
         lots.change(lot -> lot.maximumHolders().anyMatch(bidder::equals) ? lot.withoutMaximums(bidder::equals) : lot);
     }

@@ -327,10 +327,17 @@ public record SaleWord(
 
     /** Returns the command as the body of a log entry. */
     public byte[] toBytes() {
+        return toBytesSignedBy("");
+    }
+
+    /** Returns the command with its sender's name if it is a clerk's, because a clerk need not have joined. */
+    public byte[] toBytesSignedBy(String sender) {
+        String name = isClerks() && sender != null && !sender.isBlank() ? Participant.shortened(sender) : null;
         if (bidKind() != null) { // The fields are written in the form that the fast parser accepts.
             FlatJsonWriter bid =
                     new FlatJsonWriter().field("type", type).field("lot", lot).field("amountCents", amountCents);
             bid = paddle == 0 ? bid : bid.field("paddle", paddle);
+            bid = name == null ? bid : bid.field("name", name);
             bid = count == 1 ? bid : bid.field(BidDetails.COUNT_FIELD, count);
             return (text.isEmpty() ? bid : bid.field("note", text)).bytes();
         }
@@ -339,6 +346,8 @@ public record SaleWord(
                 type,
                 "lot",
                 lot.isEmpty() ? null : lot,
+                "name",
+                name,
                 "paddle",
                 paddle == 0 ? null : paddle,
                 "amountCents",

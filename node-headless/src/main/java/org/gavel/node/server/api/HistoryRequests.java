@@ -61,17 +61,10 @@ final class HistoryRequests {
     Message.Reply answer(RequestKind kind, NodeRef client, Message.Request request) {
         try {
             JsonFields question = JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request");
-            if (current.ring() != null
-                    && current.ring()
-                            .state()
-                            .people()
-                            .isOwnedByOther(request.client(), context.links().keyOf(client.peer()))) {
-                return ReplyCode.REFUSED.reply(
-                        request.requestId(), "this bidder ID belongs to someone on another machine");
-            }
+            requireOwner(request.client(), client);
             Optional<JsonObject> answer =
                     switch (kind) {
-                        case LATE_BID -> addLate(LateBid.fromJson(question));
+                        case LATE_BID -> addLate(LateBid.fromJson(question), client);
                         case HISTORY -> Optional.of(fromRing(question, client, request.client()));
                         default -> fromReplica(question, client, request.client());
                     };
@@ -80,6 +73,16 @@ final class HistoryRequests {
                             ReplyCode.NOT_MANAGER.reply(request.requestId(), "this node does not have that history"));
         } catch (MalformedException e) {
             return ReplyCode.REFUSED.reply(request.requestId(), e.getMessage());
+        }
+    }
+
+    private void requireOwner(Uid id, NodeRef client) {
+        if (current.ring() != null
+                && current.ring()
+                        .state()
+                        .people()
+                        .isOwnedByOther(id, context.links().keyOf(client.peer()))) {
+            throw new IllegalArgumentException("this bidder ID belongs to someone on another machine");
         }
     }
 
@@ -92,7 +95,8 @@ final class HistoryRequests {
     }
 
     /** The client repeats its request until the ring has the result, and then the attempt. */
-    private Optional<JsonObject> addLate(LateBid bid) {
+    private Optional<JsonObject> addLate(LateBid bid, NodeRef client) {
+        requireOwner(bid.bidder().id(), client);
         boolean isDue = current.ring().state().histories().lacks(bid);
         if (isDue) {
             current.ring()

@@ -236,7 +236,7 @@ public final class Auctioneer {
     private void extendLotsAfterInterruption() {
         owesExtension = false;
         if (isRunning() && state().isSale()) {
-            owesExtension = propose(AuctionCommand.goOn(), clock.nowMs()) < 0;
+            owesExtension = propose(state().goOnCommand(), clock.nowMs()) < 0;
         }
     }
 

@@ -16,6 +16,9 @@ final class ResultReporter {
     /** A result and its history must fit into a message of 5 MiB, and so must their entry in the ring's log. */
     private static final int REPORT_BYTES_MAX = 5_000_000;
 
+    /** A report is not repeated before a network of this speed, about 2 Mbit/s, could have carried it. */
+    private static final int SLOW_BYTES_PER_MS = 250;
+
     private final NodeContext context;
     private final AuctionReplica replica;
     private final DirectoryView directory;
@@ -26,6 +29,9 @@ final class ResultReporter {
 
     /** This is null until it is first needed. */
     private Message.Finished report;
+
+    private NodeRef sentTo;
+    private long sentMs;
 
     ResultReporter(
             NodeContext context,
@@ -43,7 +49,19 @@ final class ResultReporter {
     void sendIfDue() {
         NodeRef to = manager.get();
         if (to != null && replica.isOver() && !directory.isSettled() && !isLedByAnother.getAsBoolean()) {
-            context.links().send(to, replica.number(), finished());
+            send(to);
+        }
+    }
+
+    private void send(NodeRef to) {
+        Message.Finished message = finished();
+        long nowMs = context.host().nowMs();
+        boolean mayBeUnderWay = to.equals(sentTo)
+                && nowMs - sentMs
+                        < (message.result().length() + message.history().length()) / SLOW_BYTES_PER_MS;
+        if (!mayBeUnderWay && context.links().send(to, replica.number(), message)) {
+            sentTo = to;
+            sentMs = nowMs;
         }
     }
 
@@ -52,7 +70,7 @@ final class ResultReporter {
      */
     void sendOnce(NodeRef refuser) {
         if (replica.isOver()) {
-            context.links().send(refuser, replica.number(), finished());
+            send(refuser);
         }
     }
 

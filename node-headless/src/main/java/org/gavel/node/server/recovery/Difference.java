@@ -1,9 +1,7 @@
 package org.gavel.node.server.recovery;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,44 +9,43 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.state.AuctionMachine;
-import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.AuctionSnapshot;
+import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidHistory;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.LotState;
-import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The bids and the entries of the ledger that some logs have, and that the event lacks (protocol.md section 8). A log
- * may end with some that were never confirmed, and those are listed too.
+ * The changes that some logs have, and that the event lacks (protocol.md section 8). A log may end with some that were
+ * never confirmed, and those are listed too.
  */
 public final class Difference {
+
     /**
-     * A bid, a maximum or a purchase.
+     * A bid or a clerk's command.
      *
-     * @param lot the lot's number, or an empty string in a single auction
+     * @param lots the lots that it concerns, of which the line names the first
      */
-    public record Bid(
-            String auctionId, String title, String lot, String bidder, Kind kind, long cents, String currency) {
-        /** What the guest did. */
-        public enum Kind {
-            BID,
-            MAXIMUM,
-            PURCHASE,
-            /** A bid that was outbid, and whose amount the log no longer shows. */
-            EARLIER_BID
-        }
-    }
+    public record Command(String auctionId, Item item, HistoryLine line, Set<String> lots) {}
 
     /**
      * An entry of the ledger.
@@ -57,13 +54,21 @@ public final class Difference {
      */
     public record Entry(LedgerEntry entry, List<LedgerEntry> ledger) {}
 
+    /** A paddle of a missing change, which the event has given to somebody else. */
+    public record OtherHolder(int paddle, String formerName, String presentName) {}
+
     private final RestorableEvent event;
-    private final Set<Bid> bids = new LinkedHashSet<>();
+    private final Map<List<Object>, Command> commands = new LinkedHashMap<>();
     private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final Map<String, RingCommand> requests = new LinkedHashMap<>();
+    private final Map<Integer, Person> formerHolders = new HashMap<>();
+    private final Map<Integer, Person> presentHolders;
+    private final Map<Uid, Person> checkIns = new LinkedHashMap<>();
 
     /** Compares each log by itself, because two logs of one group may belong to different histories. */
     public Difference(List<Store.KeptLog> logs, EventSnapshot snapshot) throws MalformedException {
         event = new RestorableEvent(snapshot);
+        presentHolders = holders(event.ring());
         for (Store.KeptLog kept : logs) {
             try {
                 if (kept.group() == Links.RING_GROUP) {
@@ -77,12 +82,95 @@ public final class Difference {
         }
     }
 
-    public List<Bid> bids() {
-        return List.copyOf(bids);
+    /** Returns the missing bids and clerks' commands, under the names that the copy's guest list has. */
+    public List<Command> commands() {
+        return commands.values().stream()
+                .map(one -> new Command(one.auctionId, one.item, one.line.withPeople(this::named), one.lots))
+                .toList();
+    }
+
+    private Person named(Person person) {
+        return person.name().isEmpty()
+                ? new Person(
+                        person.id(),
+                        formerHolders.getOrDefault(person.paddle(), person).name(),
+                        person.paddle())
+                : person;
     }
 
     public List<Entry> entries() {
         return List.copyOf(entries.values());
+    }
+
+    public List<Person> checkIns() {
+        return List.copyOf(checkIns.values());
+    }
+
+    /** Returns the other missing requests to the ring, by their IDs. The computers make some of them by themselves. */
+    public Map<String, RingCommand> requests() {
+        return Collections.unmodifiableMap(requests);
+    }
+
+    public List<OtherHolder> otherHolders() {
+        Stream<Person> ofEntries = entries.values().stream()
+                .flatMap(one -> guestsOf(one.entry.change()))
+                .map(guest -> formerHolders.getOrDefault(guest.paddle(), Person.NOBODY));
+        return Stream.of(commands().stream().map(one -> one.line.bidder()), checkIns.values().stream(), ofEntries)
+                .flatMap(people -> people)
+                .filter(former ->
+                        former.paddle() != 0 && isAnother(former, presentHolders.getOrDefault(former.paddle(), former)))
+                .map(former -> new OtherHolder(
+                        former.paddle(),
+                        former.name(),
+                        presentHolders.get(former.paddle()).name()))
+                .distinct()
+                .toList();
+    }
+
+    /** A paddle in the room has no ID of its own, so only its name tells. */
+    private static boolean isAnother(Person former, Person present) {
+        boolean haveIds =
+                Stream.of(former.id(), present.id()).noneMatch(id -> id.isNobody() || Participant.isInTheRoom(id));
+        return haveIds
+                ? !former.id().equals(present.id())
+                : !former.name().isEmpty()
+                        && !Participant.shortened(former.name())
+                                .equalsIgnoreCase(Participant.shortened(present.name()));
+    }
+
+    private static Stream<Bidder> guestsOf(Change change) {
+        if (change instanceof Change.Naming naming) {
+            return naming.names().stream().map(Change.NewName::bidder);
+        }
+        if (change instanceof Change.Payment payment) {
+            return Stream.of(payment.guest());
+        }
+        if (change instanceof Change.Charge charge) {
+            return Stream.of(charge.guest());
+        }
+        return change instanceof Change.Correction correction ? Stream.ofNullable(correction.buyer()) : Stream.empty();
+    }
+
+    private static Map<Integer, Person> holders(RingState ring) {
+        Map<Integer, Person> holders = new HashMap<>();
+        for (LedgerEntry entry : ring.ledger().all()) {
+            if (entry.change() instanceof Change.Naming naming) {
+                naming.names().stream()
+                        .filter(one -> one.bidder().paddle() != 0)
+                        .forEach(one -> holders.put(
+                                one.bidder().paddle(),
+                                new Person(Uid.NOBODY, one.name(), one.bidder().paddle())));
+            }
+        }
+        checkedIn(ring).forEach(guest -> holders.put(guest.paddle(), guest));
+        return holders;
+    }
+
+    private static Stream<Person> checkedIn(RingState ring) {
+        return IntStream.rangeClosed(1, SaleWord.PADDLE_MAX)
+                .mapToObj(ring::webGuest)
+                .flatMap(Optional::stream)
+                .map(guest -> new Person(guest.uid(), guest.name(), guest.paddle()));
     }
 
     /** Returns the event's entries that the ledger of a missing entry does not have. One of them may repeat it. */
@@ -96,13 +184,19 @@ public final class Difference {
         return all.subList(shared, all.size());
     }
 
+    /** Returns true if no bid, clerk's command, check-in or entry of the ledger is missing. */
     public boolean isEmpty() {
-        return bids.isEmpty() && entries.isEmpty();
+        return commands.isEmpty() && entries.isEmpty() && checkIns.isEmpty();
     }
 
     private void compareRing(Store.Recovered log) throws MalformedException {
         RingState ring = new RingState();
-        ReplayedLog.replay(log, ring, (entry, outcome) -> {});
+        List<LogEntry> applied = new ArrayList<>();
+        ReplayedLog.replay(log, ring, (entry, outcome) -> applied.add(entry));
+        formerHolders.putAll(holders(ring));
+        checkedIn(ring)
+                .filter(guest -> event.ring().web().guest(guest.id()).isEmpty())
+                .forEach(guest -> checkIns.put(guest.id(), guest));
         List<LedgerEntry> ledger = ring.ledger().all();
         for (LedgerEntry entry : ledger) {
             String request = ring.ledger().requestOf(entry.number());
@@ -110,146 +204,62 @@ public final class Difference {
                 entries.putIfAbsent(request, new Entry(entry, ledger));
             }
         }
-        for (DirectoryEntry finished : ring.auctions()) {
-            if (!finished.record().isEmpty()) {
-                compare(AuctionSnapshot.fromBytes(finished.record().getBytes(StandardCharsets.UTF_8)), List.of());
+        for (DirectoryEntry auction : ring.auctions()) {
+            compare(
+                    auction.auctionId(),
+                    auction.assignment().item(),
+                    ring.histories().of(auction));
+        }
+        compareRequests(applied, ring.requestsMissingIn(event.ring()));
+    }
+
+    private void compareRequests(List<LogEntry> applied, Set<String> missing) throws MalformedException {
+        for (LogEntry entry : applied) {
+            String id = entry.kind() == LogEntry.Kind.COMMAND && !missing.isEmpty()
+                    ? JsonFields.parse(entry.body(), "the command").textOr("requestId", Integer.MAX_VALUE, "")
+                    : "";
+            if (missing.contains(id)) {
+                requests.put(id, RingCommand.parse(entry.body()));
             }
         }
     }
 
     private void compareAuction(Store.Recovered log) throws MalformedException {
         AuctionMachine machine = new AuctionMachine();
-        List<Outcome> accepted = new ArrayList<>();
-        ReplayedLog.replay(log, machine, (entry, json) -> {
-            Outcome outcome = Outcome.of(json.json());
-            if (EventCopy.isAcceptedBid(outcome) || outcome.isAccepted() && outcome.purchased() > 0) {
-                accepted.add(outcome);
-            }
-        });
-        if (machine.state().terms() != null) {
-            compare(machine.state().snapshot(), accepted);
+        ReplayedLog.replay(log, machine, (entry, outcome) -> {});
+        AuctionTerms terms = machine.state().terms();
+        if (terms != null) {
+            compare(terms.auctionId(), terms.item(), machine.state().history());
         }
     }
 
-    /** Compares a copy's state of one auction, and the accepted bids that its log still shows, with the event's. */
-    private void compare(AuctionSnapshot copy, List<Outcome> accepted) throws MalformedException {
-        String id = copy.terms().auctionId();
-        Optional<AuctionSnapshot> current = event.stateOf(id).filter(state -> isSameAuction(state, copy));
-        if (current.isEmpty() && copy.sale() == null && hasSingleResult(id, copy)) {
+    private void compare(String auctionId, Item item, BidHistory copy) throws MalformedException {
+        if (copy.size() == 0) {
             return;
         }
-        Map<String, Long> lacking = new HashMap<>();
-        copy.participants().forEach(bidder -> lacking.put(bidder.uid().toString(), bidder.bids()));
-        current.stream()
+        event.stateOf(auctionId).stream()
                 .flatMap(state -> state.participants().stream())
-                .forEach(bidder -> lacking.merge(bidder.uid().toString(), -bidder.bids(), Long::sum));
-        Deque<Bid> latest = new ArrayDeque<>();
-        for (int i = accepted.size() - 1; i >= 0; i--) {
-            Outcome bid = accepted.get(i);
-            if (lacking.merge(bid.by(), -1L, Long::sum) >= 0 && bid.isBid() && !bid.isBuyNow()) {
-                latest.addFirst(bid(copy, bid.lot(), bid.name(), Bid.Kind.BID, bid.amountCents()));
+                .filter(one -> !one.name().isEmpty())
+                .forEach(one ->
+                        presentHolders.putIfAbsent(one.paddle(), new Person(one.uid(), one.name(), one.paddle())));
+        for (HistoryLine line : new MissingLines(event.historyOf(auctionId)).of(copy)) {
+            // One command may have a line for each of many lots, and several logs may have it.
+            List<Object> key = line.atMs().isPresent()
+                    ? List.of(auctionId, line.seq(), line.atMs(), line.kind())
+                    : List.of(
+                            auctionId,
+                            line.lot(),
+                            line.kind(),
+                            line.bidder().id(),
+                            line.amountCents(),
+                            line.kind() == HistoryLine.Kind.PURCHASE ? line.seq() : 0);
+            Command listed = commands.merge(
+                    key,
+                    new Command(auctionId, item, line, new LinkedHashSet<>()),
+                    (known, again) -> again.line.amountCents() > known.line.amountCents() ? again : known);
+            if (!line.lot().isEmpty()) {
+                listed.lots.add(line.lot());
             }
         }
-        copy.participants().stream()
-                .filter(bidder -> bidder.bids() > 0 && lacking.get(bidder.uid().toString()) > 0)
-                .forEach(bidder -> bids.add(bid(copy, "", bidder.name(), Bid.Kind.EARLIER_BID, 0)));
-        bids.addAll(latest);
-        if (copy.sale() == null) {
-            compareStanding(copy, "", copy.standing(), current.map(AuctionSnapshot::standing));
-            compareMaximum(
-                    copy,
-                    "",
-                    copy.standing(),
-                    copy.highBid().maximumCents(),
-                    current.map(now -> new Lead(
-                            now.standing(),
-                            now.highBid().maximumCents(),
-                            now.phase().isOver())));
-        }
-        for (LotState lot : RestorableEvent.lotsOf(copy)) {
-            compareLot(
-                    copy,
-                    lot,
-                    current.stream()
-                            .flatMap(state -> RestorableEvent.lotsOf(state).stream())
-                            .filter(same -> same.lot().number().equals(lot.lot().number()))
-                            .findFirst());
-        }
-    }
-
-    /** Two histories may have given one ID to different auctions. */
-    private static boolean isSameAuction(AuctionSnapshot one, AuctionSnapshot other) {
-        return one.terms().seller().equals(other.terms().seller());
-    }
-
-    /** The ring keeps only the result of a single auction that is over. */
-    private boolean hasSingleResult(String id, AuctionSnapshot copy) {
-        return event.ring()
-                .auction(id)
-                .filter(entry -> entry.stage() == AuctionStage.FINISHED)
-                .map(entry -> Outcome.of(entry.result()))
-                .filter(result -> result.priceCents() >= copy.standing().priceCents())
-                .filter(result -> result.priceCents() >= copy.highBid().maximumCents()
-                        || result.winner().equals(copy.standing().leader().toString()))
-                .isPresent();
-    }
-
-    /** A snapshot has no single bids, and a guest may have bid as often since, but lower. */
-    private void compareStanding(AuctionSnapshot copy, String lot, Standing own, Optional<Standing> current) {
-        boolean isKept = current.filter(now -> now.bids() > 0)
-                .filter(now -> now.priceCents() > own.priceCents()
-                        || now.priceCents() == own.priceCents() && now.leader().equals(own.leader()))
-                .isPresent();
-        if (own.bids() > 0 && !isKept) {
-            bids.add(bid(copy, lot, own.leaderName(), Bid.Kind.BID, own.priceCents()));
-        }
-    }
-
-    /** Who leads a lot in the event, and up to which amount. */
-    private record Lead(Standing standing, long maximumCents, boolean isOver) {}
-
-    /** A lot that is over has dropped its maximum, which no longer matters if its guest has won. */
-    private void compareMaximum(AuctionSnapshot copy, String lot, Standing own, long cents, Optional<Lead> current) {
-        boolean isKept = current.filter(now -> Math.max(now.standing.priceCents(), now.maximumCents) >= cents
-                        || now.isOver && now.standing.leader().equals(own.leader()))
-                .isPresent();
-        if (cents > own.priceCents() && !isKept) {
-            bids.add(bid(copy, lot, own.leaderName(), Bid.Kind.MAXIMUM, cents));
-        }
-    }
-
-    private void compareLot(AuctionSnapshot copy, LotState own, Optional<LotState> current) {
-        String lot = own.lot().number();
-        if (own.purchases().isEmpty()) {
-            compareStanding(copy, lot, own.standing(), current.map(LotState::standing));
-        }
-        compareMaximum(
-                copy,
-                lot,
-                own.standing(),
-                own.maximumCents(),
-                current.map(now ->
-                        new Lead(now.standing(), now.maximumCents(), now.phase().isOver())));
-        Map<Uid, Long> boughtCents = new LinkedHashMap<>();
-        own.purchases().orders().forEach(order -> boughtCents.merge(order.buyer(), order.totalCents(), Long::sum));
-        current.stream()
-                .flatMap(now -> now.purchases().orders().stream())
-                .forEach(order -> boughtCents.merge(order.buyer(), -order.totalCents(), Long::sum));
-        copy.participants().stream()
-                .filter(buyer -> boughtCents.getOrDefault(buyer.uid(), 0L) > 0)
-                .forEach(buyer ->
-                        bids.add(bid(copy, lot, buyer.name(), Bid.Kind.PURCHASE, boughtCents.get(buyer.uid()))));
-    }
-
-    private static Bid bid(AuctionSnapshot copy, String lot, String bidder, Bid.Kind kind, long cents) {
-        Item item = copy.terms().item();
-        return new Bid(
-                copy.terms().auctionId(),
-                item.title(),
-                lot,
-                bidder,
-                kind,
-                cents,
-                item.sale() == null ? "" : item.sale().currency());
     }
 }

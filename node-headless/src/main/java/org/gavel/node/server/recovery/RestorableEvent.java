@@ -22,6 +22,7 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.SaleSnapshot;
@@ -57,6 +58,7 @@ public final class RestorableEvent {
     private final Map<Long, EventCopy.Log> sources;
 
     private final RingState saved = new RingState();
+    private final Map<String, BidHistory> histories = new HashMap<>();
     private final Map<String, EventSnapshot.Auction> auctions = new HashMap<>();
     private final Map<String, AuctionSnapshot> states = new LinkedHashMap<>();
 
@@ -77,12 +79,25 @@ public final class RestorableEvent {
             AuctionMachine machine = new AuctionMachine();
             machine.restore(auction.state());
             states.put(entry.auctionId(), machine.state().snapshot());
+            histories.put(entry.auctionId(), machine.state().history());
             auctions.put(entry.auctionId(), auction);
         }
     }
 
     public EventSnapshot snapshot() {
         return snapshot;
+    }
+
+    /** Returns the state that {@link #write} would store for an unfinished auction. */
+    byte[] storedStateOf(String id) {
+        return auctions.get(id).state();
+    }
+
+    /** Returns an empty history for an auction that the event does not know. */
+    BidHistory historyOf(String id) throws MalformedException {
+        Optional<DirectoryEntry> over =
+                saved.auction(id).filter(entry -> entry.stage().isOver());
+        return over.isPresent() ? saved.histories().of(over.get()) : histories.getOrDefault(id, new BidHistory());
     }
 
     public List<OpenSale> openSales() {
@@ -109,8 +124,10 @@ public final class RestorableEvent {
         state.apply(auction.timeMs(), new CommandId(state.terms().seller(), 0, 0), command.toBytes());
         AuctionSnapshot changed = state.snapshot();
         states.put(id, changed);
+        AuctionMachine machine = new AuctionMachine();
+        machine.state().restore(changed, histories.get(id)); // The command has no place in the log, and so no line.
         auctions.put(
-                id, new EventSnapshot.Auction(auction.group(), auction.index(), auction.timeMs(), changed.toBytes()));
+                id, new EventSnapshot.Auction(auction.group(), auction.index(), auction.timeMs(), machine.snapshot()));
     }
 
     /** Makes {@link #write} count the paddles up to this one as given out. */

@@ -1,10 +1,12 @@
 package org.gavel.node.server.state;
 
 import com.google.gson.JsonArray;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.host.BoundedCollections;
@@ -36,6 +38,22 @@ final class RequestAnswers {
 
     /** Oldest first. */
     private final Map<String, Answer> answers = BoundedCollections.map(KEPT_MAX);
+
+    /**
+     * Returns the accepted requests that another table has never had. A full one may have forgotten those before the
+     * last that both know.
+     */
+    Set<String> missingIn(RequestAnswers other) {
+        Set<String> missing = new HashSet<>();
+        answers.forEach((id, answer) -> {
+            if (!other.answers.containsKey(id) && answer.reason().isEmpty()) {
+                missing.add(id);
+            } else if (other.answers.containsKey(id) && other.answers.size() >= KEPT_MAX) {
+                missing.clear();
+            }
+        });
+        return missing;
+    }
 
     /** Stores the outcome, unless the request already has an answer. */
     void put(String requestId, RingOutcome outcome) {

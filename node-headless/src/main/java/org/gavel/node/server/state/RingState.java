@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.replication.StateMachine;
@@ -490,6 +491,11 @@ public final class RingState implements StateMachine {
 
     public Optional<DirectoryEntry> auction(String auctionId) {
         return directory.byId(auctionId);
+    }
+
+    /** Returns the IDs of the recently accepted requests that another history of this ring lacks. */
+    public Set<String> requestsMissingIn(RingState other) {
+        return answers.missingIn(other.answers);
     }
 
     /** Returns the histories of the auctions that are over. */

@@ -116,7 +116,7 @@ public final class HistoryChecker {
     private Search search(AuctionHistory history, boolean numbered) {
         List<Operation> clock = history.sale() == null ? List.of(Operation.end()) : SequentialLot.clock(history.sale(), history.operations());
         List<Operation> operations = Stream.concat(clock.stream(), history.operations().stream().flatMap(o -> effects(o, history))).toList();
-        SequentialObject<?> rules = history.sale() == null ? new SequentialAuction(history.terms(), numbered, operations) : new SequentialLot(history.sale(), numbered);
+        SequentialObject<?> rules = history.sale() == null ? new SequentialAuction(history.terms(), numbered, operations) : new SequentialLot(history.sale(), numbered, operations);
         Linearizer<?> linearizer = new Linearizer<>(rules, operations, budget + operations.size());
         return new Search(linearizer, linearizer.run());
     }

@@ -29,7 +29,6 @@ record LotPosition(
         int commands,
         long lastSeq,
         LotOrders orders) {
-    private static final int UNDO_DEPTH_MAX = 3;
     private static final HighBid NONE = new HighBid(Lead.NONE, Uid.NOBODY);
 
     /** The phase determines what may happen to the lot next. */
@@ -101,7 +100,12 @@ record LotPosition(
     LotPosition withLead(Lead lead, Uid sender, boolean undoable) {
         List<HighBid> all = new ArrayList<>(highBids.subList(undoable ? 0 : 1, highBids.size()));
         all.add(0, new HighBid(lead, undoable ? sender : highBids.get(0).sender()));
-        return withHighBids(all.subList(0, Math.min(all.size(), UNDO_DEPTH_MAX + 1)));
+        return withHighBids(all);
+    }
+
+    /** Forgets the states that this many undos cannot reach. */
+    LotPosition undoableAtMost(int steps) {
+        return highBids.size() <= steps + 1 ? this : withHighBids(highBids.subList(0, steps + 1));
     }
 
     /** Changes the present state and those to which an undo would return. */
@@ -112,7 +116,7 @@ record LotPosition(
     }
 
     LotPosition withoutMaximum() {
-        return withLead(now().withMaximum(0), Uid.NOBODY);
+        return withEveryLead(lead -> lead.withMaximum(0));
     }
 
     private LotPosition withHighBids(List<HighBid> others) {

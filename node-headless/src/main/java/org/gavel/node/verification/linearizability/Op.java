@@ -46,6 +46,7 @@ public enum Op {
     /** Nobody can bid for anything. */
     PAUSE,
     RESUME,
+    REMOVE_BIDS,
     /** The auction's time is over. Nobody calls it; it may happen once, at any time. */
     END;
 

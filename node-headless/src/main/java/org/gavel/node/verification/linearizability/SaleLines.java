@@ -35,10 +35,10 @@ final class SaleLines {
                     WITHDRAW,
                     RESTORE,
                     REMOVE,
+                    REMOVE_BIDS,
                     REOFFER -> Op.ofWord(command.type());
             case EDIT -> Op.LOTS;
             case CALL,
-                    REMOVE_BIDS,
                     CLOSE_LOTS,
                     MOVE_END,
                     CLOSES,

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
@@ -89,6 +90,14 @@ final class SaleObjects {
                     .filter(o -> o.op() == Op.BLOCK || o.sale() != null && mayCount(o) && concerns(o, lot))
                     .map(o -> only(o, lot))
                     .forEach(all::add);
+            all.removeIf(o -> o.op() == Op.REMOVE_BIDS);
+            Optional<Operation> rework = removalFrom(all).or(() -> undoUnderOtherTerms(all));
+            if (rework.isPresent()) {
+                unchecked.add(
+                        saleId + "/" + lot + " was not checked, because its prices may have been worked out again ("
+                                + notes.places(rework.get()) + ")");
+                continue;
+            }
             all.replaceAll(this::attributeToPaddleHolder);
             List<Uid> holders = all.stream()
                     .filter(o -> o.op() == Op.MAXIMUM)
@@ -117,6 +126,33 @@ final class SaleObjects {
                         null,
                         List.copyOf(unchecked)));
         return histories;
+    }
+
+    /** A history does not say which client has which paddle, so the removal of such a paddle may concern any lot. */
+    private Optional<Operation> removalFrom(List<Operation> onLot) {
+        return onSale.stream()
+                .filter(o -> o.op() == Op.REMOVE_BIDS && o.sale() != null && mayCount(o))
+                .filter(removal -> removal.sale().paddle() >= SaleWord.FIRST_OWN_PADDLE
+                        || onLot.stream()
+                                .anyMatch(o -> o.op().isBid()
+                                        && o.sale() != null
+                                        && o.sale().paddle() == removal.sale().paddle()))
+                .findFirst();
+    }
+
+    /**
+     * Returns an undo that may have followed a new list and a restore, and so have met other prices than its bid did.
+     */
+    private Optional<Operation> undoUnderOtherTerms(List<Operation> onLot) {
+        Optional<Operation> step = onLot.stream()
+                .filter(o -> o.op().isBid() && rules.rules().includes(RuleSet.FORMAT_18))
+                .min(Comparator.comparingInt(Operation::invokedAt));
+        for (Op next : List.of(Op.LOTS, Op.RESTORE, Op.UNDO)) {
+            step = step.flatMap(before -> onLot.stream()
+                    .filter(o -> o.op() == next && o.returnedAt() > before.invokedAt())
+                    .min(Comparator.comparingInt(Operation::invokedAt)));
+        }
+        return step;
     }
 
     /** Returns the first undo that can make a lot's purchases {@link LotOrders#UNKNOWN}. */

@@ -25,11 +25,18 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     /** These commands apply to the whole sale, so they are valid even after this lot's result is final. */
     private static final Set<Op> SALE_WIDE = Set.of(Op.LOTS, Op.BEGIN, Op.PAUSE, Op.RESUME);
 
+    /** Before {@link RuleSet#FORMAT_18}, only this many steps could be undone. */
+    private static final int EARLIER_UNDO_DEPTH = 3;
+
     private final SaleRules sale;
     private final boolean numbered;
+    private final int undoDepth;
 
     /** @param numbered whether the answers' sequence numbers must also increase along the order */
-    SequentialLot(SaleRules sale, boolean numbered) {
+    SequentialLot(SaleRules sale, boolean numbered, List<Operation> operations) {
+        undoDepth = sale.rules().includes(RuleSet.FORMAT_18)
+                ? (int) operations.stream().filter(o -> o.op() == Op.UNDO).count()
+                : EARLIER_UNDO_DEPTH;
         this.sale = sale;
         this.numbered = numbered;
     }
@@ -110,7 +117,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         if (answer != null && answer.accepted() != accepted) {
             return null;
         }
-        LotPosition after = accepted ? placed(at, move.lead(), bid) : at;
+        LotPosition after = accepted ? placed(at, move.lead(), bid).undoableAtMost(undoDepth) : at;
         if (answer != null && !answer.fits(after.now())) {
             return null;
         }

@@ -3,10 +3,13 @@ package org.gavel.node.server.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
@@ -88,8 +91,9 @@ class DifferenceTest {
 
     private List<String> missing() throws MalformedException {
         return new Difference(copy, await(clerk.eventSnapshot()))
-                .bids().stream()
-                        .map(bid -> bid.bidder() + " " + bid.kind() + " " + bid.cents())
+                .commands().stream()
+                        .map(Difference.Command::line)
+                        .map(line -> line.bidder().name() + " " + line.kind() + " " + line.amountCents())
                         .toList();
     }
 
@@ -99,6 +103,54 @@ class DifferenceTest {
         say(bob, SaleWord.bid("1", 120_00, 0));
 
         assertThat(missing()).isEmpty();
+    }
+
+    @Test
+    void shouldListALostUndoAndALostWithdrawal() throws MalformedException {
+        say(clerk, SaleWord.undo("1", ""));
+        say(clerk, SaleWord.pause());
+        say(clerk, SaleWord.withdraw("1", "broken"));
+        loseWhatFollowed();
+
+        assertThat(missing()).containsExactly("Ann UNDO 10000", " COMMAND 0", " WITHDRAWN 0");
+    }
+
+    @Test
+    void shouldListAPaperBidAndAMaximumOnceAndWarnOfThePaddlesNewHolder() throws MalformedException {
+        await(clerk.record(await(clerk.ledger()).changes().name(47, "Noa"), ""));
+        say(clerk, SaleWord.bid("1", 120_00, 47));
+        say(clerk, SaleWord.maximum("1", 300_00, 48));
+        loseWhatFollowed();
+        copy = Stream.concat(copy.stream(), copy.stream()).toList();
+        await(clerk.record(await(clerk.ledger()).changes().name(47, "Kim"), ""));
+
+        Difference difference = new Difference(copy, await(clerk.eventSnapshot()));
+
+        assertThat(difference.commands())
+                .extracting(
+                        one -> one.line().bidder().label() + " " + one.line().amountCents())
+                .containsExactly("Noa (47) 12000", "paddle 48 30000");
+        assertThat(difference.otherHolders()).containsExactly(new Difference.OtherHolder(47, "Noa", "Kim"));
+    }
+
+    @Test
+    void shouldFindNothingOnceTheSaleHasEnded() throws MalformedException {
+        say(bob, SaleWord.maximum("1", 300_00, 0));
+        copy = StoredLogs.of(world.nodes().get(0).host());
+        say(clerk, SaleWord.closeLots(""));
+        world.run(40_000);
+
+        assertThat(missing()).isEmpty();
+    }
+
+    @Test
+    void shouldListALostChangeOfTheDirectory() throws MalformedException {
+        await(clerk.setPictures(ID, Map.of("1", "a".repeat(32))));
+        loseWhatFollowed();
+
+        assertThat(new Difference(copy, await(clerk.eventSnapshot())).requests().values())
+                .singleElement()
+                .isInstanceOf(RingCommand.Web.class);
     }
 
     @Test

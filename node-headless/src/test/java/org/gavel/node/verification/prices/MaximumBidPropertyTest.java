@@ -16,6 +16,7 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
@@ -38,7 +39,6 @@ class MaximumBidPropertyTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(300, 3_000));
     private static final long SEEDS_PER_MISTAKE = 300;
     private static final int COMMANDS_MAX = 24;
-    private static final int UNDO_DEPTH = 3;
     private static final long DURATION_MS = 12_000;
     private static final long SOFT_CLOSE_MS = 3_000;
     private static final Uid ORGANISER = new Uid(1);
@@ -205,7 +205,7 @@ class MaximumBidPropertyTest {
             if (!model.looksLike(before)) {
                 note("extended", nowMs + softCloseMs > endsAtMs);
                 endsAtMs = Math.max(endsAtMs, nowMs + softCloseMs);
-                undoable = Math.min(undoable + 1, UNDO_DEPTH);
+                undoable++;
             }
             noteCases(before, offer);
             return answer;
@@ -251,9 +251,11 @@ class MaximumBidPropertyTest {
             if (mistake == Mistake.SNAPSHOT_LOSES_MAXIMA) {
                 json = json.replace("\"maximumCents\"", "\"lost\"");
             }
+            String history = rules.history().encode();
             rules = new AuctionState();
             try {
-                rules.restore(AuctionSnapshot.fromBytes(json.getBytes(StandardCharsets.UTF_8)));
+                rules.restore(
+                        AuctionSnapshot.fromBytes(json.getBytes(StandardCharsets.UTF_8)), BidHistory.decode(history));
             } catch (MalformedException e) {
                 throw new AssertionError(story + ": cannot read " + json, e);
             }

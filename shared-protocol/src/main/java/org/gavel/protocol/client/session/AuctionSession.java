@@ -155,7 +155,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     /** Whatever is said to a sale of many lots; a bidder joins first. */
     public CompletableFuture<BidResult> say(SaleWord word) {
         boolean joinsFirst = !word.isClerks();
-        return submit(Command.of(word.sentAt(context.host().wallClockMs())), joinsFirst);
+        return submit(Command.of(word.sentAt(context.host().wallClockMs()), context.settings().name()), joinsFirst);
     }
 
     /** @param note null for none */

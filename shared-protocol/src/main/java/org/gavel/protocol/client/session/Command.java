@@ -53,9 +53,9 @@ public final class Command<T> {
     }
 
     /** Creates a command to a sale, or a maximum or buy-now for a single item. The fate of a lot's bid does not follow from the sale's total. */
-    static Command<BidResult> of(SaleWord word) {
+    static Command<BidResult> of(SaleWord word, String sender) {
         boolean forItem = word.lot().isEmpty() && !word.isClerks();
-        return new Command<>(word.toBytes(), false, false, forItem ? word.bidKind() : null, forItem ? word.amountCents() : 0, BidResult::new);
+        return new Command<>(word.toBytesSignedBy(sender), false, false, forItem ? word.bidKind() : null, forItem ? word.amountCents() : 0, BidResult::new);
     }
 
     static Command<JoinResult> join(String auctionId) {

@@ -162,7 +162,10 @@ final class ClerkBehaviour {
         String lot = randomLot(sale);
         return switch (random.nextInt(22)) {
             case 0 -> SaleWord.pause();
-            case 1, 2, 3 -> SaleWord.undo(lot, "a slip");
+            case 1, 2, 3 ->
+                random.nextInt(6) == 0
+                        ? SaleWord.removeBids(1 + random.nextInt(PADDLES), "a joker")
+                        : SaleWord.undo(lot, "a slip");
             case 4 -> SaleWord.withdraw(lot, "broken");
             case 5 -> SaleWord.lots(List.of(lot(lot.isEmpty() ? "1" : lot, ""), lot(Integer.toString(++lots), "")));
             case 6 -> SaleWord.paddle(1 + random.nextInt(PADDLES), "Hall " + random.nextInt(9));

@@ -157,7 +157,7 @@ final class Liveness {
         return users.stream().anyMatch(user -> user.sinceMs >= 0);
     }
 
-    private List<SimulatedNode> coreNodes() {
+    List<SimulatedNode> coreNodes() {
         return world.livingNodes().stream()
                 .filter(node -> core.contains(node.machine()))
                 .toList();

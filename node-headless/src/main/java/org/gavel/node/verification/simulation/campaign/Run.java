@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.verification.simulation.SimulatedDatabase;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -191,10 +192,12 @@ public final class Run {
         if (spec.disasters()) {
             world.run(RunSpec.HEALING_MS);
             new Aftermath(world, stored, ledger, results, coverage).judge(oneHistory);
+            judgeHistories(node -> true);
         } else if (spec.mode() == Mode.LIVENESS) {
             requireLiveness();
         } else {
             heal();
+            judgeHistories(node -> true);
         }
     }
 
@@ -206,7 +209,13 @@ public final class Run {
             awaitRecovery();
         }
         invariants.disturbed(true);
-        new Liveness(world, spec.seed(), tolerance, ledger, coverage).require();
+        Liveness liveness = new Liveness(world, spec.seed(), tolerance, ledger, coverage);
+        liveness.require();
+        judgeHistories(liveness.coreNodes()::contains);
+    }
+
+    private void judgeHistories(Predicate<SimulatedNode> isSound) {
+        coverage.count("histories read and compared", invariants.judgeHistories(isSound));
     }
 
     private Uid uid(int node) {

@@ -10,8 +10,10 @@ import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -30,6 +32,7 @@ final class AuctionModel {
     private final Map<Session, Long> lastSequence = new HashMap<>();
     private final Map<String, Long> notes = new HashMap<>();
     private final RelayedKeys relayedKeys = new RelayedKeys();
+    private final ReferenceHistory history = new ReferenceHistory();
     private String auctionId = "";
     private Uid seller = Uid.NOBODY;
     private ReferencePrices prices;
@@ -64,6 +67,10 @@ final class AuctionModel {
     /** Null unless many lots are sold. */
     ReferenceSale sale() {
         return sale;
+    }
+
+    ReferenceHistory history() {
+        return history;
     }
 
     boolean isSold() {
@@ -110,12 +117,17 @@ final class AuctionModel {
     private void command(Committed committed, LogEntry entry) {
         JsonObject body = JsonParser.parseString(new String(entry.body(), StandardCharsets.UTF_8)).getAsJsonObject();
         Outcome outcome = outcome(committed);
+        history.begin(entry, body);
         if (!entry.client().isNobody()) {
             checkOrder(entry, body);
         }
         if (!body.get("type").getAsString().equals(RelayedBid.TYPE)) {
             command(entry, entry.client(), body, outcome);
             return;
+        }
+        String lot = sale == null || !body.has("lot") ? "" : body.get("lot").getAsString();
+        if (!over && body.has("refused") && body.get("refused").getAsString().equals(ReasonCode.GUEST_BLOCKED.code()) && (sale == null || sale.hasLot(lot))) {
+            history.onRefused(lot, BidKind.ofType(body.get("kind").getAsString()), Uid.parseHex(body.get("guest").getAsString()), body.get("cents").getAsLong());
         }
         JsonObject own = body.has("refused") ? null : relayedKeys.unwrap(entry.index(), body, outcome);
         if (own != null) {
@@ -184,7 +196,7 @@ final class AuctionModel {
         seller = Uid.parseHex(body.get("seller").getAsString());
         extendMs = body.get("extendWindowMs").getAsLong();
         endsAtMs = entry.timeMs() + body.get("durationMs").getAsLong();
-        sale = item.has("sale") ? new ReferenceSale(body, entry.timeMs()) : null;
+        sale = item.has("sale") ? new ReferenceSale(body, entry.timeMs(), history) : null;
     }
 
     private static long cents(JsonObject item, String name) {
@@ -222,7 +234,10 @@ final class AuctionModel {
             if (move.lead().bids() > lead.bids()) {
                 endsAtMs = kind == BidKind.BUY_NOW ? entry.timeMs() : Math.max(endsAtMs, entry.timeMs() + extendMs);
             }
+            history.onAccepted("", kind, sender, body.get("amountCents").getAsLong(), lead, move);
             lead = move.lead();
+        } else if (!over) {
+            history.onRefused("", kind, sender, body.get("amountCents").getAsLong());
         }
         if (opened) {
             checkStanding(entry, outcome); // a rejected one changes nothing
@@ -260,6 +275,10 @@ final class AuctionModel {
             over = true;
             endIndex = entry.index();
             sold = prices.isReserveMet(lead);
+            if (!entry.client().isNobody()) {
+                history.add("", HistoryLine.Kind.ENDED, Uid.NOBODY, 0);
+            }
+            history.add("", sold ? HistoryLine.Kind.SOLD : HistoryLine.Kind.PASSED, winner(), sold ? lead.priceCents() : 0);
             if (outcome.sold() != sold || !outcome.winner().equals(winner()) || outcome.standing().priceCents() != lead.priceCents()) {
                 throw new Violation(InvariantNames.HIGHEST_WINS, key + ": it closes with " + outcome + ", but it should be " + (sold ? "sold to " + lead.bidder() : "unsold")
                     + " at " + lead.priceCents());

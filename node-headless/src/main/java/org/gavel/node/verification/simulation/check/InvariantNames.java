@@ -87,5 +87,8 @@ public final class InvariantNames {
     /** One seed, run twice, is the same run. */
     public static final String SAME_TWICE = "same-seed-same-run";
 
+    /** A fresh client reads exactly the reference model's history of every auction, also after its end. */
+    public static final String HISTORY_KEPT = "history-matches-the-model";
+
     private InvariantNames() { }
 }

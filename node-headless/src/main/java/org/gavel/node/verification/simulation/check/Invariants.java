@@ -13,13 +13,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.SnapshotImage;
+import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.World;
@@ -179,6 +183,31 @@ public final class Invariants {
     public long committed(String auctionId) {
         AuctionRecord auction = auctions.get(auctionId);
         return auction == null ? 0 : auction.log().lastIndex();
+    }
+
+    /**
+     * Lets a new client read the history of each auction that is finished or takes bids, and returns how many it has compared.
+     *
+     * @param isSound says which nodes the client can rely on
+     */
+    public long judgeHistories(Predicate<SimulatedNode> isSound) {
+        List<SimulatedNode> sound = world.livingNodes().stream().filter(isSound).toList();
+        SimulatedNode manager = sound.stream().filter(node -> node.inside().isManager() && !node.inside().isRingPaused()).findFirst().orElse(null);
+        if (suspended || manager == null) {
+            return 0;
+        }
+        SimulatedClient reader = world.newClientOn("history-reader", manager.machine());
+        HistoryCheck check = new HistoryCheck(world, reader);
+        long compared = 0;
+        for (DirectoryEntry entry : manager.inside().ringState().auctions()) {
+            String id = entry.auctionId();
+            boolean takesBids = sound.stream().flatMap(node -> node.inside().auction(id).stream()).anyMatch(group -> group.isAuctioneer() && !group.isPaused());
+            if (auctions.containsKey(id) && (entry.stage() == AuctionStage.FINISHED || entry.stage() == AuctionStage.RUNNING && takesBids)) {
+                compared += check.judge(id, () -> auctions.get(id)) ? 1 : 0;
+            }
+        }
+        reader.host().crash();
+        return compared;
     }
 
     private void complain(Violation violation) {

@@ -4,14 +4,24 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
+import org.gavel.node.verification.simulation.check.ReferenceHistory.Row;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.HistoryLine.Kind;
+import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.identity.Uid;
@@ -25,9 +35,10 @@ final class LotModel {
             List.of("startPriceCents", "incrementCents", "reserveCents", "buyNowCents", "fixedPriceCents", "quantity");
 
     /** Is the state after a command that can be undone, or before the first one. */
-    private record Stage(Lead lead, Uid sender, String runnerUp) {}
+    private record Stage(Lead lead, Uid sender, String runnerUp, long seq) {}
 
     private final LongUnaryOperator saleIncrement;
+    private final ReferenceHistory history;
     private final Deque<Stage> stages = new ArrayDeque<>();
     private final ReferenceStock stock = new ReferenceStock();
     private JsonObject terms;
@@ -39,7 +50,8 @@ final class LotModel {
     private boolean amended;
 
     /** @param saleIncrement gives the increment at a price, for a lot without its own */
-    LotModel(JsonObject terms, LongUnaryOperator saleIncrement) {
+    LotModel(JsonObject terms, LongUnaryOperator saleIncrement, ReferenceHistory history) {
+        this.history = history;
         this.terms = terms;
         this.saleIncrement = saleIncrement;
         reset();
@@ -65,7 +77,7 @@ final class LotModel {
     /** Changes the present stage without placing a bid. */
     private void replaceLead(Lead lead) {
         Stage now = stages.pop();
-        stages.push(new Stage(lead, now.sender(), now.runnerUp()));
+        stages.push(new Stage(lead, now.sender(), now.runnerUp(), now.seq()));
     }
 
     private long cents(String name) {
@@ -115,7 +127,8 @@ final class LotModel {
     void reset() {
         state = LotPhase.WAITING;
         stages.clear();
-        stages.push(new Stage(Lead.NONE, Uid.NOBODY, ""));
+        stages.push(new Stage(Lead.NONE, Uid.NOBODY, "", 0));
+        history.standing(number(), Kind.BID, Kind.MAXIMUM).forEach(row -> row.isStruck = true);
         undoableBids = 0;
         calls = 0;
     }
@@ -124,6 +137,7 @@ final class LotModel {
     void closeEarly(long nowMs) {
         endsAtMs = nowMs;
         closedEarly = true;
+        note(Kind.CLOSED);
     }
 
     /** Returns false if these terms would not cover what has been bought. */
@@ -144,6 +158,7 @@ final class LotModel {
             return false;
         }
         stock.sell(buyer, count, eachCents);
+        history.add(number(), Kind.PURCHASE, buyer, count * eachCents);
         calls = 0;
         return true;
     }
@@ -171,7 +186,9 @@ final class LotModel {
         if (kind == BidKind.BID || amountCents <= lead().maximumCents() || amountCents < minimumCents()) {
             return false;
         }
-        advance(prices().takenOver(lead(), sender, amountCents), sender, "");
+        Move move = new Move(prices().takenOver(lead(), sender, amountCents), Uid.NOBODY, 0);
+        history.onAccepted(number(), kind, sender, amountCents, lead(), move);
+        take(move, sender, byClerk, history.now().seq());
         calls = 0;
         return true;
     }
@@ -189,56 +206,174 @@ final class LotModel {
         if (move == null) {
             return false;
         }
+        history.onAccepted(number(), kind, sender, amountCents, lead(), move);
+        take(move, sender, byClerk, history.now().seq());
+        return true;
+    }
+
+    private void take(Move move, Uid sender, boolean byClerk, long seq) {
         boolean placed = move.lead().bids() > bids();
         if (placed || byClerk) {
-            advance(move.lead(), sender, SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents()));
+            advance(move.lead(), sender, SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents()), seq);
             calls = placed ? 0 : calls;
         } else {
             replaceLead(move.lead());
         }
-        return true;
     }
 
     /** @param runnerUp the digest of the new runner-up, or an empty string if it stays the same */
-    private void advance(Lead lead, Uid sender, String runnerUp) {
-        stages.push(new Stage(lead, sender, runnerUp.isEmpty() ? stages.peek().runnerUp() : runnerUp));
+    private void advance(Lead lead, Uid sender, String runnerUp, long seq) {
+        stages.push(new Stage(lead, sender, runnerUp.isEmpty() ? stages.peek().runnerUp() : runnerUp, seq));
         undoableBids = Math.min(undoableBids + 1, UNDO_DEPTH_MAX);
     }
 
     /** Brings a withdrawn lot back with its bids. A maximum may meet a reserve that has changed in the meantime. */
     void restore(long untilMs) {
         reopen(untilMs);
-        replaceLead(prices().liftedToReserve(lead()));
+        lift(prices().liftedToReserve(lead()));
+    }
+
+    private void lift(Lead lifted) {
+        if (lifted.bids() > bids()) {
+            history.add(number(), Kind.BID, lifted.bidder(), lifted.priceCents()).isAutomatic = true;
+        }
+        replaceLead(lifted);
+    }
+
+    void note(Kind kind) {
+        history.add(number(), kind, Uid.NOBODY, 0);
     }
 
     /** Raises the price as a clerk's accept does, or returns false if the clerk expects another price than that. */
     boolean accept(long expectedCents) {
         Lead accepted = prices().accepted(lead());
         boolean asExpected = expectedCents == 0 || expectedCents == accepted.priceCents();
-        replaceLead(asExpected ? accepted : lead());
+        lift(asExpected ? accepted : lead());
         return asExpected;
     }
 
     /** Removes a bidder's maximum from every stage, so that no undo brings it back. */
     void endMaximums(Uid bidder) {
+        history.add(number(), Kind.MAXIMUM_ENDED, bidder, 0);
         changeStages(lead -> lead.withoutMaximumOf(bidder));
     }
 
     private void changeStages(UnaryOperator<Lead> change) {
         List<Stage> before = List.copyOf(stages);
         stages.clear();
-        before.forEach(one -> stages.add(new Stage(change.apply(one.lead()), one.sender(), one.runnerUp())));
+        before.forEach(one -> stages.add(new Stage(change.apply(one.lead()), one.sender(), one.runnerUp(), one.seq())));
     }
 
     boolean canUndoBid() {
-        return is(LotPhase.OPEN) && !closedEarly && undoableBids > 0;
+        return is(LotPhase.OPEN) && !closedEarly && bids() > 0;
     }
 
-    void undoBid() {
+    /**
+     * Beyond the last three steps, the prices follow from the remaining commands, under the present terms and bills.
+     */
+    void undoBid(BiPredicate<Uid, Uid> shareABill) {
+        boolean isDeep = undoableBids == 0;
+        if (isDeep) {
+            replay(shareABill);
+        }
         Stage undone = stages.pop();
         replaceLead(undone.lead().undoneTo(lead(), undone.sender()));
+        List<Row> since = history.standing(number(), Kind.BID, Kind.MAXIMUM).stream()
+                .filter(row -> row.origin.seq() >= undone.seq())
+                .toList();
+        Optional<Row> latest =
+                since.stream().filter(row -> row.kind == Kind.MAXIMUM).reduce((first, second) -> second);
+        boolean isMaximumKept = latest.filter(row -> row.bidder.equals(leader()) && row.cents == lead().maximumCents())
+                .isPresent();
+        since.forEach(row -> row.isStruck = row.origin.seq() == undone.seq() || row.kind == Kind.BID || !isMaximumKept);
         undoableBids--;
         calls = 0;
+        if (isDeep) {
+            workOutAgain(shareABill);
+        }
+    }
+
+    /** Returns false if the guest has no bid on this lot. */
+    boolean removeBids(Uid guest, BiPredicate<Uid, Uid> shareABill) {
+        List<Row> own = history.standing(number(), Kind.BID, Kind.MAXIMUM).stream()
+                .filter(row -> row.bidder.equals(guest))
+                .toList();
+        if (!own.isEmpty()) {
+            own.forEach(row -> row.isStruck = true);
+            workOutAgain(shareABill);
+            note(Kind.REMOVAL);
+        }
+        return !own.isEmpty();
+    }
+
+    private void workOutAgain(BiPredicate<Uid, Uid> shareABill) {
+        Map<ReferenceHistory.Origin, Map<Uid, Long>> placed = replay(shareABill);
+        history.standing(number(), Kind.BID)
+                .forEach(row -> row.isStruck =
+                        !placed.getOrDefault(row.origin, new HashMap<>()).remove(row.bidder, row.cents));
+        placed.forEach((origin, bids) -> bids.forEach(
+                (bidder, bid) -> history.insert(origin, number(), Kind.BID, bidder, bid).isAutomatic = true));
+        undoableBids = 0;
+        calls = 0;
+    }
+
+    /** Applies the commands that are not struck to the opened lot, and returns the bids that each places. */
+    private Map<ReferenceHistory.Origin, Map<Uid, Long>> replay(BiPredicate<Uid, Uid> shareABill) {
+        Set<Row> lowerings = new HashSet<>();
+        while (true) {
+            int known = lowerings.size();
+            Map<ReferenceHistory.Origin, Map<Uid, Long>> placed = replay(shareABill, lowerings);
+            if (lowerings.size() == known) {
+                return placed;
+            }
+        }
+    }
+
+    private Map<ReferenceHistory.Origin, Map<Uid, Long>> replay(BiPredicate<Uid, Uid> shareABill, Set<Row> lowerings) {
+        Map<ReferenceHistory.Origin, Map<Uid, Long>> placed = new LinkedHashMap<>();
+        stages.clear();
+        stages.push(new Stage(Lead.opening(cents("startPriceCents")), Uid.NOBODY, "", 0));
+        for (Row row : history.standing(number(), Kind.BID, Kind.MAXIMUM, Kind.MAXIMUM_ENDED, Kind.PASSED)) {
+            Move move = row.kind == Kind.MAXIMUM || row.kind == Kind.BID && !row.isAutomatic
+                    ? repeat(row, shareABill.test(row.bidder, leader()), lowerings)
+                    : null;
+            if (move != null) {
+                placed.put(row.origin, ReferenceHistory.placedBy(lead(), move));
+                take(move, row.bidder, row.origin.source() == Source.CLERK, row.origin.seq());
+            } else if (row.kind == Kind.PASSED || row.kind == Kind.MAXIMUM_ENDED) {
+                changeStages(lead -> lead.withoutMaximumOf(row.kind == Kind.PASSED ? lead.bidder() : row.bidder));
+            }
+        }
+        return placed;
+    }
+
+    /** A command that was accepted once need only exceed the price. */
+    private Move repeat(Row offer, boolean isPartner, Set<Row> lowerings) {
+        long cents = offer.cents;
+        for (Row later : lowerings) {
+            if (offer.kind == Kind.MAXIMUM
+                    && later.bidder.equals(offer.bidder)
+                    && later.origin.seq() > offer.origin.seq()) {
+                cents = Math.min(cents, later.cents);
+            }
+        }
+        Lead at = lead();
+        Lead lenient = new Lead(
+                at.priceCents(),
+                at.bidder(),
+                at.bids(),
+                at.bids() > 0 ? at.priceCents() + 1 : Math.min(cents, at.minimumCents()),
+                at.maximumCents());
+        if (offer.kind == Kind.BID) {
+            return prices().apply(lenient, BidKind.BID, offer.bidder, cents);
+        }
+        if (offer.bidder.equals(at.bidder()) && cents < at.priceCents()) {
+            lowerings.add(offer);
+        }
+        amended |= isPartner;
+        return isPartner && cents > at.limitCents()
+                ? new Move(prices().takenOver(at, offer.bidder, cents), Uid.NOBODY, 0)
+                : prices().apply(offer.bidder.equals(at.bidder()) ? at : lenient, BidKind.MAXIMUM, offer.bidder, cents);
     }
 
     void reopen(long untilMs) {
@@ -253,6 +388,11 @@ final class LotModel {
     }
 
     void end(LotPhase how) {
+        if (how == LotPhase.SOLD) {
+            history.add(number(), Kind.SOLD, leader(), priceCents());
+        } else {
+            note(how == LotPhase.PASSED ? Kind.PASSED : Kind.WITHDRAWN);
+        }
         if (how == LotPhase.SOLD || is(LotPhase.PASSED)) {
             replaceLead(lead().withMaximum(0));
         }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.SaleAction;
@@ -36,6 +37,7 @@ final class ReferenceSale {
     private static final Ruling REFUSED = new Ruling(false, null);
     private static final Ruling DONE = new Ruling(true, null);
 
+    private final ReferenceHistory history;
     private final SaleWay way;
     private final long eachMs;
     private final long staggerMs;
@@ -62,7 +64,8 @@ final class ReferenceSale {
     private long offers;
 
     /** @param open the command that opened the sale at auction time {@code timeMs} */
-    ReferenceSale(JsonObject open, long timeMs) {
+    ReferenceSale(JsonObject open, long timeMs, ReferenceHistory history) {
+        this.history = history;
         JsonObject terms = open.getAsJsonObject("item").getAsJsonObject("sale");
         way = Worded.of(SaleWay.class, terms.get("way").getAsString());
         eachMs = terms.get("eachMs").getAsLong();
@@ -238,6 +241,7 @@ final class ReferenceSale {
                                         ? lot.bidOnSameBill(kind, bidder, cents, paddle != 0)
                                         : lot.bid(kind, bidder, cents, paddle != 0)));
         if (!taken) {
+            history.onRefused(lot.number(), kind, bidder, cents);
             return new Ruling(false, lot);
         }
         if (guest) {
@@ -302,7 +306,7 @@ final class ReferenceSale {
             case CALL -> front != null && front.is(LotPhase.OPEN) ? act(front, LotModel::call) : REFUSED;
             case SOLD -> open && !isClocked() && target.reachesReserve() ? end(target, true) : REFUSED;
             case PASSED -> open && !isClocked() && target.unitsSold() == 0 ? end(target, false) : REFUSED;
-            case UNDO -> undo(target, (int) number(command, "paddle"));
+            case UNDO -> noted(Kind.UNDO, undo(target, (int) number(command, "paddle")));
             case WITHDRAW ->
                 target == null || target.is(LotPhase.SOLD) || target.isClosing() && target.reachesReserve()
                         ? REFUSED
@@ -315,8 +319,8 @@ final class ReferenceSale {
                 target != null && (open || target.is(LotPhase.PASSED))
                         ? accept(target, number(command, "amountCents"))
                         : REFUSED;
-            case REOFFER -> reoffer(lot(text(command, "lot")), nowMs);
-            case RESTORE -> restore(lot(text(command, "lot")), nowMs);
+            case REOFFER -> noted(Kind.REOFFERED, reoffer(lot(text(command, "lot")), nowMs));
+            case RESTORE -> noted(Kind.RESTORED, restore(lot(text(command, "lot")), nowMs));
             case MOVE_END -> moveEnd(text(command, "lot"), number(command, "byMs"), nowMs);
             case CLOSES -> closes(number(command, "atMs"), number(command, "sentAtMs"), nowMs);
             case TITLE -> describe(text(command, "text"), currency);
@@ -335,8 +339,31 @@ final class ReferenceSale {
                 over = lots.stream().noneMatch(lot -> lot.is(LotPhase.OPEN));
                 yield over ? DONE : REFUSED;
             }
-            case REMOVE_BIDS, UNKNOWN -> REFUSED;
+            case REMOVE_BIDS -> removeBids((int) number(command, "paddle"), nowMs);
+            case UNKNOWN -> REFUSED;
         };
+    }
+
+    private static Ruling noted(Kind kind, Ruling ruling) {
+        return ruling.accepted ? act(ruling.lot, lot -> lot.note(kind)) : ruling;
+    }
+
+    private boolean arePartners(Uid one, Uid other) {
+        return shareABill(participants.paddleOf(one), participants.paddleOf(other));
+    }
+
+    private Ruling removeBids(int paddle, long nowMs) {
+        boolean found = false;
+        for (LotModel lot : running(nowMs)) {
+            offers -= lot.bids();
+            found |= lot.removeBids(participants.paddleHolder(paddle), this::arePartners);
+            offers += lot.bids();
+        }
+        return found ? DONE : REFUSED;
+    }
+
+    boolean hasLot(String number) {
+        return lot(number) != null;
     }
 
     private static Ruling act(LotModel lot, Consumer<LotModel> change) {
@@ -420,7 +447,7 @@ final class ReferenceSale {
         for (JsonElement one : given) {
             LotModel known = lot(one.getAsJsonObject().get("lot").getAsString());
             if (known == null) {
-                lots.add(place, new LotModel(one.getAsJsonObject(), this::stepAbove));
+                lots.add(place, new LotModel(one.getAsJsonObject(), this::stepAbove, history));
             } else {
                 known.correct(one.getAsJsonObject());
                 place = lots.indexOf(known);
@@ -496,7 +523,7 @@ final class ReferenceSale {
             return found ? new Ruling(true, lot) : REFUSED;
         }
         if (lot != null && lot.canUndoBid()) {
-            return counted(lot, LotModel::undoBid);
+            return counted(lot, one -> one.undoBid(this::arePartners));
         }
         boolean hammer =
                 lot != null && lot == front && !isClocked() && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED));

@@ -116,6 +116,7 @@ public final class EventScenario {
     public void begin() {
         SplittableRandom random = random(0);
         venue.setUpgraded(Math.floorMod(seed, 5) != 0);
+        sales.employClerks();
         SimulatedComputer first = add(random);
         if (!venue.await(() -> first.isStaying() && venue.world().isSettled(), JOIN_MS)
                 || !LongStream.rangeClosed(0, Math.floorMod(seed, 4)).allMatch(sale -> sales.start(first))) {

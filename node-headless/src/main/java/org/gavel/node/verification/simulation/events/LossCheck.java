@@ -9,21 +9,48 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.node.server.replication.SnapshotImage;
+import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.check.InvariantNames;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Checks that an acknowledged bid or entry of the ledger is in the event, or that the organiser is shown that it is
- * missing (invariant 17). Only a fault that destroys its last copy excuses it, so no node may discard it either.
+ * Checks that an acknowledged bid, clerk's command or entry of the ledger is in the event, or that the organiser is
+ * shown that it is missing (invariant 17). Only a fault that destroys its last copy excuses it, so no node may discard
+ * it either.
  */
 final class LossCheck {
-    private record Bid(String sale, String bidder, long index, long cents) {}
+    /**
+     * A bid, a maximum or a clerk's command. No other in its sale has the same index and either its amount or its text.
+     */
+    private record Bid(String sale, long index, SaleWord word) {
+
+        boolean isIn(String entry) {
+            return entry.contains("\"type\":\"" + word.type() + "\"")
+                    && entry.matches("(?s).*"
+                            + (word.bidKind() == null ? Pattern.quote(word.text()) : ":" + word.amountCents() + "\\b")
+                            + ".*");
+        }
+
+        boolean isShownBy(HistoryLine line) {
+            return line.seq() == index
+                    && (word.bidKind() == null
+                            ? line.source() == HistoryLine.Source.CLERK
+                                    && line.reason().text().contains(word.text())
+                            : line.amountCents() == word.amountCents());
+        }
+    }
 
     /** Identifies a log by its content. */
     private record Bytes(long group, Optional<ByteBuffer> snapshot, List<ByteBuffer> entries) {
@@ -41,14 +68,14 @@ final class LossCheck {
     private final Venue venue;
     private final List<Bid> bids = new ArrayList<>();
     private final Set<String> reasons = new LinkedHashSet<>();
-    private final List<Difference.Bid> shownBids = new ArrayList<>();
+    private final List<Difference.Command> shownBids = new ArrayList<>();
 
     LossCheck(Venue venue) {
         this.venue = venue;
     }
 
-    void onBid(String sale, String bidder, BidResult accepted) {
-        bids.add(new Bid(sale, bidder, accepted.seq(), accepted.outcome().amountCents()));
+    void onCommand(String sale, SaleWord word, BidResult accepted) {
+        bids.add(new Bid(sale, accepted.seq(), word));
     }
 
     /** Notes an acknowledged entry of the ledger, by its unique reason. */
@@ -57,7 +84,7 @@ final class LossCheck {
     }
 
     void onShown(Difference missing) {
-        shownBids.addAll(missing.bids());
+        shownBids.addAll(missing.commands());
         missing.entries().forEach(entry -> reasons.remove(entry.entry().reason()));
         venue.count(missing.isEmpty() ? "copies that lack nothing" : "copies with missing bids or payments");
     }
@@ -74,14 +101,14 @@ final class LossCheck {
     }
 
     /** What one log shows, as text that this check searches without the product's own comparison. */
-    private record Contents(long snapshotIndex, String snapshot, Map<Long, String> entries) {
+    private record Contents(long snapshotIndex, String snapshot, List<HistoryLine> history, Map<Long, String> entries) {
         boolean has(Bid bid) {
-            String name = "\"" + bid.bidder + "\"";
-            return bid.index <= snapshotIndex
-                    ? snapshot.contains("\"" + bid.sale + "\"")
-                            && snapshot.contains(name + ",\"bids\":")
-                            && !snapshot.contains(name + ",\"bids\":0")
-                    : entries.getOrDefault(bid.index, "").contains("\"amountCents\":" + bid.cents + ",");
+            boolean isOfSale = Stream.concat(Stream.of(snapshot), entries.values().stream())
+                    .anyMatch(text -> text.contains("\"" + bid.sale + "\""));
+            return isOfSale
+                    && (bid.index <= snapshotIndex
+                            ? history.stream().anyMatch(bid::isShownBy)
+                            : bid.isIn(entries.getOrDefault(bid.index, "")));
         }
 
         boolean has(String reason) {
@@ -103,7 +130,22 @@ final class LossCheck {
         Map<Long, String> entries = new HashMap<>();
         SnapshotImage start = StoredLogs.replay(
                 log, (entry, outcome) -> entries.put(entry.index(), text(entry.body()) + text(outcome)));
-        return Optional.ofNullable(start).map(first -> new Contents(first.index(), text(first.machine()), entries));
+        return Optional.ofNullable(start)
+                .map(first -> new Contents(
+                        first.index(),
+                        text(first.machine()),
+                        log.group() == Links.RING_GROUP ? List.of() : historyIn(first),
+                        entries));
+    }
+
+    private static List<HistoryLine> historyIn(SnapshotImage snapshot) {
+        AuctionMachine machine = new AuctionMachine();
+        try {
+            machine.restore(snapshot.machine());
+        } catch (MalformedException e) {
+            throw new IllegalStateException("a snapshot that has just been replayed cannot be read", e);
+        }
+        return machine.state().history().lines();
     }
 
     private static String text(byte[] bytes) {
@@ -126,14 +168,11 @@ final class LossCheck {
     private boolean isInEvent(Bid bid) {
         return Optional.ofNullable(venue.world().active(bid.sale))
                 .flatMap(auctioneer -> venue.invariants().committedAt(auctioneer, bid.sale, bid.index))
-                .filter(entry -> text(entry.body()).matches(".*:" + bid.cents + "\\b.*"))
+                .filter(entry -> bid.isIn(text(entry.body())))
                 .isPresent();
     }
 
     private boolean isShown(Bid bid) {
-        return shownBids.stream()
-                .anyMatch(shown -> shown.auctionId().equals(bid.sale)
-                        && shown.bidder().equals(bid.bidder)
-                        && (shown.cents() == bid.cents || shown.kind() == Difference.Bid.Kind.EARLIER_BID));
+        return shownBids.stream().anyMatch(shown -> shown.auctionId().equals(bid.sale) && bid.isShownBy(shown.line()));
     }
 }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
@@ -34,6 +35,8 @@ final class Sales {
     private static final long RETRY_MS = 500;
     private static final long STEP_CENTS = 1_00;
     private static final String LOT = "1";
+    private static final String CLERKS_LOT = "2";
+    private static final int BIDDERS_PER_CLERK = 4;
     private static final String PAYMENT = "a payment";
     private static final int PADDLES = 500;
 
@@ -48,6 +51,7 @@ final class Sales {
     private int started;
     private int bidders;
     private int entries;
+    private boolean hasClerks;
 
     Sales(Venue venue) {
         this.venue = venue;
@@ -58,12 +62,19 @@ final class Sales {
         return started;
     }
 
+    /** Gives each further sale a second lot, on which clerks enter and correct bids. */
+    void employClerks() {
+        hasClerks = true;
+    }
+
     /** Starts a sale of one lot, and returns true if it has opened. */
     boolean start(SimulatedComputer desk) {
         AuctionHouse house = desk.open("clerk " + ++started);
-        SaleLot lot = new SaleLot(LOT, LotTexts.of("Lamp", ""), STEP_CENTS, STEP_CENTS, 0, 0, 0, 0, 0);
+        List<SaleLot> lots = (hasClerks ? Stream.of(LOT, CLERKS_LOT) : Stream.of(LOT))
+                .map(number -> new SaleLot(number, LotTexts.of("Lamp", ""), STEP_CENTS, STEP_CENTS, 0, 0, 0, 0, 0))
+                .toList();
         CompletableFuture<String> opened = house.startSale(SaleRequest.of("sale" + started, "Sale", TERMS))
-                .thenCompose(sale -> house.say(sale.auctionId(), SaleWord.lots(List.of(lot)))
+                .thenCompose(sale -> house.say(sale.auctionId(), SaleWord.lots(lots))
                         .thenCompose(listed -> house.say(sale.auctionId(), SaleWord.begin()))
                         .thenApply(begun -> sale.auctionId()));
         venue.await(opened::isDone, START_MS);
@@ -125,6 +136,9 @@ final class Sales {
         List<String> waiting = new ArrayList<>(List.of(PAYMENT));
         AuctionHouse house = beginBids(computer, waiting, limitMs);
         int paddle = 1 + bidders % PADDLES;
+        if (hasClerks && bidders % BIDDERS_PER_CLERK == 0) {
+            open.stream().findFirst().ifPresent(sale -> correctBids(computer, house, sale));
+        }
         String guest = Integer.toString(paddle);
         String name = "Guest " + bidders;
         CompletableFuture<Ledger> paid = house.ledger()
@@ -139,6 +153,30 @@ final class Sales {
         });
         computer.timer(limitMs).thenRun(() -> computer.close(house));
         return waiting;
+    }
+
+    private void correctBids(SimulatedComputer computer, AuctionHouse house, String sale) {
+        String remark = "(clerk " + bidders + ")";
+        offerCents += 2 * STEP_CENTS;
+        house.say(sale, SaleWord.clerk());
+        Stream.of(
+                        SaleWord.maximum(CLERKS_LOT, offerCents, 1),
+                        SaleWord.bid(CLERKS_LOT, offerCents - STEP_CENTS, 2),
+                        bidders % (2 * BIDDERS_PER_CLERK) == 0
+                                ? SaleWord.undo(CLERKS_LOT, remark)
+                                : SaleWord.removeBids(2, remark),
+                        SaleWord.withdraw(CLERKS_LOT, remark),
+                        SaleWord.restore(CLERKS_LOT),
+                        SaleWord.moveEnd(CLERKS_LOT, RETRY_MS))
+                .forEach(command -> computer.whenDone(
+                        house.say(sale, command),
+                        result -> {
+                            if (result.accepted()) {
+                                venue.losses().onCommand(sale, command, result);
+                                venue.count("clerks' commands accepted");
+                            }
+                        },
+                        failure -> {}));
     }
 
     private CompletableFuture<Ledger> record(AuctionHouse house, Change change) {
@@ -179,7 +217,7 @@ final class Sales {
                 result -> {
                     if (result.accepted()) {
                         waiting.remove(sale);
-                        venue.losses().onBid(sale, bidder, result);
+                        venue.losses().onCommand(sale, SaleWord.bid(LOT, cents, 0), result);
                         venue.count("bids accepted");
                     } else {
                         again.run();

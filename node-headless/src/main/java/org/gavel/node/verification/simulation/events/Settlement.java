@@ -43,6 +43,9 @@ final class Settlement {
             }
         }
         venue.losses().judge();
+        if (venue.invariants().judgeHistories(node -> true) > 0) {
+            venue.count("events whose histories were compared");
+        }
         venue.pick(SimulatedComputer::hasOldCopy, random)
                 .filter(desk -> isReachable)
                 .ifPresent(desk -> {

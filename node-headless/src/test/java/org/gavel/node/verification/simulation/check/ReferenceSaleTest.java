@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -8,15 +9,18 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.EndMaximums;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.Recomputed;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -42,7 +46,9 @@ class ReferenceSaleTest {
 
     private final long[] sequences = new long[5];
     private SplittableRandom random;
+    private AuctionMachine machine;
     private AuctionState production;
+    private AuctionState client;
     private AuctionModel model;
     private long timeMs;
 
@@ -100,7 +106,11 @@ class ReferenceSaleTest {
             case 0, 1 -> list().toBytes();
             case 2, 3 -> SaleWord.begin().toBytes();
             case 4, 5 -> SaleWord.next(lot()).toBytes();
-            case 6 -> SaleWord.call().toBytes();
+            case 6 ->
+                (onceIn(2)
+                                ? SaleWord.call()
+                                : SaleWord.removeBids(onceIn(4) ? random.nextInt(9) : 501 + random.nextInt(3), ""))
+                        .toBytes();
             case 7 -> SaleWord.sold(lot()).toBytes();
             case 8 -> SaleWord.passed(lot()).toBytes();
             case 9, 10, 11 -> SaleWord.undo(lot(), "").toBytes();
@@ -147,7 +157,9 @@ class ReferenceSaleTest {
     }
 
     private long play(SaleWay way) {
-        production = new AuctionState();
+        machine = new AuctionMachine();
+        production = machine.state();
+        client = AuctionState.withoutHistory();
         model = new AuctionModel(new GroupKey(7, 12));
         timeMs = 0;
         Arrays.fill(sequences, 0);
@@ -171,6 +183,20 @@ class ReferenceSaleTest {
             timeMs += onceIn(9) ? random.nextLong(40_000) : random.nextLong(500);
             int who = onceIn(6) ? 0 : onceIn(2) ? 1 : 2 + random.nextInt(3);
             applyToBoth(index, who, command(who));
+            if (index % 50 == 0) {
+                assertThatNoException().isThrownBy(() -> machine.restore(machine.snapshot()));
+            }
+        }
+        for (Uid reader : List.of(Uid.NOBODY, new Uid(2), new Uid(3))) {
+            HistoryPage page = production
+                    .history()
+                    .page(
+                            HistoryQuery.of("evening-1", "").limitedTo(HistoryQuery.LIMIT_MAX),
+                            reader,
+                            false,
+                            HistoryPage.Status.RUNNING,
+                            0);
+            assertThat(model.history().differenceTo(page, reader)).isEmpty();
         }
         return production.snapshot().sale().lots().stream()
                 .filter(lot -> lot.phase() == LotPhase.SOLD)
@@ -189,9 +215,9 @@ class ReferenceSaleTest {
                 who == 0 ? 0 : ++sequences[who],
                 1,
                 body);
-        byte[] outcome = production
-                .apply(timeMs, new CommandId(entry.client(), entry.session(), entry.sequence()), body)
-                .toJson();
+        byte[] outcome = machine.apply(entry);
+        assertThat(client.follow(entry, outcome).toJson()).isEqualTo(Recomputed.detachedFrom(outcome));
+        assertThat(client.snapshot().toJson()).isEqualTo(production.snapshot().toJson());
         model.apply(new Committed(entry, outcome));
         assertThat(SaleDigest.of(production.snapshot()))
                 .as("after " + new String(body, StandardCharsets.UTF_8) + " of " + who)

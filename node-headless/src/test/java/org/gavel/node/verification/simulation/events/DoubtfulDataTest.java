@@ -241,8 +241,8 @@ class DoubtfulDataTest {
         evening.world.run(100);
 
         Difference missing = difference(evening, stale, returning);
-        assertThat(missing.bids())
-                .extracting(Difference.Bid::bidder, Difference.Bid::cents)
+        assertThat(missing.commands())
+                .extracting(one -> one.line().bidder().name(), one -> one.line().amountCents())
                 .containsExactly(Tuple.tuple("bidder 2", 200L));
         assertThat(missing.entries())
                 .extracting(entry -> entry.entry().number())
