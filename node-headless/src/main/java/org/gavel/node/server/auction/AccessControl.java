@@ -58,7 +58,10 @@ final class AccessControl {
             if (needsOperator && command.word() != null && command.word().isClerks()) {
                 return Optional.of(context.host().operators().refusal());
             }
-            if (ring != null && ring.people().isOwnedByOther(command.name(), key)) {
+            boolean isSignature = machine.state().isSale()
+                    && command.word() != null
+                    && command.word().isClerks();
+            if (ring != null && !isSignature && ring.people().isOwnedByOther(command.name(), key)) {
                 return Optional.of("the name '" + command.name() + "' belongs to someone on another machine");
             }
             return Optional.empty();

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
 import org.gavel.node.verification.linearizability.GuestHistory;
@@ -18,6 +19,7 @@ import org.gavel.node.verification.linearizability.HistoryFormatException;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.HistoryRecorder.Call;
 import org.gavel.node.verification.linearizability.Op;
+import org.gavel.node.verification.linearizability.SaleRules;
 import org.gavel.node.verification.linearizability.Terms;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
@@ -78,6 +80,10 @@ final class RunHistory implements OperationObserver {
             String itemId = auctionId.substring(0, auctionId.lastIndexOf('-'));
             starts.values().stream().filter(s -> s.auctionId().equals(itemId)).findFirst().ifPresent(s -> recorder.terms(auctionId, terms(s)));
         }
+        // No client may have seen a sale's state, but the ring's claim holds the seller's request.
+        world.nodes().stream().map(node -> node.inside().ringState()).filter(Objects::nonNull).flatMap(ring -> ring.auctions().stream())
+                .filter(entry -> entry.assignment().item().sale() != null && !recorder.knows(entry.auctionId()) && text.toString().contains('"' + entry.auctionId()))
+                .forEach(entry -> recorder.terms(entry.auctionId(), SaleRules.of(entry.assignment().item().sale())));
         return text.toString();
     }
 

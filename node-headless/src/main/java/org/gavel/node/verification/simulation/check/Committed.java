@@ -1,5 +1,6 @@
 package org.gavel.node.verification.simulation.check;
 
+import org.gavel.protocol.auction.Recomputed;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.wire.LogEntry;
 
@@ -7,6 +8,6 @@ import org.gavel.protocol.wire.LogEntry;
 record Committed(LogEntry entry, byte[] outcome) {
     /** Compares both as a client sees them: a client adds the sentence for a reason code, which the log does not hold. */
     boolean hasOutcome(Outcome received) {
-        return Outcome.of(outcome).json().equals(received.json());
+        return Outcome.of(Recomputed.detachedFrom(outcome)).json().equals(received.json());
     }
 }

@@ -1,7 +1,8 @@
 package org.gavel.node.verification.simulation.check;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,15 @@ final class SaleReplicaCheck implements OperationObserver {
 
     // ---------------------------------------------------------------- clients
 
+    /** Returns a command without the name and the clock that the client and the auctioneer add. */
+    private static JsonObject unsigned(byte[] command) {
+        JsonObject json = JsonParser.parseString(new String(command, StandardCharsets.UTF_8))
+                .getAsJsonObject();
+        json.remove("name");
+        json.remove("wallClock");
+        return json;
+    }
+
     @Override
     public void onOk(Operation operation, Object result) {
         if (operation.kind() != Operation.Kind.SAY || ((BidResult) result).seq() == 0) {
@@ -62,7 +72,8 @@ final class SaleReplicaCheck implements OperationObserver {
         Committed entry = auction == null ? null : auction.log().at(answer.seq());
         Long other = positions.put(operation.auctionId() + " " + answer.seq(), operation.id());
         boolean same = entry != null
-                && Arrays.equals(entry.entry().body(), operation.word().toBytes())
+                && unsigned(entry.entry().body())
+                        .equals(unsigned(operation.word().toBytes()))
                 && entry.hasOutcome(answer.outcome());
         if (!same || other != null) {
             violations.accept(new Violation(
