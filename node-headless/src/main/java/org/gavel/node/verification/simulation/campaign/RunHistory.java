@@ -82,7 +82,7 @@ final class RunHistory implements OperationObserver {
         }
         // No client may have seen a sale's state, but the ring's claim holds the seller's request.
         world.nodes().stream().map(node -> node.inside().ringState()).filter(Objects::nonNull).flatMap(ring -> ring.auctions().stream())
-                .filter(entry -> entry.assignment().item().sale() != null && !recorder.knows(entry.auctionId()) && text.toString().contains('"' + entry.auctionId()))
+                .filter(entry -> entry.assignment().item().sale() != null && text.toString().contains('"' + entry.auctionId()))
                 .forEach(entry -> recorder.terms(entry.auctionId(), SaleRules.of(entry.assignment().item().sale())));
         return text.toString();
     }
