@@ -23,6 +23,7 @@ import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
@@ -74,6 +75,12 @@ class WebModelInClusterTest {
         return sale().lots().find(number).orElseThrow();
     }
 
+    private List<HistoryLine> bids(WebModel node, String saleId, String lot) {
+        return evening.await(node.history(saleId, lot, Uid.NOBODY)).lines().stream()
+                .filter(HistoryLine::isStandingBid)
+                .toList();
+    }
+
     private BidAnswer maximum(GuestView guest, String saleId, String lot, long cents) {
         return evening.await(web.bid(guest, saleId, lot, new GuestOffer(BidKind.MAXIMUM, cents, 1), "max-" + cents));
     }
@@ -121,8 +128,8 @@ class WebModelInClusterTest {
                 .isEqualTo(sale().lots().changedAfter(earlier.seq()));
         assertThat(lot("400").stateSeq()).isEqualTo(answer.seq());
         assertThat(lot("400").textSeq()).isLessThan(earlier.seq());
-        assertThat(lot("400").recentBids())
-                .extracting(LotView.Bid::name, LotView.Bid::paddle, LotView.Bid::amountCents)
+        assertThat(bids(web, SALE, "400"))
+                .extracting(bid -> bid.bidder().name(), bid -> bid.bidder().paddle(), HistoryLine::amountCents)
                 .containsExactly(tuple("Ben", ben.paddle(), 15_00L), tuple("Anna", anna.paddle(), 10_00L));
         assertThat(lot("401")).isSameAs(earlier.lots().get(400));
         assertThat(accounts).containsExactly(ben.paddle());
@@ -220,7 +227,7 @@ class WebModelInClusterTest {
                 .extracting(BidAnswer::result, BidAnswer::winning, BidAnswer::priceCents)
                 .containsExactly("accepted", false, 21_00L);
         assertThat(lot("2").status().reserveMet()).isFalse();
-        assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
+        assertThat(bids(web, SALE, "2")).extracting(HistoryLine::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
         for (WebModel node : List.of(web, late)) {
             assertThat(node.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47L, null));
             assertThat(node.account(ben).lots()).containsExactly(new Account.OwnLot(SALE, "2", null, null));
@@ -232,7 +239,7 @@ class WebModelInClusterTest {
         evening.say(SaleWord.undo("2", "a slip"));
         cluster.run(100);
         assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(SALE, "2", 61_47L, null));
-        assertThat(lot("2").recentBids()).extracting(LotView.Bid::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
+        assertThat(bids(web, SALE, "2")).extracting(HistoryLine::amountCents).containsExactly(21_00L, 20_00L, 10_00L);
     }
 
     @Test
@@ -248,11 +255,11 @@ class WebModelInClusterTest {
         evening.bid(restarted, anna, "1", 14_00, "fifth");
         cluster.run(100);
 
-        assertThat(lot("1").recentBids()).hasSize(5);
+        assertThat(bids(web, SALE, "1")).hasSize(5);
         for (LotView late : restarted.sale(SALE).orElseThrow().lots()) {
-            assertThat(late.recentBids())
-                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("timeMs")
-                    .isEqualTo(lot(late.lot()).recentBids());
+            assertThat(bids(restarted, SALE, late.lot()))
+                    .isEqualTo(bids(web, SALE, late.lot()))
+                    .allMatch(bid -> bid.atMs().isPresent());
         }
     }
 
@@ -338,8 +345,8 @@ class WebModelInClusterTest {
         cluster.run(1_000);
         SaleView running = web.sale(lamp).orElseThrow();
         assertThat(running.way()).isEqualTo("single");
-        assertThat(running.lots().get(0).recentBids())
-                .extracting(LotView.Bid::name, LotView.Bid::paddle)
+        assertThat(bids(web, lamp, "1"))
+                .extracting(bid -> bid.bidder().name(), bid -> bid.bidder().paddle())
                 .containsExactly(tuple("Anna", anna.paddle()), tuple("mika", 0), tuple("Anna", anna.paddle()));
         assertThat(web.account(anna).lots()).containsExactly(new Account.OwnLot(lamp, "1", 61_47L, null));
 

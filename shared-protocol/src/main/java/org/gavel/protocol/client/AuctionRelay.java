@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.Participant;
-import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.relay.RelayBids;
@@ -124,14 +123,6 @@ public final class AuctionRelay {
     /** Returns a bidder's standing maximum for a lot, or 0. It must be shown to nobody else. */
     public long maximumOf(Uid bidder, String lot) {
         return lots.maximumOf(bidder, lot);
-    }
-
-    /**
-     * Returns the last few bids on a lot of a sale, newest first, including those from before this relay listened. A
-     * single auction remembers none.
-     */
-    public List<PlacedBid> rememberedBids(String lot) {
-        return lots.rememberedBids(lot);
     }
 
     /** Returns the lots on which each guest has had a relayed bid accepted. */

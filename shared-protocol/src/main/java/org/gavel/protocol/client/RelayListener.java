@@ -20,6 +20,9 @@ public interface RelayListener {
     /** Reports an accepted bid, maximum or purchase and the bids that it placed, oldest first, before its lot. */
     default void onBid(String lot, Uid bidder, List<PlacedBid> placed) {}
 
+    /** Reports that a command of this bidder has had no effect, through whichever relay it came. */
+    default void onRefused(Uid bidder) {}
+
     /** Follows all other reports, and also reports a change of the clock or the connection, and the relay's end. */
     default void onProgress() {}
 }

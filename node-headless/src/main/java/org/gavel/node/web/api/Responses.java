@@ -91,10 +91,6 @@ final class Responses {
         json.addProperty("picture", text.picture());
     }
 
-    static JsonObject bids(LotView lot) {
-        return Json.object("total", lot.status().bids(), "bids", lot.recentBids());
-    }
-
     static JsonObject fields(Record view) {
         return GSON.toJsonTree(view).getAsJsonObject();
     }

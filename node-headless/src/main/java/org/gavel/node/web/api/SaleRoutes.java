@@ -6,9 +6,11 @@ import org.gavel.node.web.http.Body;
 import org.gavel.node.web.http.Call;
 import org.gavel.node.web.http.Problem;
 import org.gavel.node.web.http.Reply;
+import org.gavel.node.web.view.LotHistory;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 
 /** Answers what all guests may read about sales. */
@@ -56,7 +58,28 @@ final class SaleRoutes {
     }
 
     CompletableFuture<Reply> bids(Call call) {
-        return admittedLot(call).thenApply(lot -> Reply.json(200, Responses.bids(lot)));
+        return admittedLot(call).thenCompose(lot -> historyOf(call, Uid.NOBODY)
+                .thenApply(history -> Reply.json(200, HistoryResponses.bids(lot, history))));
+    }
+
+    CompletableFuture<Reply> history(Call call) {
+        return credentials.guestOrVisitor(call).thenCompose(guest -> {
+            int limit = limit(call);
+            return admittedLot(call).thenCompose(lot -> historyOf(call, guest == null ? Uid.NOBODY : guest.uid())
+                    .thenApply(history -> Reply.json(200, HistoryResponses.history(lot, history, limit))));
+        });
+    }
+
+    private static int limit(Call call) {
+        String limit = call.query("limit");
+        if (limit != null && !limit.matches("[1-9]\\d{0,3}")) {
+            throw Problem.badRequest("The limit must be a number from 1 to 9999.");
+        }
+        return limit == null ? HistoryResponses.USUAL_LINES : Integer.parseInt(limit);
+    }
+
+    private CompletableFuture<LotHistory> historyOf(Call call, Uid reader) {
+        return cluster.await(call, model.history(call.param("saleId"), call.param("lot"), reader));
     }
 
     private CompletableFuture<LotView> admittedLot(Call call) {

@@ -85,6 +85,7 @@ public final class WebApi {
                 new HttpRoute("POST", API + "/sales/{saleId}/bidders", arrivals::checkIn),
                 new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}", sales::lot),
                 new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}/bids", sales::bids),
+                new HttpRoute("GET", API + "/sales/{saleId}/lots/{lot}/history", sales::history),
                 new HttpRoute("POST", API + "/sales/{saleId}/lots/{lot}/bids", guests::bid));
     }
 

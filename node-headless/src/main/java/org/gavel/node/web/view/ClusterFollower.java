@@ -338,9 +338,9 @@ final class ClusterFollower {
                         || !sale.view().connected()) {
                     polls.onChange();
                 }
-                changedAccounts.addAll(sale.ownLots().publish());
                 reports.add(() -> listeners.forEach(listener -> listener.onSale(before, sale.view())));
             }
+            changedAccounts.addAll(sale.ownLots().publish());
         }
         changedSales.clear();
         sales.publish().ifPresent(lost -> {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gavel.protocol.auction.LotTexts;
-import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
@@ -36,8 +35,10 @@ final class FollowedSale implements RelayListener {
     private final AuctionClient client;
     private final AuctionInfo listed;
     private final Consumer<FollowedSale> onChange;
-    private final LotTable table = new LotTable(this::rememberedBids);
+    private final LotTable table = new LotTable();
     private final OwnLots ownLots;
+    private final SaleHistory history;
+    private final StruckBidders struckBidders;
     private AuctionRelay relay;
     /** Whether the present relay has reported the lots, and so knows the sale. */
     private boolean known;
@@ -56,6 +57,8 @@ final class FollowedSale implements RelayListener {
         this.listed = listed;
         this.onChange = onChange;
         ownLots = new OwnLots(listed.auctionId());
+        history = new SaleHistory(client, listed.auctionId());
+        struckBidders = new StruckBidders(client, listed.auctionId(), ownLots, () -> onChange.accept(this));
     }
 
     /** Starts to follow the sale, unless a relay is following it or has seen it end. */
@@ -73,6 +76,10 @@ final class FollowedSale implements RelayListener {
     /** Returns the latest published view, or null if there is none yet. */
     SaleView view() {
         return view;
+    }
+
+    SaleHistory history() {
+        return history;
     }
 
     OwnLots ownLots() {
@@ -121,10 +128,18 @@ final class FollowedSale implements RelayListener {
         listSeq = restored && relay.isOver() ? relay.seq() + 1 : relay.seq();
         relay.lotsOfGuests().forEach((guest, numbers) -> numbers.forEach(lot -> ownLots.add(guest, lot)));
         lots.forEach(this::noteOwners);
+        if (restored) {
+            history.onSnapshot();
+        }
+        if (restored && listed.isSale() && !ownLots.isEmpty()) {
+            struckBidders.checkRecent();
+        }
     }
 
     @Override
     public void onLot(LotInfo lot) {
+        history.onLotChanged(lot.lot());
+        struckBidders.onLot(table.lots().find(lot.lot()).orElseThrow().status(), lot, relay.seq());
         table.update(complete(lot), relay.seq());
         noteOwners(lot);
     }
@@ -132,24 +147,18 @@ final class FollowedSale implements RelayListener {
     @Override
     public void onBid(String lot, Uid bidder, List<PlacedBid> placed) {
         ownLots.add(bidder, lot);
-        for (PlacedBid bid : placed) {
-            // The outcomes of a single auction name no paddles.
-            int paddle = relay.participant(Uid.parseHex(bid.bidder()))
-                    .map(Participant::paddle)
-                    .orElse(bid.paddle());
-            table.addBid(lot, new LotView.Bid(bid.name(), paddle, bid.amountCents(), relay.timeMs()));
-        }
+        history.onBid(bidder, relay.seq(), relay.timeMs());
+        struckBidders.onBid(lot, bidder, relay.seq());
+    }
+
+    @Override
+    public void onRefused(Uid bidder) {
+        history.onAttempt(bidder);
     }
 
     @Override
     public void onProgress() {
         onChange.accept(this);
-    }
-
-    private List<LotView.Bid> rememberedBids(String lot) {
-        return relay.rememberedBids(lot).stream()
-                .map(bid -> new LotView.Bid(bid.name(), bid.paddle(), bid.amountCents(), 0))
-                .toList();
     }
 
     private void noteOwners(LotInfo lot) {

@@ -5,6 +5,7 @@ import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RelayAnswer;
 
@@ -14,7 +15,7 @@ final class GuestBids {
 
     /** Places a bid in a sale that has a view. It throws a {@link GuestRefusal}, or fails with one. */
     static CompletableFuture<BidAnswer> place(
-            FollowedSale sale, GuestView guest, String lot, GuestOffer offer, String key) {
+            AuctionClient client, FollowedSale sale, GuestView guest, String lot, GuestOffer offer, String key) {
         LotView known = sale.view()
                 .lots()
                 .find(lot)
@@ -35,7 +36,11 @@ final class GuestBids {
             throw new GuestRefusal(
                     GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
         }
-        return sale.bid(bid).thenApply(answer -> answer(sale.ownLots(), bid, answer));
+        return sale.bid(bid)
+                .thenCompose(answer -> answer.hasReason(ReasonCode.AUCTION_OVER)
+                        ? LateAttempts.report(client, sale, bid, offer).thenApply(reported -> answer)
+                        : CompletableFuture.completedFuture(answer))
+                .thenApply(answer -> answer(sale.ownLots(), bid, answer));
     }
 
     private static RuntimeException notArrived(SaleView sale) {

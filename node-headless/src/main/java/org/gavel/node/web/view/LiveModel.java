@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebDirectory;
@@ -161,14 +162,19 @@ public final class LiveModel implements WebModel {
 
     @Override
     public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, GuestOffer offer, String key) {
-        return call(() -> follower.find(saleId)
-                .thenCompose(sale -> GuestBids.place(
-                        sale.orElseThrow(
-                                () -> new GuestRefusal(GuestRefusal.Kind.UNKNOWN_SALE, "there is no such sale")),
-                        guest,
-                        lot,
-                        offer,
-                        key)));
+        return call(() -> followed(saleId).thenCompose(sale -> GuestBids.place(client, sale, guest, lot, offer, key)));
+    }
+
+    @Override
+    public CompletableFuture<LotHistory> history(String saleId, String lot, Uid guest) {
+        return house.call(
+                ignored -> followed(saleId).thenCompose(sale -> sale.history().read(lot, guest)));
+    }
+
+    private CompletableFuture<FollowedSale> followed(String saleId) {
+        return follower.find(saleId)
+                .thenApply(sale -> sale.orElseThrow(
+                        () -> new GuestRefusal(GuestRefusal.Kind.UNKNOWN_SALE, "there is no such sale")));
     }
 
     @Override

@@ -1,38 +1,23 @@
 package org.gavel.node.web.view;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
 
-/** Turns the lots of one sale into views, and keeps each lot's recent bids and the seqs of its latest changes. */
+/** Turns the lots of one sale into views, and keeps the seqs of each lot's latest changes. */
 final class LotTable {
-    /** The most bids that are kept for each lot, which is more than a phone shows without scrolling. */
-    static final int RECENT_BIDS_MAX = 30;
-
-    /** Bids whose lot has yet to be reported, by lot, newest first. */
-    private final Map<String, List<LotView.Bid>> placed = new HashMap<>();
-
     /** The lots that have a correction, or had one. */
     private final Set<String> everCorrected = new HashSet<>();
-
-    private final Function<String, List<LotView.Bid>> remembered;
 
     private LotVersions lots = LotVersions.of(List.of());
     private Map<String, String> pictures = Map.of();
     private Map<String, ResultRow> corrections = Map.of();
-
-    /** Creates an empty table. The function returns the bids on a lot that the auction's state still shows. */
-    LotTable(Function<String, List<LotView.Bid>> remembered) {
-        this.remembered = remembered;
-    }
 
     LotVersions lots() {
         return lots;
@@ -53,10 +38,6 @@ final class LotTable {
                             : view);
         }
         lots = LotVersions.of(views);
-    }
-
-    void addBid(String lot, LotView.Bid bid) {
-        placed.computeIfAbsent(lot, number -> new ArrayList<>()).add(0, bid);
     }
 
     void update(LotInfo lot, long seq) {
@@ -113,8 +94,7 @@ final class LotTable {
                 status,
                 correction(lot.lot(), status),
                 stateSeq(lot.lot(), known != null && known.status().equals(status) ? known.stateSeq() : seq),
-                known != null && known.text().equals(text) ? known.textSeq() : seq,
-                recentBids(lot, known));
+                known != null && known.text().equals(text) ? known.textSeq() : seq);
     }
 
     private LotView.Correction correction(String lot, LotView.Status status) {
@@ -150,30 +130,5 @@ final class LotTable {
                                 lot.fixedPrice().sold(),
                                 lot.fixedPrice().left())
                         : null);
-    }
-
-    /**
-     * Returns the bids that lead up to the lot's present high bid. Those that were undone are dropped. If this node has
-     * missed some, the list starts again with those that the auction remembers, whose times are unknown.
-     */
-    private List<LotView.Bid> recentBids(LotInfo lot, LotView known) {
-        List<LotView.Bid> bids = new ArrayList<>(placed.getOrDefault(lot.lot(), List.of()));
-        placed.remove(lot.lot());
-        if (lot.bids() == 0) {
-            return List.of();
-        }
-        long undone = (known == null ? 0 : known.status().bids()) + bids.size() - lot.bids();
-        if (known != null && undone >= 0) {
-            known.recentBids().stream().skip(undone).forEach(bids::add);
-        }
-        if (bids.isEmpty()
-                || bids.get(0).paddle() != lot.paddle()
-                || bids.get(0).amountCents() != lot.priceCents()) {
-            List<LotView.Bid> recovered = remembered.apply(lot.lot());
-            return recovered.isEmpty()
-                    ? List.of(new LotView.Bid(lot.leaderName(), lot.paddle(), lot.priceCents(), 0))
-                    : recovered;
-        }
-        return List.copyOf(bids.subList(0, Math.min(bids.size(), RECENT_BIDS_MAX)));
     }
 }

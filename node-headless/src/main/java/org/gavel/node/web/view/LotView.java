@@ -1,28 +1,19 @@
 package org.gavel.node.web.view;
 
-import java.util.List;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 
 /**
- * One lot as every guest may see it. The components of its status, correction and bids are the API's JSON fields.
+ * One lot as every guest may see it. The components of its status and correction are the API's JSON fields.
  *
  * @param lot the lot number
  * @param correction null unless the ledger has changed the lot's result
  * @param stateSeq the auction's seq at which {@code status} last changed, or a later one if this node cannot tell. It
  *     is later than any seq once the lot has had a correction.
  * @param textSeq the same for {@code text}
- * @param recentBids the latest bids that this node has seen, newest first
  */
-public record LotView(
-        String lot,
-        Text text,
-        Status status,
-        Correction correction,
-        long stateSeq,
-        long textSeq,
-        List<Bid> recentBids) {
+public record LotView(String lot, Text text, Status status, Correction correction, long stateSeq, long textSeq) {
     /**
      * The fields that rarely change.
      *
@@ -77,15 +68,12 @@ public record LotView(
      */
     public record Correction(boolean sold, long priceCents, boolean toHighBidder) {}
 
-    /** An accepted bid, with its time by the sale's clock, or 0 if it was placed before this node listened. */
-    public record Bid(String name, int paddle, long amountCents, long timeMs) {}
-
     LotView withText(Text latest, long seq) {
-        return new LotView(lot, latest, status, correction, stateSeq, seq, recentBids);
+        return new LotView(lot, latest, status, correction, stateSeq, seq);
     }
 
     LotView withState(Correction latest, long seq) {
-        return new LotView(lot, text, status, latest, seq, textSeq, recentBids);
+        return new LotView(lot, text, status, latest, seq, textSeq);
     }
 
     /** Returns the seq of the latest change of any field. */

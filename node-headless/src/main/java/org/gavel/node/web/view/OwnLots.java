@@ -36,6 +36,17 @@ final class OwnLots {
         }
     }
 
+    /** Forgets a lot on which none of the bidder's bids stands any more. */
+    void remove(Uid bidder, String lot) {
+        if (!isWinning(bidder, lot) && lotsOf(bidder).remove(lot) != null) {
+            changed.add(bidder);
+        }
+    }
+
+    boolean isEmpty() {
+        return maximums.isEmpty();
+    }
+
     /**
      * Records who is winning a lot. Nobody else has a standing maximum for it.
      *

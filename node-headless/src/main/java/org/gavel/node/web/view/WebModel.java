@@ -3,6 +3,7 @@ package org.gavel.node.web.view;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.ShortCode;
 
@@ -74,4 +75,7 @@ public interface WebModel {
 
     /** Returns the guest's own lots, maximums and bills. Equal accounts mean that nothing has changed. */
     Account account(GuestView guest);
+
+    /** Returns a lot's history as a guest may see it, or as the public may for {@link Uid#NOBODY}. */
+    CompletableFuture<LotHistory> history(String saleId, String lot, Uid guest);
 }

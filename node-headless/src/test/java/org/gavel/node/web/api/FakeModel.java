@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,12 +14,18 @@ import org.gavel.node.web.view.BidAnswer;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.LotHistory;
 import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryLine.Person;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.GuestContact;
@@ -95,8 +102,7 @@ final class FakeModel implements WebModel {
                         new LotView.FixedPrice(10_00, 1, 9)),
                 new LotView.Correction(true, 70_00, false),
                 seq,
-                LIST_SEQ,
-                List.of(new LotView.Bid("Anna", 501, priceCents, 5)));
+                LIST_SEQ);
     }
 
     /** Sets a lot's price in one of the sales, at the next seq. */
@@ -211,5 +217,35 @@ final class FakeModel implements WebModel {
                 cancelled,
                 true,
                 PaymentNote.of("See https://example.org", 501));
+    }
+
+    @Override
+    public CompletableFuture<LotHistory> history(String saleId, String lot, Uid guest) {
+        HistoryQuery query = HistoryQuery.of(saleId, lot).seenBy(guest);
+        HistoryPage shared = page(
+                query,
+                line(guest, HistoryLine.Kind.BID, HistoryLine.Source.MAXIMUM, false),
+                line(guest, HistoryLine.Kind.PURCHASE, HistoryLine.Source.CLERK, true));
+        HistoryPage own = page(query, line(guest, HistoryLine.Kind.REFUSED_BID, HistoryLine.Source.PHONE, false));
+        return CompletableFuture.completedFuture(new LotHistory(shared, guest.isNobody() ? null : own, seq -> 5));
+    }
+
+    private static HistoryPage page(HistoryQuery query, HistoryLine... lines) {
+        return new HistoryPage(query, List.of(lines), false, 1, 0, 0, 0, HistoryPage.Status.RUNNING);
+    }
+
+    private static HistoryLine line(Uid guest, HistoryLine.Kind kind, HistoryLine.Source source, boolean struck) {
+        return new HistoryLine(
+                1,
+                OptionalLong.of(7),
+                "1",
+                kind,
+                source,
+                new Person(guest, "Anna", 501),
+                Person.NOBODY,
+                10_00,
+                2,
+                struck,
+                ReasonCode.ALREADY_CLOSED.with());
     }
 }

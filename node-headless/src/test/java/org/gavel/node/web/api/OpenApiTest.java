@@ -38,7 +38,7 @@ class OpenApiTest {
     private static final String SIGN_INS = API + "/sign-ins";
     private static final String SIGN_IN = "{\"paddle\":501,\"shortCode\":\"K7PQ-2M01\"}";
     private static final List<String> READS = Stream.of(
-                    "", "/" + SALE, "/" + SALE + "/lots/1", "/" + SALE + "/lots/1/bids")
+                    "", "/" + SALE, "/" + SALE + "/lots/1", "/" + SALE + "/lots/1/bids", "/" + SALE + "/lots/1/history")
             .map(path -> API + "/sales" + path)
             .toList();
     private static final List<String> STREAMS = List.of(API + "/events", API + "/sales/" + SALE + "/events");
@@ -147,6 +147,7 @@ class OpenApiTest {
         server.guest.bid(SALE, "1", "amountCents", 1).ok();
         server.guest.me();
         server.guest.get(API + "/me/short-code").ok();
+        server.guest.get(API + "/sales/" + SALE + "/lots/1/history").ok();
         server.stranger.post(SIGN_INS, SIGN_IN).ok();
     }
 
@@ -159,7 +160,8 @@ class OpenApiTest {
             visitor.get(path + "?after=x");
             assertThat(visitor.status(path + "?descriptions=no")).isEqualTo(400);
         }
-        for (String path : List.of("", "/events", "/lots/1", "/lots/1/bids")) {
+        visitor.get(API + "/sales/" + SALE + "/lots/1/history?limit=0");
+        for (String path : List.of("", "/events", "/lots/1", "/lots/1/bids", "/lots/1/history")) {
             visitor.get(API + "/sales/other-1" + path);
         }
         visitor.post(API + "/sales/other-1/bidders", NAME);

@@ -49,8 +49,7 @@ final class RandomSale {
             case 3 -> set(lot, status(state.equals("open") ? "sold" : "open", 1), lot.correction());
             case 4 -> set(lot, lot.status(), new LotView.Correction(true, seq, false));
             case 5 ->
-                lots = lots.with(
-                        new LotView(lot.lot(), text(), lot.status(), lot.correction(), lot.stateSeq(), seq, List.of()));
+                lots = lots.with(new LotView(lot.lot(), text(), lot.status(), lot.correction(), lot.stateSeq(), seq));
             case 6 -> {
                 ownLots.add(new Account.OwnLot(SALE, lot.lot(), null, null));
                 set(lot, status(state, GUEST.paddle()), lot.correction());
@@ -63,7 +62,7 @@ final class RandomSale {
     private void list() {
         listSeq = seq;
         lots = LotVersions.of(IntStream.rangeClosed(1, random.nextInt(3, 7))
-                .mapToObj(number -> new LotView("" + number, text(), status("open", 0), null, seq, seq, List.of()))
+                .mapToObj(number -> new LotView("" + number, text(), status("open", 0), null, seq, seq))
                 .toList());
     }
 
@@ -73,7 +72,7 @@ final class RandomSale {
 
     private void set(LotView lot, LotView.Status status, LotView.Correction correction) {
         long stateSeq = correction == null ? seq : Long.MAX_VALUE;
-        lots = lots.with(new LotView(lot.lot(), lot.text(), status, correction, stateSeq, lot.textSeq(), List.of()));
+        lots = lots.with(new LotView(lot.lot(), lot.text(), status, correction, stateSeq, lot.textSeq()));
     }
 
     private static LotView.Status status(String state, int paddle) {

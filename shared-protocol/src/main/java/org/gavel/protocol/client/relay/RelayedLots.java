@@ -11,7 +11,6 @@ import org.gavel.protocol.auction.GuestMemory;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
-import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleRecord;
@@ -73,6 +72,9 @@ public final class RelayedLots {
             return;
         }
         seq = replica.index();
+        if (outcome != null && !outcome.accepted()) {
+            listener.onRefused(outcome.by());
+        }
         if (outcome == null || !outcome.accepted()) {
             return;
         }
@@ -214,10 +216,6 @@ public final class RelayedLots {
 
     public Optional<Participant> participant(Uid bidder) {
         return state.participant(bidder);
-    }
-
-    public List<PlacedBid> rememberedBids(String lot) {
-        return reported.containsKey(lot) ? RememberedBids.of(state, reported.get(lot)) : List.of();
     }
 
     public long maximumOf(Uid bidder, String lot) {

@@ -1,0 +1,62 @@
+package org.gavel.node.web.view;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryPage;
+
+/**
+ * The history of one lot for one reader.
+ *
+ * @param shared the lines that everybody may see
+ * @param own the reader's private lines, or null if the reader is no guest
+ * @param saleTimeMs returns the sale's clock at a bid's seq, or 0 if this node does not know it
+ */
+public record LotHistory(HistoryPage shared, HistoryPage own, LongUnaryOperator saleTimeMs) {
+    /** Returns the public lines and the reader's refusals, newest first. */
+    public List<HistoryLine> lines() {
+        List<HistoryLine> lines = new ArrayList<>(shared.lines());
+        ownLines().filter(line -> line.kind().isRefusal()).forEach(lines::add);
+        lines.sort(Comparator.comparingLong(HistoryLine::seq));
+        Collections.reverse(lines);
+        return lines;
+    }
+
+    public boolean isOwn(HistoryLine line) {
+        return own != null && line.bidder().id().equals(own.query().reader());
+    }
+
+    /** Returns true for a bid that the reader's own maximum has placed. */
+    public boolean isByOwnMaximum(HistoryLine line) {
+        return line.kind() == HistoryLine.Kind.BID
+                && isOwn(line)
+                && (line.source() == HistoryLine.Source.MAXIMUM
+                        || ownLines()
+                                .anyMatch(set -> set.kind() == HistoryLine.Kind.MAXIMUM && set.seq() == line.seq()));
+    }
+
+    /** Returns the reader's latest bid, purchase or refusal. A refusal is left out once a later maximum is accepted. */
+    public Optional<HistoryLine> lastAttempt() {
+        return lines().stream()
+                .filter(this::isOwn)
+                .filter(line -> line.kind().isRefusal()
+                        ? ownLines().noneMatch(set -> set.kind() == HistoryLine.Kind.MAXIMUM && set.seq() > line.seq())
+                        : line.kind() == HistoryLine.Kind.BID || line.kind() == HistoryLine.Kind.PURCHASE)
+                .findFirst();
+    }
+
+    /** Returns true if the latest lines may be missing. */
+    public boolean isProvisional() {
+        return shared.status() == HistoryPage.Status.PROVISIONAL
+                || own != null && own.status() == HistoryPage.Status.PROVISIONAL;
+    }
+
+    private Stream<HistoryLine> ownLines() {
+        return own == null ? Stream.empty() : own.lines().stream();
+    }
+}
