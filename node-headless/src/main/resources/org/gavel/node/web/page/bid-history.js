@@ -1,22 +1,27 @@
 import { byId, element, setText } from "./dom.js";
-import { bidsPath, sleep } from "./http.js";
-import { locale, t } from "./locale.js";
-import { formatMoney } from "./money.js";
-import { isSold, isSoldToHighBidder } from "./sales.js";
+import { amount, bidLines, closedAtMs, details, isRefused, joined, outcome, stands } from "./history-lines.js";
+import { historyPath, sleep } from "./http.js";
+import { formatMoment, locale, sentences, t } from "./locale.js";
+import { isOver, isSold, isSoldToHighBidder } from "./sales.js";
 import { bidderName } from "./wording.js";
 
 const FIRST_ROWS = 3;
+/** The short list asks for few lines, to spare the Wi-Fi. */
+const FIRST_LINES = 20;
+const ALL_LINES = 9999;
 /** All phones in the room may be watching one lot, so each asks at most this often. */
 const PAUSE_MS = 1500;
+/** @type {LotHistory} */
+const EMPTY = { total: 0, missing: 0, lines: [] };
 
-/** Lists the bids on a lot, newest first. */
+/** Shows the bids on a lot, newest first, with its closing time and the outcome of the guest's last bid. */
 export class BidHistory {
-  /** @type {PastBid[]} */
-  #bids = [];
-  /** How many bids are older than those that the server has. */
-  #unlisted = 0;
+  #history = EMPTY;
   #key = "";
-  #loaded = "";
+  #state = "";
+  /** Counts the changes of the state, because an undo brings an earlier state back with a longer history. */
+  #version = 0;
+  #loaded = 0;
   #drawn = "";
   #isLoading = false;
   #showsAll = false;
@@ -33,73 +38,86 @@ export class BidHistory {
 
   /** @param {Lot} lot */
   render(lot) {
-    if (lot.key !== this.#key) {
-      this.#key = lot.key;
-      this.#bids = [];
-      this.#unlisted = 0;
-      this.#loaded = "";
+    const { session, messages } = this.#page;
+    const key = `${lot.key} ${session.guest?.paddle}`;
+    if (key !== this.#key) {
+      this.#key = key;
+      this.#history = EMPTY;
+      this.#loaded = 0;
       this.#showsAll = this.#isLoading = false;
     }
-    const version = `${lot.bids} ${lot.priceCents} ${lot.paddle}`;
-    if (lot.bids && version !== this.#loaded && !this.#isLoading) this.#load(lot, version);
+    const state = [lot.bids, lot.priceCents, lot.paddle, lot.state, messages.answers, this.#showsAll].join();
+    if (state !== this.#state) this.#version++;
+    this.#state = state;
+    const version = this.#version;
+    if (!lot.fixedPrice && version !== this.#loaded && !this.#isLoading) this.#load(lot, version);
 
-    // The high bid comes from the lot itself, so that it never lags behind the price.
-    const high = { name: lot.leaderName, paddle: lot.paddle, amountCents: lot.priceCents };
-    const earlier = this.#bids.filter(
-      (bid) =>
-        bid.amountCents < high.amountCents || (bid.amountCents === high.amountCents && bid.paddle !== high.paddle),
+    const { lines, total, missing, provisional, lastAttempt } = this.#history;
+    const bids = bidLines(lot, lines, version === this.#loaded);
+    // The high bid stays in sight below any number of struck ones.
+    const high = bids.find(stands);
+    const shown = bids.filter((bid, index) => this.#showsAll || index < FIRST_ROWS || bid === high);
+    const count = bids.length - shown.length + total - lines.length;
+    setText(byId("history-more"), this.#showsAll ? t("history.fewer") : count > 0 && t("history.more", { count }));
+    setText(byId("history-empty"), !bids.length && !lot.fixedPrice && lot.state === "open" && t("history.empty"));
+    setText(
+      byId("history-unlisted"),
+      sentences(
+        !count && missing > 0 && t("history.unlisted", { count: missing }),
+        provisional && t("history.provisional"),
+      ),
     );
-    const bids = lot.bids ? [high, ...earlier] : [];
-    const shown = this.#showsAll ? bids : bids.slice(0, FIRST_ROWS);
-    const more = this.#showsAll ? t("history.fewer") : t("history.more", { count: bids.length - FIRST_ROWS });
-    setText(byId("history-more"), bids.length > FIRST_ROWS && more);
-    setText(byId("history-empty"), !lot.bids && !lot.fixedPrice && lot.state === "open" && t("history.empty"));
-    const count = bids.length && shown.length === bids.length ? this.#unlisted : 0;
-    setText(byId("history-unlisted"), count > 0 && t("history.unlisted", { count }));
+    const closed = isOver(lot) && formatMoment(closedAtMs(lines));
+    setText(byId("history-closed"), closed && joined(t("history.closed"), closed));
+    setText(byId("history-last"), lastAttempt && outcome(lastAttempt, lot));
 
-    const paddle = this.#page.session.guest?.paddle;
     const isBuyer = isSoldToHighBidder(lot) && this.#page.sales.standing(lot) !== "cancelled";
     const isReassigned = isSold(lot) && !isSoldToHighBidder(lot);
     const badge = isBuyer ? t("history.buyer") : !isReassigned && t("history.high");
-    const drawn = JSON.stringify([shown, paddle, lot.key, badge, locale.words]);
+    const drawn = JSON.stringify([shown, key, badge, locale.words]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
-    const rows = shown.map((bid, index) => {
-      const isOwn = paddle && bid.paddle === paddle;
-      const who = element(
-        "span",
-        "who",
-        element(isOwn ? "strong" : "span", "", isOwn ? t("history.you") : bidderName(bid)),
-        " ",
-      );
-      if (bid.paddle && (isOwn || bid.name))
-        who.append(element("span", "muted small", t("paddle", { paddle: bid.paddle })), " ");
-      if (!index && badge) who.append(element("span", "badge plain", badge));
-      return element(
-        "li",
-        "line",
-        who,
-        " ",
-        element(index ? "span" : "strong", "", formatMoney(bid.amountCents, lot.sale)),
-      );
-    });
-    byId("history").replaceChildren(...rows);
+    byId("history").replaceChildren(...shown.map((bid) => this.#row(bid, lot, bid === high, badge)));
+  }
+
+  /**
+   * @param {HistoryLine} bid
+   * @param {Lot} lot
+   * @param {boolean} isHigh
+   * @param {string | false} badge
+   */
+  #row(bid, lot, isHigh, badge) {
+    const isOwn = isRefused(bid) || (bid.paddle && bid.paddle === this.#page.session.guest?.paddle);
+    const name = element(isOwn ? "strong" : "span", "", isOwn ? t("history.you") : bidderName(bid));
+    const who = element("span", "who", name, " ");
+    if (bid.paddle && (isOwn || bid.name))
+      who.append(element("span", "muted small", t("paddle", { paddle: bid.paddle })), " ");
+    if (isHigh && badge) who.append(element("span", "badge plain", badge), " ");
+    who.append(element("span", "details muted small", details(bid)));
+    return element(
+      "li",
+      "line",
+      who,
+      " ",
+      element(isHigh ? "strong" : stands(bid) ? "span" : "s", "", amount(bid, lot)),
+    );
   }
 
   /**
    * @param {Lot} lot
-   * @param {string} version
+   * @param {number} version
    */
   async #load(lot, version) {
     const { servers, session } = this.#page;
+    const key = this.#key;
     this.#isLoading = true;
-    const { status, body } = await servers.request(bidsPath({ ...lot.sale, lot: lot.lot }), session.credentials);
-    if (lot.key === this.#key && status === 200) {
-      this.#bids = body.bids;
-      this.#unlisted = body.total - body.bids.length;
-      this.#loaded = version;
+    const path = historyPath(lot, this.#showsAll ? ALL_LINES : FIRST_LINES);
+    const { status, body } = await servers.request(path, session.credentials);
+    if (key === this.#key && status === 200) {
+      this.#history = body;
+      this.#loaded = body.provisional ? 0 : version;
     }
     await sleep(PAUSE_MS);
-    if (lot.key === this.#key) this.#isLoading = false;
+    if (key === this.#key) this.#isLoading = false;
   }
 }

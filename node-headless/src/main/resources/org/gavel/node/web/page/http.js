@@ -34,6 +34,13 @@ export const bidsPath = ({ saleId, lot }) =>
   `/sales/${encodeURIComponent(saleId)}/lots/${encodeURIComponent(lot)}/bids`;
 
 /**
+ * @param {Lot} lot
+ * @param {number} limit
+ */
+export const historyPath = ({ sale, lot }, limit) =>
+  `/sales/${encodeURIComponent(sale.saleId)}/lots/${encodeURIComponent(lot)}/history?limit=${limit}`;
+
+/**
  * @param {string} server
  * @param {string} path
  * @param {Options} options

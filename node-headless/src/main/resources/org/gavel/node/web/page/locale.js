@@ -73,7 +73,22 @@ export function formatDuration(ms) {
 export function formatTime(atMs, nowMs = Date.now()) {
   // It is rounded down, so that no guest is late. The five seconds allow for the delay of a countdown.
   const at = new Date(Math.floor((atMs + 5000) / 60_000) * 60_000);
-  const time = at.toLocaleTimeString(locale.words, { timeStyle: "short" });
+  return timeOnDate(at, "short", nowMs);
+}
+
+/**
+ * Formats the time of a bid, to the second.
+ * @param {number} [atMs]
+ */
+export const formatMoment = (atMs) => (atMs ? timeOnDate(new Date(atMs), "medium", Date.now()) : "");
+
+/**
+ * @param {Date} at
+ * @param {"short" | "medium"} timeStyle
+ * @param {number} nowMs
+ */
+function timeOnDate(at, timeStyle, nowMs) {
+  const time = at.toLocaleTimeString(locale.words, { timeStyle });
   if (at.toDateString() === new Date(nowMs).toDateString()) return time;
   return t("page.timeOnDate", { time, date: at.toLocaleDateString(locale.words, { day: "numeric", month: "long" }) });
 }

@@ -4,7 +4,7 @@ import { sentences, t } from "./locale.js";
 import { isStale } from "./outbox.js";
 import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
-import { answerMessage, bidSentence, standingMessage } from "./wording.js";
+import { answerMessage, bidSentence, leadMessage, standingMessage } from "./wording.js";
 
 /** News that calls for action stays until it is dismissed. Other news goes away by itself. */
 const BRIEF_MS = 6000;
@@ -18,6 +18,9 @@ export class Messages {
   #messages = new Map();
   /** @type {Map<string, Standing>} */
   #standings = new Map();
+  /** Counts the answers to the guest's bids, each of which may have added to a history. */
+  answers = 0;
+  #openLot = "";
   #staleKey = "";
   #addedAtMs = -Infinity;
   #page;
@@ -83,13 +86,15 @@ export class Messages {
     const standing = lot && sales.standing(lot);
     const key = lotKey(bid.saleId, bid.lot);
     if (isAccepted && standing) this.#standings.set(key, standing);
-    this.add(answerMessage(bid, answer, lot, standing), key);
+    this.answers++;
+    this.add({ ...answerMessage(bid, answer, lot, standing), isRefusal: !isAccepted }, key);
   }
 
   render() {
     const { sales, outbox, connection, router } = this.#page;
     const lots = new Map(sales.lots.map((lot) => [lot.key, lot]));
     for (const lot of lots.values()) this.#watch(lot);
+    this.#dropRefusalsOfOtherLots();
     for (const [key, { untilMs, standing }] of this.#messages) {
       const hasLostItsLot = standing && sales.isLoaded && !lots.has(key);
       if (hasLostItsLot || performance.now() > untilMs) this.#messages.delete(key);
@@ -130,6 +135,16 @@ export class Messages {
     };
   }
 
+  /** Beside a lot that the guest has just opened, an earlier refusal would seem to be about that lot. */
+  #dropRefusalsOfOtherLots() {
+    const { sales, router } = this.#page;
+    const open = sales.find(router.route.sale, router.route.lot ?? "")?.key ?? "";
+    if (open && open !== this.#openLot) {
+      for (const [key, { isRefusal }] of this.#messages) if (isRefusal && key !== open) this.#messages.delete(key);
+    }
+    this.#openLot = open;
+  }
+
   /** @param {Lot} lot */
   #watch(lot) {
     const { sales, outbox } = this.#page;
@@ -142,7 +157,8 @@ export class Messages {
     const before = this.#standings.get(lot.key);
     const standing = sales.standing(lot);
     const shown = this.#messages.get(lot.key);
-    const message = standing && standingMessage(lot, standing, sales.priceCents(lot));
+    const message =
+      standing && (leadMessage(lot, before, standing) ?? standingMessage(lot, standing, sales.priceCents(lot)));
     if (shown?.standing && shown.standing !== standing) this.#messages.delete(lot.key);
     // The price moves on while the message is shown.
     else if (shown && message && shown.title === message.title) shown.text = message.text;

@@ -91,7 +91,21 @@
  *   | "bought"} Standing
  */
 
-/** @typedef {{name?: string, paddle?: number, amountCents: number}} PastBid */
+/**
+ * @typedef {object} HistoryLine
+ * @property {string} kind
+ * @property {number} [atMs]
+ * @property {string} [name]
+ * @property {number} [paddle]
+ * @property {number} [amountCents]
+ * @property {number} [count]
+ * @property {boolean} [struck]
+ * @property {boolean} [byMaximum]
+ * @property {boolean} [byClerk]
+ * @property {string} [reasonCode]
+ */
+
+/** @typedef {{total: number, missing: number, provisional?: boolean, lines: HistoryLine[], lastAttempt?: HistoryLine}} LotHistory */
 
 /** @typedef {{saleId: string, lot: string, title: string, priceCents: number, picture?: string, listedLot?: string}} Purchase */
 
@@ -186,6 +200,7 @@
  * @property {"good" | "bad" | "warn" | "plain"} tone
  * @property {string} title
  * @property {string} [text]
+ * @property {boolean} [isRefusal] the message is not carried along to other lots
  * @property {Standing} [standing] the message is withdrawn when the guest's standing on its lot is another
  */
 

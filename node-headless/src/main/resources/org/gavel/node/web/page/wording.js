@@ -39,7 +39,7 @@ const BID_SENTENCES = {
 
 /** @type {[RegExp, string][]} */
 const REJECTIONS = [
-  [/^(closed|closed-unsold|(lot-)?time-over|lot-over|auction-over|bid-not-taken)$/, "item.ended"],
+  [/^((already-)?closed|closed-unsold|(lot-)?time-over|lot-over|auction-over|bid-not-taken)$/, "item.ended"],
   [/^(lot-)?not-open-yet$/, "item.waiting"],
   [/^sale-paused$/, "refusal.paused"],
   [/^own-(item|lot)$/, "refusal.ownLot"],
@@ -233,11 +233,27 @@ export function answerMessage(bid, answer, lot, standing) {
  */
 function rejection(bid, { reasonCode, code, minimumCents }) {
   const cause = reasonCode ?? code ?? "";
-  if (/^(bid-too-low|below-start-price|maximum-too-low)$/.test(cause) && minimumCents) {
+  if (isTooLow(cause) && minimumCents) {
     const amount = formatMoney(minimumCents, bid.money);
     return sentences(cause === "bid-too-low" && t("refusal.quicker"), t("refusal.tooLow", { amount }));
   }
   return refusal(cause);
+}
+
+export const isTooLow = (code = "") => /^(bid-too-low|below-start-price|maximum-too-low)$/.test(code);
+
+/**
+ * Tells a guest who was outbid that the own bid is the highest again, as after an undo. That bid is binding, so the
+ * message stays until it is dismissed.
+ * @param {Lot} lot
+ * @param {Standing | undefined} before
+ * @param {Standing} standing
+ * @returns {Message | undefined}
+ */
+export function leadMessage(lot, before, standing) {
+  if (!["outbid", "lost"].includes(before ?? "") || !["winning", "reserve"].includes(standing)) return undefined;
+  const text = t("news.againText", { price: formatMoney(lot.priceCents, lot.sale) });
+  return { tone: "warn", title: t("news.again", { title: shorten(lot.title) }), text, standing };
 }
 
 /** Words a server's refusal by its code, because the server's own sentence is always English. */

@@ -1,0 +1,21 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  bidLines,
+  closedAtMs,
+} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/history-lines.js";
+
+const bid = (paddle, amountCents, struck) => ({ kind: "bid", paddle, amountCents, struck });
+const amounts = (lot, lines) => bidLines(lot, lines, false).map((line) => line.amountCents);
+
+test("the list follows the lot while the history lags behind", () => {
+  const lines = [bid(3, 900, true), bid(2, 200), bid(1, 100)];
+  assert.deepEqual(amounts({ bids: 3, paddle: 1, priceCents: 300 }, lines), [300, 900, 200, 100]);
+  assert.deepEqual(amounts({ bids: 1, paddle: 1, priceCents: 100 }, lines), [900, 100]);
+  assert.deepEqual(amounts({ bids: 0, priceCents: 100 }, lines), [900]);
+});
+
+test("the closing time is when bidding stopped for the last time", () => {
+  const lines = ["passed", "reoffered", "closed", "passed", "sold"].map((kind, atMs) => ({ kind, atMs }));
+  assert.equal(closedAtMs(lines.reverse()), 2);
+});

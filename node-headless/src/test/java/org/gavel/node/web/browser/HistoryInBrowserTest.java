@@ -1,0 +1,64 @@
+package org.gavel.node.web.browser;
+
+import static org.gavel.node.web.WebCluster.await;
+
+import java.util.List;
+import org.gavel.node.web.WebCluster;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.SaleRequest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Checks that a lot's page settles a guest's questions about its bids. */
+@Tag("full")
+class HistoryInBrowserTest {
+    @Test
+    void shouldShowRemovedBidsTheClosingTimeAndALateAttemptBesideItsOwnLot() throws Exception {
+        try (Venue venue = new Venue(null, Device.USUAL)) {
+            Page page = venue.page;
+            WebCluster cluster = venue.cluster;
+            SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
+            String sale = await(cluster.clerk().startSale(SaleRequest.of("eve", "Evening", terms)))
+                    .auctionId();
+            cluster.command(
+                    sale,
+                    SaleWord.lots(List.of(
+                            new SaleLot("1", "Teapot", "", 10_00, 1_00, 0, "", ""),
+                            new SaleLot("2", "Vase", "", 10_00, 1_00, 0, "", ""))));
+            cluster.command(sale, SaleWord.begin());
+            venue.reset();
+            page.open(venue.east.url());
+            page.checkIn("Anna");
+            page.tap("link", "Teapot*");
+            page.setMaximum("30");
+            page.awaitText("By your maximum");
+            cluster.phone(0)
+                    .checkIn("Joker")
+                    .bid(sale, "1", "amountCents", 90_00)
+                    .ok();
+            page.awaitText("Outbid on Teapot");
+            cluster.command(
+                    sale,
+                    SaleWord.removeBids(
+                            await(cluster.clerk().sale(sale)).lot("1").paddle(), ""));
+            page.awaitText("You have the highest bid on Teapot again");
+            page.awaitText("Taken back");
+
+            page.tap("Bid €11");
+            cluster.command(sale, SaleWord.of(SaleAction.CLOSE_LOTS, "1", ""));
+            page.awaitText("Bidding closed ·");
+            page.tap("Bid €11");
+            page.awaitText("Your last bid · €11");
+            page.awaitText("was not accepted");
+            page.back();
+            page.tap("link", "Vase*");
+            page.awaitNoText("was not accepted");
+            venue.assertCleanConsole();
+        }
+    }
+}
