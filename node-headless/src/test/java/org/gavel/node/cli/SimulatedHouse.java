@@ -16,6 +16,7 @@ import org.gavel.node.client.ConsoleAccess;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
@@ -55,6 +56,15 @@ public final class SimulatedHouse {
         }
     }
 
+    private Object waitingFor(AuctionHistories histories) {
+        return Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {AuctionHistories.class}, (proxy, method, arguments) -> {
+                    CompletableFuture<?> answer = (CompletableFuture<?>) method.invoke(histories, arguments);
+                    runUntil(answer::isDone);
+                    return answer;
+                });
+    }
+
     /** Opens a new session for the named bidder, as a separate process would. */
     public AuctionHouse open(ClientOptions options) {
         SimulatedClient client = world.newClient(
@@ -71,6 +81,9 @@ public final class SimulatedHouse {
                 if (answer instanceof CompletableFuture<?> future) {
                     runUntil(() ->
                             future.isDone() && (ending == null || ending.ended || future.isCompletedExceptionally()));
+                }
+                if (answer instanceof AuctionHistories histories) {
+                    return waitingFor(histories);
                 }
                 if (method.getName().equals("close")) {
                     client.host().crash(); // the command's process exits

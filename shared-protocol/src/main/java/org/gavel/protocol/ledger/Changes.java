@@ -87,6 +87,11 @@ public final class Changes {
         return checked(new Change.Voiding(hammer(row)));
     }
 
+    /** Sells a lot to one of its bidders, whom the ledger need not know yet. */
+    public Change sellTo(String saleId, String lot, Bidder buyer, long priceCents) {
+        return correct(correctable(saleId, lot), buyer, priceCents);
+    }
+
     /** Sells a sold or voided lot to the runner-up, at the runner-up's bid. */
     public Change sellToRunnerUp(String saleId, String lot) {
         ResultRow row = correctable(saleId, lot);

@@ -9,6 +9,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.node.client.NextBidder;
 import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
@@ -106,12 +107,24 @@ final class LotCorrections {
 
     /** @param lot the lot as its sale shows it, which tells whether it has a reserve */
     void sellToRunnerUp(ResultRow row, LotInfo lot) {
-        String offer = "The runner-up is " + row.runnerUp().label() + ", with a bid of "
-                + LedgerModel.money(row.runnerUpCents(), row.currency()) + ".";
+        desk.notifyFailure(
+                NextBidder.find(desk.house(), source.ledger(), row)
+                        .thenAcceptAsync(
+                                found -> found.ifPresentOrElse(
+                                        next -> sellTo(next, row, lot),
+                                        () -> desk.notify(Notice.warning(
+                                                "No further bidder", LedgerModel.sentence(NextBidder.NONE_LEFT)))),
+                                desk.ui()),
+                "The bids could not be read");
+    }
+
+    private void sellTo(NextBidder next, ResultRow row, LotInfo lot) {
+        String offer = "The runner-up is " + next.label() + ", with a bid of "
+                + LedgerModel.money(next.cents(), row.currency()) + ".";
         FormDialog form = form("results-runner-up", "Change the buyer of", row, offer);
         TextField reason = reason(form);
         form.show(desk, "Sell to the runner-up", () -> {
-            Change change = source.ledger().changes().sellToRunnerUp(row.saleId(), row.lot());
+            Change change = next.sale(source.ledger(), row);
             return () -> confirm(
                     CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot, MoneyFormat.notation()),
                     recording(change, reason));

@@ -106,7 +106,7 @@ final class ResultsPane extends VBox implements SaleTab {
         correction(
                 "Sell to the runner-up…",
                 "results-runner-up-lot",
-                row -> row.runnerUp() != null && !row.runnerUp().equals(row.buyer()),
+                row -> row.runnerUp() != null,
                 row -> dialogs.sellToRunnerUp(row, sale.info().lot(row.lot())));
         correction(
                 "Put up again…",

@@ -3,12 +3,14 @@ package org.gavel.node.cli.ledger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.NextBidder;
 import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.node.client.prompts.PaperBids;
 import org.gavel.node.text.FileTrouble;
@@ -66,7 +68,9 @@ public final class CorrectCommand extends EntryCommand {
     @Option(names = "--void", description = "take the lot off its buyer's bill")
     boolean voided;
 
-    @Option(names = "--runner-up", description = "sell the lot to the runner-up, at the runner-up's bid")
+    @Option(
+            names = "--runner-up",
+            description = "sell the lot to the next bidder who is not blocked, at that bidder's bid")
     boolean runnerUp;
 
     @Option(names = "--again", description = "void the lot and put it up again in its running sale")
@@ -148,7 +152,7 @@ public final class CorrectCommand extends EntryCommand {
 
     private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
         if (runnerUp) {
-            Change sale = ledger.changes().sellToRunnerUp(row.saleId(), row.lot());
+            Change sale = toNextBidder(house, ledger, row);
             LotInfo lot = await(house.sale(row.saleId())
                     .thenApply(info -> info.lot(row.lot()))
                     .exceptionally(failure -> null));
@@ -160,6 +164,16 @@ public final class CorrectCommand extends EntryCommand {
                 : ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
         confirm(CorrectionDoubts.before(ledger, row, correction, AmountNotation.TERMINAL));
         return correction;
+    }
+
+    private static Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
+        Optional<NextBidder> next = await(NextBidder.find(house, ledger, row));
+        if (next.isEmpty() && row.runnerUp() != null) {
+            throw new CliException(ExitCode.REFUSED, NextBidder.NONE_LEFT);
+        }
+        // The ledger says why a lot has no runner-up at all.
+        return next.map(bidder -> bidder.sale(ledger, row))
+                .orElseGet(() -> ledger.changes().sellToRunnerUp(row.saleId(), row.lot()));
     }
 
     private void confirm(List<String> doubts) {

@@ -79,10 +79,10 @@ public final class CorrectionDoubts {
     public static List<String> beforeRunnerUp(
             Ledger ledger, ResultRow row, Change change, LotInfo lot, AmountNotation notation) {
         List<String> doubts = new ArrayList<>(before(ledger, row, change, notation));
-        if (row.runnerUp() == null || lot == null || lot.reserveMet() == null) {
+        if (!(change instanceof Change.Correction sale) || lot == null || lot.reserveMet() == null) {
             return doubts;
         }
-        doubts.add("The runner-up's bid of " + notation.billed(row.runnerUpCents(), row.currency())
+        doubts.add("The runner-up's bid of " + notation.billed(sale.priceCents(), row.currency())
                 + (lot.reserveMet()
                         ? " may be below this lot's reserve, which is in your list of lots."
                         : " is below this lot's reserve."));

@@ -1,0 +1,86 @@
+package org.gavel.node.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Hammer;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.ResultRow;
+
+/**
+ * The best bidder on a lot who is not blocked, and whose bill has not had the lot since its hammer fell.
+ *
+ * @param cents that bidder's highest bid
+ */
+public record NextBidder(Bidder bidder, String label, long cents) {
+    /** The message if there is no such bidder. */
+    public static final String NONE_LEFT =
+            "every bidder on record has had the lot or is blocked; give a paddle and a price, or void the sale";
+
+    /** Reads the history only if the runner-up whom the ledger knows is ruled out. */
+    public static CompletableFuture<Optional<NextBidder>> find(AuctionHouse house, Ledger ledger, ResultRow row) {
+        Guest second = ledger.unmerged().row(row.saleId(), row.lot()).runnerUp();
+        if (second != null && isEligible(ledger, row, second.reference())) {
+            return CompletableFuture.completedFuture(
+                    Optional.of(new NextBidder(second.reference(), second.label(), row.runnerUpCents())));
+        }
+        return house.histories()
+                .all(HistoryQuery.of(row.saleId(), ledger.sale(row.saleId()).single() ? "" : row.lot()))
+                .thenApply(page -> page.ranking().stream()
+                        .map(bid -> of(ledger, row, bid))
+                        .filter(next -> isEligible(ledger, row, next.bidder))
+                        .findFirst());
+    }
+
+    private static NextBidder of(Ledger ledger, ResultRow row, HistoryLine bid) {
+        Bidder bidder = HistoryGuests.bidder(row.saleId(), bid.bidder());
+        return new NextBidder(
+                bidder,
+                ledger.unmerged()
+                        .guest(bidder)
+                        .map(Guest::label)
+                        .orElse(bid.bidder().label()),
+                bid.amountCents());
+    }
+
+    private static boolean isEligible(Ledger ledger, ResultRow row, Bidder bidder) {
+        Ledger people = ledger.unmerged();
+        return people.guest(bidder).filter(people::isBlocked).isEmpty()
+                && ledger.guest(bidder)
+                        .filter(buyersSoFar(ledger, row)::contains)
+                        .isEmpty();
+    }
+
+    private static List<Guest> buyersSoFar(Ledger ledger, ResultRow row) {
+        List<Guest> buyers =
+                new ArrayList<>(Stream.ofNullable(row.hammerBuyer()).toList());
+        for (LedgerEntry entry : ledger.entries()) {
+            if (entry.change() instanceof Change.Correction sale
+                    && sale.buyer() != null
+                    && !ledger.isReversed(entry.number())
+                    && isOf(row, sale.hammer())) {
+                ledger.guest(sale.buyer()).ifPresent(buyers::add);
+            }
+        }
+        return buyers;
+    }
+
+    private static boolean isOf(ResultRow row, Hammer hammer) {
+        return row.hammer() == null
+                ? hammer.address().equals(row.address()) && hammer.buyer().isNobody()
+                : hammer.equals(row.hammer());
+    }
+
+    /** Returns the correction that sells the lot to this bidder. */
+    public Change sale(Ledger ledger, ResultRow row) {
+        return ledger.changes().sellTo(row.saleId(), row.lot(), bidder, cents);
+    }
+}
