@@ -15,6 +15,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
+import org.gavel.node.catalogue.results.BidsSheet;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.CardPage;
 import org.gavel.node.catalogue.results.ExportFile;
@@ -181,20 +182,20 @@ public final class LedgerFiles {
     }
 
     private CompletableFuture<Void> saveResults(Path file) {
-        CompletableFuture<Void> saved = desk.house()
-                .ledger()
+        CompletableFuture<Void> saved = desk.house().ledger().thenCompose(ledger -> BidsSheet.read(
+                        desk.house(), ledger, null, file)
                 .thenAcceptBothAsync(
                         desk.house().visibleContacts(),
-                        (ledger, contacts) -> writeResults(
-                                file, ledger, Report.ofEvent(ledger).withContacts(contacts)),
-                        desk.ui());
+                        (bids, contacts) -> writeResults(
+                                file, ledger, Report.ofEvent(ledger).withContacts(contacts), bids),
+                        desk.ui()));
         desk.notifyFailure(saved, NOT_SAVED);
         return saved;
     }
 
-    private void writeResults(Path file, Ledger ledger, Report report) {
+    private void writeResults(Path file, Ledger ledger, Report report, BidsSheet bids) {
         boolean written = write(file, target -> {
-            ResultsFile.write(target, report, Locale.getDefault(Locale.Category.FORMAT));
+            ResultsFile.write(target, report, bids, Locale.getDefault(Locale.Category.FORMAT));
             return Notice.of("Saved", target.toString());
         });
         if (written && desk.event().isPresent() && !desk.readOnly()) {

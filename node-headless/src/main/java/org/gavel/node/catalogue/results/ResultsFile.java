@@ -55,13 +55,13 @@ public final class ResultsFile {
 
     /** Writes the results of the whole event. A name that does not end in .xlsx gets CSV. */
     public static void write(Path file, Ledger ledger, Locale region) throws IOException {
-        write(file, Report.ofEvent(ledger), region);
+        write(file, Report.ofEvent(ledger), BidsSheet.NONE, region);
     }
 
     /** Writes a report as a workbook or as CSV. A failure leaves an earlier file as it was. */
-    public static void write(Path file, Report report, Locale region) throws IOException {
+    public static void write(Path file, Report report, BidsSheet bids, Locale region) throws IOException {
         ExportFile.Kind.SPREADSHEET.check(file);
-        ExportFile.write(file, ExportFile.endsWith(file, ".xlsx") ? workbook(report) : csv(report, region));
+        ExportFile.write(file, ExportFile.endsWith(file, ".xlsx") ? workbook(report, bids) : csv(report, region));
     }
 
     static boolean isStartOfCsv(String head) {
@@ -173,7 +173,7 @@ public final class ResultsFile {
         return Arrays.asList(cells);
     }
 
-    private static byte[] workbook(Report report) throws IOException {
+    private static byte[] workbook(Report report, BidsSheet bids) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(out, APPLICATION, null)) {
             sheet(workbook.newWorksheet("Items"), HEADERS, items(report));
@@ -196,6 +196,9 @@ public final class ResultsFile {
                         TOTALS,
                         report.totals().stream().flatMap(ResultsFile::totals).toList());
             }
+            if (!bids.rows().isEmpty()) {
+                sheet(workbook.newWorksheet("Bids"), BidsSheet.HEADERS, bids.rows());
+            }
         }
         return out.toByteArray();
     }
@@ -212,7 +215,7 @@ public final class ResultsFile {
                     sheet.style(row, column)
                             .format(isWhole(amount) ? "#,##0" : "#,##0.00")
                             .set();
-                } else if (cell instanceof Integer count) {
+                } else if (cell instanceof Number count) {
                     sheet.value(row, column, count);
                 } else if (cell != null) {
                     sheet.value(row, column, (String) cell);

@@ -4,11 +4,12 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import org.gavel.node.catalogue.results.BidsSheet;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.ExportFile;
 import org.gavel.node.catalogue.results.Report;
 import org.gavel.node.catalogue.results.ResultsFile;
-import org.gavel.node.cli.command.ClientCommand;
+import org.gavel.node.cli.command.PersonalCommand;
 import org.gavel.node.cli.options.PremiumConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Parameters;
             "  gavel-node results --totals",
             "  gavel-node results --premium 10 --save results.xlsx --bills bills.html"
         })
-public final class ResultsCommand extends ClientCommand {
+public final class ResultsCommand extends PersonalCommand {
     @Parameters(paramLabel = "AUCTION", arity = "0..1", description = "show only this sale")
     String sale;
 
@@ -93,11 +94,12 @@ public final class ResultsCommand extends ClientCommand {
         warn(ledger);
         if (save != null) {
             Report saved = report.withContacts(await(house.visibleContacts()));
+            BidsSheet bids = await(BidsSheet.read(house, ledger, sale, save));
             files.save(
                     context,
                     save,
                     ledger,
-                    () -> ResultsFile.write(save, saved, Locale.getDefault(Locale.Category.FORMAT)));
+                    () -> ResultsFile.write(save, saved, bids, Locale.getDefault(Locale.Category.FORMAT)));
         }
         if (bills != null) {
             String page =

@@ -1,0 +1,90 @@
+package org.gavel.node.catalogue.results;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HistoryGuests;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.auction.HistoryWords;
+import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.SaleResult;
+
+/** The rows of the workbook's sheet of bids. A history that is incomplete or cannot be read gets a row that says so. */
+public record BidsSheet(List<List<Object>> rows) {
+    public static final BidsSheet NONE = new BidsSheet(List.of());
+
+    static final List<String> HEADERS =
+            List.of("sale", "lot", "order", "time", "what", "bidder", "amount", "currency", "how", "struck", "reason");
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+    /** The results must be saved even if the cluster has stopped answering. */
+    private static final long READING_MS_MAX = 30_000;
+
+    /**
+     * Reads the histories one after the other, unless the file is no workbook.
+     *
+     * @param saleId one sale, or null for all that are billed
+     */
+    public static CompletableFuture<BidsSheet> read(AuctionHouse house, Ledger ledger, String saleId, Path file) {
+        if (!ExportFile.endsWith(file, ".xlsx")) {
+            return CompletableFuture.completedFuture(NONE);
+        }
+        List<List<Object>> rows = new ArrayList<>();
+        CompletableFuture<HistoryPage> timeUp =
+                new CompletableFuture<HistoryPage>().completeOnTimeout(null, READING_MS_MAX, TimeUnit.MILLISECONDS);
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (SaleResult sale : ledger.sales()) {
+            if (saleId == null ? !ledger.isExcluded(sale.saleId()) : saleId.equals(sale.saleId())) {
+                done = done.thenCompose(previous ->
+                                timeUp.isDone() ? timeUp : house.histories().all(HistoryQuery.of(sale.saleId(), "")))
+                        .exceptionally(failure -> null)
+                        .thenAccept(page -> rows.addAll(rowsOf(sale, page, ledger)));
+            }
+        }
+        return done.thenApply(all -> new BidsSheet(rows));
+    }
+
+    private static List<List<Object>> rowsOf(SaleResult sale, HistoryPage page, Ledger ledger) {
+        if (page == null) {
+            return List.of(gap(sale, "The bids could not be read."));
+        }
+        return Stream.concat(
+                        HistoryWords.gaps(page).stream().map(gap -> gap(sale, gap)),
+                        HistoryGuests.named(page, ledger).stream().map(line -> row(sale, line)))
+                .toList();
+    }
+
+    private static List<Object> gap(SaleResult sale, String sentence) {
+        return Arrays.asList(sale.saleId(), null, null, null, "incomplete", null, null, null, null, null, sentence);
+    }
+
+    private static List<Object> row(SaleResult sale, HistoryLine line) {
+        return Arrays.asList(
+                sale.saleId(),
+                line.lot(),
+                line.seq() == 0 ? null : line.seq(),
+                line.atMs().isEmpty()
+                        ? null
+                        : TIME.format(
+                                Instant.ofEpochMilli(line.atMs().getAsLong()).atZone(ZoneId.systemDefault())),
+                HistoryWords.what(line),
+                line.bidder().id().isNobody() ? null : line.bidder().label(),
+                line.amountCents() == 0 ? null : new Amount(line.amountCents(), sale.currency()),
+                sale.currency(),
+                HistoryWords.how(line),
+                line.struck() ? "yes" : null,
+                HistoryWords.why(line, cents -> Amount.format(cents, sale.currency())));
+    }
+}
