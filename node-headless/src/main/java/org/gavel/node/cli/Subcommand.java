@@ -34,6 +34,7 @@ import org.gavel.node.cli.faults.PartitionCommand;
 import org.gavel.node.cli.faults.RestartCommand;
 import org.gavel.node.cli.faults.UnplugCommand;
 import org.gavel.node.cli.item.ItemCommands;
+import org.gavel.node.cli.ledger.BidsCommand;
 import org.gavel.node.cli.ledger.CancelCommand;
 import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
@@ -67,6 +68,7 @@ enum Subcommand {
     START(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Start an auction of one item"),
     JOIN(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Follow an auction until it closes"),
     BID(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Place a bid"),
+    BIDS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the history of an auction or a lot"),
     LEAVE(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Leave an auction"),
     END(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "End your auction early"),
     STATUS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the ring, its leaders and the auctions"),
@@ -197,6 +199,7 @@ enum Subcommand {
             case START -> new StartCommand();
             case JOIN -> new JoinCommand();
             case BID -> new BidCommand();
+            case BIDS -> new BidsCommand();
             case LEAVE -> new LeaveCommand();
             case END -> new EndCommand();
             case KILL -> new KillCommand();

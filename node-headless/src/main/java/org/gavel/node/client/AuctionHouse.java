@@ -81,6 +81,11 @@ public interface AuctionHouse extends AutoCloseable {
 
     CompletableFuture<ClusterStatus> status();
 
+    /** Returns the ID under which this client bids, or {@link Uid#NOBODY} if it does not say. */
+    default Uid bidderId() {
+        return Uid.NOBODY;
+    }
+
     CompletableFuture<StartResult> start(StartRequest request);
 
     CompletableFuture<JoinResult> join(String auctionId, AuctionListener listener);

@@ -82,6 +82,11 @@ public class ConfinedClient implements AuctionHouse {
         inFlight = same.inFlight;
     }
 
+    @Override
+    public Uid bidderId() {
+        return client.settings().bidder();
+    }
+
     /** Returns the client, which may be used only on its own thread. */
     public final AuctionClient client() {
         return client;

@@ -348,6 +348,13 @@ public final class ClerkInput {
         return SaleWord.undo(lot, reason(afterFirstWord(rest)));
     }
 
+    SaleWord removeBids(String rest) {
+        if (rest.isBlank()) {
+            throw new IllegalArgumentException("name the paddle, as in: remove-bids 47");
+        }
+        return SaleWord.removeBids(paddle(firstWord(rest)), reason(afterFirstWord(rest)));
+    }
+
     /** Returns a reason. Without {@code because}, it is in doubt if it looks like more lots or a paddle. */
     private String reason(String text) {
         if (text.length() > SaleWord.TEXT_CHARS_MAX) {

@@ -115,7 +115,10 @@ public record ClerkSyntax(
                         .help("admit Ben", "makes Ben, who has joined the sale, a clerk");
             case CLOSE_DESK -> NONE.help("desk close", "leaves the organiser as the only clerk");
             case OPEN_DESK -> NONE.help("desk open", "lets others become clerks with 'desk' again");
-            case LOTS, EDIT, REMOVE, REMOVE_BIDS, UNKNOWN -> NONE;
+            case REMOVE_BIDS ->
+                typed("remove-bids", (in, word, rest) -> in.removeBids(rest))
+                        .help("remove-bids 47", "removes all bids of paddle 47 from the lots that are still running");
+            case LOTS, EDIT, REMOVE, UNKNOWN -> NONE;
         };
     }
 

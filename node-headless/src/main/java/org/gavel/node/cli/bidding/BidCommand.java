@@ -126,6 +126,7 @@ public final class BidCommand extends BidderCommand {
             return ExitCode.DONE;
         }
         context.lines().err(result.reason() == null ? "the bid was rejected" : result.reason());
+        await(LateReport.send(house, id, options.as(), SaleWord.bid(kind, lot, cents, 0), result));
         return ExitCode.REFUSED;
     }
 

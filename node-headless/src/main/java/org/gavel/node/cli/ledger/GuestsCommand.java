@@ -242,6 +242,9 @@ public final class GuestsCommand extends EntryCommand {
                     paddle,
                     guest + " is blocked, and any maxima end; 'guests --unblock " + paddle + "' lifts the block",
                     Json.add(json, "blocked", true));
+            if (!json() && Question.isWelcome(context)) {
+                RemovalOffer.make(context, house, paddle);
+            }
         }
     }
 
@@ -255,7 +258,7 @@ public final class GuestsCommand extends EntryCommand {
         }
         out(StandingBidsReport.addTo(json, bids), done);
         if (!json()) {
-            StandingBidsReport.lines(bids).forEach(this::out);
+            StandingBidsReport.lines(bids, paddle).forEach(this::out);
         }
     }
 

@@ -16,12 +16,18 @@ import org.gavel.protocol.wire.Json;
 final class StandingBidsReport {
     private StandingBidsReport() {}
 
-    static List<String> lines(StandingBids standing) {
+    static List<String> lines(StandingBids standing, int paddle) {
         List<String> lines = new ArrayList<>(List.of(standing.summary()));
         for (Bid bid : standing.bids()) {
             lines.add(PlainText.line(bid.clause()));
             repairs(bid).forEach(repair -> lines.add("  " + PlainText.line(repair)));
         }
+        standing.bids().stream()
+                .filter(bid -> !bid.isSingle() && bid.role() != Role.BUYER)
+                .map(Bid::auctionId)
+                .distinct()
+                .forEach(id -> lines.add("'clerk " + id + " remove-bids " + paddle
+                        + "' removes all of the guest's bids from the running lots"));
         return lines;
     }
 
@@ -34,7 +40,7 @@ final class StandingBidsReport {
         }
         return switch (bid.role()) {
             case BUYER -> List.of(voiding + "; while the sale runs, --again also puts the lot up again");
-            case HIGH_BIDDER -> List.of(undo + " takes back the last bid, up to three times in a row");
+            case HIGH_BIDDER -> List.of(undo + " takes back the last bid");
             case RUNNER_UP ->
                 List.of(
                         "if the guest bid last, " + undo + " takes back that bid and the rise in price",

@@ -20,12 +20,15 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.client.prompts.CorrectionDoubts;
+import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.ClerkSyntax;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
@@ -272,6 +275,14 @@ public final class ClerkCommand extends BidderCommand {
     }
 
     private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command, String doubt) {
+        if (command.action() == SaleAction.REMOVE_BIDS) {
+            RemovalPreview preview = await(house.histories().previewRemoval(sale, command.paddle()));
+            RemovalSentences.preview(preview).forEach(context.lines()::err);
+            if (preview.changes().isEmpty()) {
+                return refuse(
+                        ReasonCode.NO_BIDS_TO_REMOVE.with(command.paddle()).sentence());
+            }
+        }
         if (!mayAsk()) {
             if (!doubt.isEmpty()) {
                 context.lines().err(Tables.plain(doubt));

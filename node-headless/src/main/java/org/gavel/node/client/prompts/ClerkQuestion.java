@@ -46,6 +46,10 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
                             : command.bidKind() == BidKind.BID || sale.takesMaximums());
             return possible && command.paddle() != 0 ? beforeBid(command, lot, sale, guests, money) : Optional.empty();
         }
+        if (command.action() == SaleAction.REMOVE_BIDS) {
+            return Optional.of(
+                    new ClerkQuestion(RemovalSentences.question(command.paddle()), "Remove the bids", command));
+        }
         if (command.action() == SaleAction.PADDLE) {
             return beforeRenaming(command, sale, guests);
         }

@@ -1,0 +1,66 @@
+package org.gavel.node.cli.ledger;
+
+import static org.gavel.node.cli.command.ClientCommand.await;
+
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.command.Question;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.prompts.RemovalSentences;
+import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.WebGuest;
+
+/** Offers the person who has blocked a guest to remove that guest's bids, sale by sale. */
+final class RemovalOffer {
+    private RemovalOffer() {}
+
+    /** The block has taken effect, so a failure is only reported. */
+    static void make(CommandContext context, AuctionHouse house, int paddle) {
+        for (SaleResult sale :
+                await(house.ledger().exceptionally(failure -> Ledger.EMPTY)).sales()) {
+            if (!sale.single() && !sale.finished()) {
+                try {
+                    offer(context, house, sale, paddle);
+                } catch (ClientException e) {
+                    context.lines()
+                            .err(PlainText.line(
+                                    "the bids in " + sale.saleId() + " may still stand: " + e.getMessage()));
+                }
+            }
+        }
+    }
+
+    private static void offer(CommandContext context, AuctionHouse house, SaleResult sale, int paddle) {
+        // Somebody else may have this paddle in a sale, so the guest is found by ID.
+        Uid guest = await(house.webDirectory()).guest(paddle).map(WebGuest::uid).orElse(Uid.NOBODY);
+        SaleInfo info = await(house.sale(sale.saleId()));
+        int inSale = info.bidders().stream()
+                .filter(one -> one.uid().equals(guest.toString()))
+                .mapToInt(BidderInfo::paddle)
+                .findFirst()
+                .orElse(0);
+        if (inSale == 0) {
+            return;
+        }
+        RemovalPreview preview = await(house.histories().previewRemoval(sale.saleId(), inSale));
+        if (preview.changes().isEmpty()) {
+            return;
+        }
+        RemovalSentences.preview(preview).forEach(context.lines()::err);
+        if (Question.isYes(
+                context,
+                "That is what removing the guest's bids from " + sale.saleId() + " would do.",
+                RemovalSentences.question(inSale))) {
+            await(ClerkCommands.send(house, info, SaleWord.removeBids(inSale, "")));
+            context.lines().err("the guest's bids were removed from " + sale.saleId());
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package org.gavel.node.cli.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.zip.ZipFile;
+import org.gavel.node.cli.Program;
+import org.gavel.node.cli.SimulatedHouse;
+import org.gavel.node.client.NextBidder;
+import org.gavel.node.verification.simulation.World;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands that read the history, against a simulated cluster. */
+class HistoryCommandsTest {
+    @TempDir
+    Path folder;
+
+    private final Program program = new Program();
+    private final World world = new World(1).startNodes(5);
+
+    @BeforeEach
+    void bidInASale() throws IOException {
+        program.opener = new SimulatedHouse(world)::open;
+        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price\n1,Lamp,40\n");
+        run("sell", folder.resolve("lots.csv").toString(), "--way", "live");
+        for (int paddle = 1; paddle <= 4; paddle++) {
+            run("guests", "" + paddle, "Guest" + paddle);
+            run("guests", "--code", "" + paddle);
+            clerk(paddle + " " + paddle * 100);
+        }
+    }
+
+    private String run(String... words) {
+        program.out.clear();
+        program.err.clear();
+        program.run(words);
+        return String.join("\n", program.out) + "\n" + String.join("\n", program.err);
+    }
+
+    private String clerk(String line) {
+        return run("clerk", "sale-1", line);
+    }
+
+    private String answering(String answer, String... words) {
+        program.interactive = true;
+        program.input = answer + "\n";
+        String shown = run(words);
+        program.interactive = false;
+        return shown;
+    }
+
+    @Test
+    void shouldListAllBidsAndALateAttemptAfterTheEnd() {
+        clerk("undo");
+        clerk("sold");
+        clerk("end");
+        run("bid", "sale-1/1", "500", "--as", "Late");
+
+        assertThat(run("bids", "sale-1/1")).contains("Guest1 (1)", "bid (struck)", "bid refused", "Late", "500.00");
+        assertThat(run("bids", "sale-1", "--json", "--as", "Other"))
+                .contains("\"amountCents\":10000", "\"atMs\":")
+                .doesNotContain("Late");
+        assertThat(run("bids", "sale-1/9")).contains("there is no lot '9' in sale-1");
+    }
+
+    @Test
+    void shouldKeepTheBiddersOfASingleAuction() {
+        program.opener = new SimulatedHouse(5)::open;
+        String id = run("start", "lamp", "--json").replaceFirst("(?s).*?\"auctionId\":\"([^\"]+).*", "$1");
+        run("bid", id, "500", "--as", "Anna");
+        run("bid", id, "600", "--as", "Ben");
+        run("end", id, "--yes");
+        run("bid", id, "700", "--as", "Late");
+
+        assertThat(run("bids", id)).contains("Anna", "ended early", "Late");
+        assertThat(run("correct", id, "--runner-up")).contains("Anna", "500.00");
+        assertThat(run("results")).contains("Anna");
+    }
+
+    @Test
+    void shouldRemoveBidsOnlyAfterAPreviewAndAYes() {
+        assertThat(answering("no", "clerk", "sale-1", "remove-bids 4"))
+                .contains("from 400.00", "to 300.00", "nothing was sent");
+        assertThat(answering("yes", "clerk", "sale-1", "remove-bids 4")).contains("were removed");
+        assertThat(clerk("remove-bids 4")).contains("has no bid");
+        assertThat(clerk("remove-bids")).contains("name the paddle");
+    }
+
+    @Test
+    void shouldOfferTheRemovalWithABlockButLeaveTheBidsInAScript() {
+        world.runUntil(() -> false, 5_000); // The manager hears that the sale has opened.
+        assertThat(run("guests", "--block", "4")).contains("'clerk sale-1 remove-bids 4'");
+        assertThat(run("bids", "sale-1")).doesNotContain("struck");
+        assertThat(answering("yes", "guests", "--block", "4")).contains("to 300.00", "were removed");
+        assertThat(run("bids", "sale-1")).contains("struck");
+    }
+
+    @Test
+    void shouldGoDownTheListOfBiddersAndSkipBlockedOnes() {
+        clerk("sold");
+        clerk("end");
+        run("guests", "--block", "2");
+
+        assertThat(run("correct", "sale-1/1", "--runner-up")).contains("Guest3", "300.00");
+        run("correct", "sale-1/1", "--void");
+        assertThat(run("correct", "sale-1/1", "--runner-up")).contains("Guest1", "100.00");
+        assertThat(run("correct", "sale-1/1", "--runner-up")).contains(NextBidder.NONE_LEFT);
+    }
+
+    @Test
+    void shouldSaveTheBidsInTheWorkbook() throws IOException {
+        Path file = folder.resolve("results.xlsx");
+        run("results", "--save", file.toString());
+
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            assertThat(zip.getInputStream(zip.getEntry("xl/sharedStrings.xml")))
+                    .asString(StandardCharsets.UTF_8)
+                    .contains("Guest1 (1)", "struck");
+        }
+    }
+}
