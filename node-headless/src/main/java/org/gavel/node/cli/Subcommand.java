@@ -34,6 +34,7 @@ import org.gavel.node.cli.faults.PartitionCommand;
 import org.gavel.node.cli.faults.RestartCommand;
 import org.gavel.node.cli.faults.UnplugCommand;
 import org.gavel.node.cli.item.ItemCommands;
+import org.gavel.node.cli.ledger.BidsCommand;
 import org.gavel.node.cli.ledger.CancelCommand;
 import org.gavel.node.cli.ledger.CardsCommand;
 import org.gavel.node.cli.ledger.ChargeCommand;
@@ -69,6 +70,7 @@ enum Subcommand {
     BID(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Place a bid"),
     LEAVE(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Leave an auction"),
     END(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "End your auction early"),
+    BIDS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the history of an auction or a lot"),
     STATUS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the ring, its leaders and the auctions"),
     CLIENT(Topic.AUCTIONS, Place.PROGRAM, "Open a shell for these commands"),
     ITEM(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Add, change, remove or import items"),
@@ -197,6 +199,7 @@ enum Subcommand {
             case START -> new StartCommand();
             case JOIN -> new JoinCommand();
             case BID -> new BidCommand();
+            case BIDS -> new BidsCommand();
             case LEAVE -> new LeaveCommand();
             case END -> new EndCommand();
             case KILL -> new KillCommand();
