@@ -4,6 +4,7 @@ import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.RefusedException;
 
@@ -58,6 +59,9 @@ public abstract class ReadOnlyFeed implements ClusterFeed {
                     }
                     if (method.getReturnType() == CompletableFuture.class) {
                         return CompletableFuture.failedFuture(new RefusedException(why));
+                    }
+                    if (method.getReturnType() == AuctionHistories.class) {
+                        return refusing(AuctionHistories.class, why);
                     }
                     if (method.getName().equals("watch")) {
                         ((AuctionListener) arguments[1]).onEnd(new RefusedException(why));

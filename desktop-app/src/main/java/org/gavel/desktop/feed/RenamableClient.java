@@ -21,7 +21,7 @@ final class RenamableClient {
     private static final Set<String> QUERIES =
             Set.of("list", "status", "webDirectory", "currentWebDirectory", "checkIn", "announceWebAddress");
     /** These calls follow an auction. All remaining calls are commands. */
-    private static final Set<String> WATCHES = Set.of("watch", "quote", "sale");
+    private static final Set<String> WATCHES = Set.of("watch", "quote", "sale", "histories");
 
     private final AuctionHouse house = (AuctionHouse) Proxy.newProxyInstance(
             AuctionHouse.class.getClassLoader(), new Class<?>[] {AuctionHouse.class}, this::forward);

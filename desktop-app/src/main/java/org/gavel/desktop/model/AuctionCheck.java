@@ -12,6 +12,8 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.SentBid;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.Uid;
@@ -19,10 +21,13 @@ import org.gavel.protocol.text.PlainText;
 
 /**
  * One run of "Check this auction". It reads the log again from the auctioneer, and compares it with the answers that
- * the app has received and with the replicas' statuses. One thread calls it.
+ * the app has received and with the replicas' statuses. It also checks the history, which is all that remains after the
+ * end. One thread calls it.
  */
 public final class AuctionCheck {
     private static final int FAULTS_MAX = 6;
+    /** The report does not wait longer than this for the history. */
+    private static final long HISTORY_MS = 8_000;
 
     private final String auctionId;
     private final FaultJournal faults;
@@ -39,6 +44,7 @@ public final class AuctionCheck {
     private final NodeView auctioneer;
 
     private final CompletableFuture<AuctionLog> reading;
+    private final CompletableFuture<HistoryPage> history;
     private ReplicaAgreement agreement;
     private long deadlineMs;
 
@@ -65,11 +71,12 @@ public final class AuctionCheck {
                 .max(Comparator.comparingLong(node -> node.status().auction().epoch()))
                 .orElse(null);
         reading = auctioneer == null ? CompletableFuture.completedFuture(null) : feed.readLog(auctioneer.status());
+        history = feed.house().histories().all(HistoryQuery.of(auctionId, ""));
     }
 
     /** Takes the newest view, and returns the report once the log is read and the replicas have had time to report. */
     public Optional<CheckReport> update(ClusterView view) {
-        if (!reading.isDone()) {
+        if (!reading.isDone() || !history.isDone() && view.nowMs() < startedMs + HISTORY_MS) {
             return Optional.empty();
         }
         AuctionLog log = reading.exceptionally(failure -> null).join();
@@ -92,10 +99,11 @@ public final class AuctionCheck {
         }
         CheckFindings findings = new CheckFindings();
         checkBids(view, log, findings);
+        checkHistory(view, log, findings);
         checkReplicas(view, neededIndex, findings);
         noteWait(findings);
         noteFaults(view.nowMs(), findings);
-        findings.note("This app cannot check the answers to other bidders, or what happened before it connected.");
+        findings.note("This app cannot check the answers to other bidders, or those from before it was opened.");
         return Optional.of(findings.report(auctionId));
     }
 
@@ -105,7 +113,7 @@ public final class AuctionCheck {
             findings.unchecked(CheckFindings.count(unanswered, "bid") + " without an answer.");
         }
         if (accepted.isEmpty()) {
-            findings.unchecked("the bids in the log, because this app was not told of an accepted bid of its own.");
+            findings.unchecked("whether accepted bids were kept, because this app has had none since it was opened.");
         } else if (log != null) {
             long epoch = Math.max(
                     auctioneer.status().auction().epoch(),
@@ -113,20 +121,49 @@ public final class AuctionCheck {
             boolean isCurrent = replicas(view).stream()
                     .allMatch(node -> node.status().auction().epoch() <= epoch);
             accepted.compare(log, auctioneer.name(), isCurrent, findings);
-        } else {
+        } else if (!isOver(view) || readHistory().isEmpty()) {
             findings.unchecked("whether the accepted bids are in the log, because " + whyNoLog(view));
-            listed(view)
-                    .filter(info -> !ambiguous && info.status() == AuctionStatus.FINISHED && !info.isSale())
-                    .ifPresent(result -> accepted.compare(result, findings));
+            result(view).ifPresent(result -> accepted.compare(result, findings));
         }
+    }
+
+    private void checkHistory(ClusterView view, AuctionLog log, CheckFindings findings) {
+        Optional<HistoryPage> page = readHistory();
+        if (page.isEmpty()) {
+            findings.unchecked(
+                    "the history, because " + (ambiguous ? "two auctions have this name." : "it could not be read."));
+            return;
+        }
+        HistoryAudit check = new HistoryAudit(page.get(), findings);
+        check.checkOrder();
+        if (log == null && isOver(view)) {
+            check.checkAnswers(sent);
+        }
+        result(view).ifPresent(check::checkResult);
+    }
+
+    private Optional<HistoryPage> readHistory() {
+        return Optional.ofNullable(
+                ambiguous ? null : history.exceptionally(failure -> null).getNow(null));
+    }
+
+    private boolean isOver(ClusterView view) {
+        return listed(view).filter(info -> info.status().isOver()).isPresent()
+                || readHistory()
+                        .filter(page -> page.status() == HistoryPage.Status.OVER)
+                        .isPresent();
+    }
+
+    private Optional<AuctionInfo> result(ClusterView view) {
+        return listed(view).filter(info -> !ambiguous && info.status() == AuctionStatus.FINISHED && !info.isSale());
     }
 
     private String whyNoLog(ClusterView view) {
         if (ambiguous) {
             return "two auctions have this name.";
         }
-        if (listed(view).filter(info -> info.status().isOver()).isPresent()) {
-            return "the nodes drop the log when an auction ends. Check an auction while it runs.";
+        if (isOver(view)) {
+            return "the nodes drop the log when an auction ends.";
         }
         return auctioneer == null
                 ? "no auctioneer responds."
@@ -137,6 +174,10 @@ public final class AuctionCheck {
 
     private void checkReplicas(ClusterView view, long neededIndex, CheckFindings findings) {
         List<NodeView> responding = responding(view);
+        if (responding.isEmpty() && isOver(view)) {
+            findings.note("No replicas were compared, because the nodes drop the log when an auction ends.");
+            return;
+        }
         if (agreement == null) {
             findings.unchecked("whether the replicas agree, because no responding node reports this log.");
             return;

@@ -45,7 +45,7 @@ class AuctionCheckTest {
         try (CheckedAuction auction = new CheckedAuction()) {
             auction.start(40_000);
             assertThat(String.join("\n", auction.check()))
-                    .contains("only in part", "UNCHECKED Not checked: the bids in the log", "saw no fault");
+                    .contains("only in part", "UNCHECKED Not checked: whether accepted bids were kept", "saw no fault");
 
             auction.await(auction.bid(9_000));
             List<NodeView> followers = auction.living(Role.FOLLOWER);
@@ -66,7 +66,11 @@ class AuctionCheckTest {
             auction.await(auction.feed.nodes().healAll());
             auction.pass(70_000);
             assertThat(String.join("\n", auction.check()))
-                    .contains("only in part", "the nodes drop the log", "PASSED The stored result")
+                    .contains(
+                            "the nodes drop the log",
+                            "PASSED The history and the stored result agree",
+                            "with the confirmed place and amount",
+                            "went to the high bidder")
                     .doesNotContain("once and in order", "agree up to");
         }
     }

@@ -56,7 +56,8 @@ final class CheckDialog {
             waiting = new Overlay(
                     ClusterIds.CHECKING,
                     "Checking " + auctionId + "…",
-                    Labels.wrapping("The app is reading the log and waiting for the replicas' reports."),
+                    Labels.wrapping(
+                            "The app is reading the log and the history, and waiting for the replicas' reports."),
                     WIDTH_EM);
             waiting.addButton("Cancel", () -> {});
             waiting.setOnClosed(() -> check = null);
