@@ -16,16 +16,13 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.node.client.StandingBids;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.ShortCode;
 
 /** The dialog in which a clerk signs a guest's phone in or out, or blocks it. */
 final class GuestPhone {
     static final String ID = "guest-phone";
     static final String CODE_ID = "guest-short-code";
-    static final String BLOCKED_ID = "guest-blocked";
     private static final double WIDTH_EM = 40;
     private static final double GAP_PX = 14;
 
@@ -79,8 +76,17 @@ final class GuestPhone {
                     "Unblock",
                     "The guest is blocked and cannot bid from a phone.",
                     () -> change(desk.house().block(paddle, false), "can bid again"));
+            row(
+                    "remove-bids",
+                    "Remove bids…",
+                    "Shows what removing the guest's bids would change.",
+                    this::offerRemoval);
         } else {
-            row("block", "Block", "Stops bids from a phone and ends all maxima. Placed bids stand.", this::block)
+            row(
+                            "block",
+                            "Block",
+                            "Stops bids from a phone and ends all maxima. You can then remove placed bids.",
+                            this::block)
                     .getStyleClass()
                     .add("danger");
         }
@@ -151,42 +157,11 @@ final class GuestPhone {
     }
 
     private void block() {
-        afterwards(desk.house().block(paddle, true), () -> StandingBids.of(desk.house(), paddle)
-                .whenCompleteAsync((standing, failure) -> showBlocked(standing), desk.ui()));
+        afterwards(desk.house().block(paddle, true), this::offerRemoval);
     }
 
-    /**
-     * Uses a dialog, because a notice would vanish before the clerk has noted the lots.
-     *
-     * @param standing the guest's bids, or null if they could not be looked up
-     */
-    void showBlocked(StandingBids standing) {
-        String summary = standing == null ? StandingBids.UNKNOWN : standing.summary();
-        VBox text = new VBox(GAP_PX, Labels.wrapping("Any maxima have ended. " + LedgerModel.sentence(summary)));
-        text.setId(BLOCKED_ID + "-text");
-        for (StandingBids.Bid bid : standing == null ? List.<StandingBids.Bid>of() : standing.bids()) {
-            text.getChildren()
-                    .add(new VBox(
-                            Labels.wrapping(LedgerModel.sentence(PlainText.line(bid.clause())), "strong"),
-                            Labels.wrapping(repair(bid), "small")));
-        }
-        Overlay result = new Overlay(BLOCKED_ID, ReadingOrder.leftToRight(label() + " is blocked"), text, WIDTH_EM);
-        result.setDefault(result.addButton("Close", () -> {}));
-        desk.overlays().show(result);
-    }
-
-    private static String repair(StandingBids.Bid bid) {
-        if (bid.isSingle()) {
-            return "In a terminal, 'correct " + bid.auctionId() + " --void' cancels the purchase after the end.";
-        }
-        String undo = "type #" + bid.lot() + " undo in the sale";
-        return switch (bid.role()) {
-            case BUYER -> "In the sale's Results, select the lot and choose Void or Put up again.";
-            case HIGH_BIDDER -> "To take back the last bid, " + undo + ", up to three times in a row.";
-            case RUNNER_UP ->
-                "That bid set the price. If the guest bid last, " + undo
-                        + ". Otherwise, correct the price in Results once the lot is sold.";
-        };
+    private void offerRemoval() {
+        new BlockedGuestDialog(desk, source.ledger(), paddle, label()).show();
     }
 
     private void change(CompletableFuture<Void> request, String result) {

@@ -17,9 +17,6 @@ import org.gavel.desktop.testing.FakeDesk;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.StandingBids;
-import org.gavel.node.client.StandingBids.Bid;
-import org.gavel.node.client.StandingBids.Role;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.ShortCode;
@@ -54,8 +51,12 @@ class GuestPhoneTest {
     }
 
     private String result() {
-        String id = GuestPhone.BLOCKED_ID + "-text";
-        TestWindow.await("the result", () -> app.find(id, Node.class) != null);
+        String id = BlockedGuestDialog.ID + "-text";
+        TestWindow.await(
+                "the result",
+                () -> app.find(id, Node.class) != null
+                        && app.find(id, Node.class).lookupAll(".label").stream()
+                                .noneMatch(label -> ((Label) label).getText().startsWith("Looking")));
         return TestWindow.call(() -> app.find(id, Node.class).lookupAll(".label").stream()
                 .map(label -> ((Label) label).getText())
                 .toList()
@@ -66,7 +67,7 @@ class GuestPhoneTest {
     void shouldBlockEvenIfTheLotsCannotBeLookedUp() {
         TestWindow.run(dialog::show);
         Button block = TestWindow.call(() -> app.find(GuestPhone.ID + "-block", Button.class));
-        assertThat(block.getAccessibleHelp()).contains("ends all maxima", "Placed bids stand");
+        assertThat(block.getAccessibleHelp()).contains("ends all maxima", "remove placed bids");
 
         TestWindow.run(block::fire);
 
@@ -84,21 +85,5 @@ class GuestPhoneTest {
                 code,
                 () -> app.find(GuestPhone.CODE_ID + "-text", Node.class) instanceof Label label
                         && label.getText().equals(code));
-    }
-
-    @Test
-    void shouldNameEachLotWithItsRepair() {
-        List<Bid> bids = List.of(
-                new Bid(Role.BUYER, "fair-1", "6", "Cake"),
-                new Bid(Role.HIGH_BIDDER, "fair-1", "2", "Kite"),
-                new Bid(Role.RUNNER_UP, "fair-1", "3", "Vase"));
-
-        TestWindow.run(() -> dialog.showBlocked(new StandingBids(bids, List.of("lamp-1"))));
-
-        assertThat(result())
-                .contains("lamp-1 could not be checked")
-                .contains("has won lot 6 of fair-1 (Cake)", "choose Void")
-                .contains("high bidder on lot 2 of fair-1 (Kite)", "#2 undo")
-                .contains("runner-up on lot 3 of fair-1 (Vase)", "#3 undo");
     }
 }

@@ -1,0 +1,114 @@
+package org.gavel.desktop.screens.checkout;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkCommands;
+import org.gavel.protocol.auction.PlacedBid;
+import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+
+/**
+ * What removing a guest's bids would do to one sale.
+ *
+ * @param sale null if the sale could not be checked
+ * @param trouble why it could not be checked, or an empty string
+ */
+record SaleRemoval(String title, SaleInfo sale, RemovalPreview preview, String trouble) {
+    private static final RemovalPreview NOTHING = new RemovalPreview(List.of(), List.of());
+
+    /** Asks all sales, because those that have ended may have lots to correct. */
+    static CompletableFuture<List<SaleRemoval>> ofAllSales(
+            AuctionHouse house, int paddle, Predicate<String> isCancelled) {
+        return house.status().thenCompose(status -> {
+            List<CompletableFuture<SaleRemoval>> each = status.auctions().stream()
+                    .filter(info -> info.isSale() && !isCancelled.test(info.auctionId()))
+                    .filter(info -> !info.status().isOver() || info.status() == AuctionStatus.FINISHED)
+                    .map(info -> of(house, info, paddle))
+                    .toList();
+            return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(
+                            done -> each.stream().map(CompletableFuture::join).toList());
+        });
+    }
+
+    private static CompletableFuture<SaleRemoval> of(AuctionHouse house, AuctionInfo info, int paddle) {
+        return house.sale(info.auctionId())
+                .thenCombine(
+                        house.histories().previewRemoval(info.auctionId(), paddle),
+                        (sale, preview) -> new SaleRemoval(sale.title(), sale, preview, ""))
+                .exceptionally(failure -> new SaleRemoval(info.title(), null, NOTHING, Failures.message(failure)));
+    }
+
+    int bids() {
+        return preview.changes().stream().mapToInt(RemovalPreview.Change::bids).sum();
+    }
+
+    /** Removes the bids, after making the user a clerk of the sale if necessary. */
+    CompletableFuture<Void> apply(AuctionHouse house, int paddle) {
+        CompletableFuture<Void> asClerk = sale.clerks().contains(sale.you())
+                ? CompletableFuture.completedFuture(null)
+                : ClerkCommands.require(house, sale.saleId(), SaleWord.clerk());
+        return asClerk.thenCompose(
+                done -> ClerkCommands.require(house, sale.saleId(), SaleWord.removeBids(paddle, "")));
+    }
+
+    /** Describes the effect on each open lot. */
+    List<String> changes(Map<Integer, String> guests) {
+        return preview.changes().stream()
+                .map(change -> name(change.lot()) + ": " + counted(change.bids()) + " to remove. High bid now: "
+                        + bid(change.before(), guests) + ". Afterwards: " + bid(change.after(), guests) + ".")
+                .toList();
+    }
+
+    /** Says what to do about each lot that the removal cannot change. */
+    List<String> corrections(int paddle) {
+        return preview.closedLots().stream()
+                .map(number -> name(number) + ": "
+                        + lot(number).map(lot -> advice(lot, paddle)).orElse("check it in the sale's Results."))
+                .toList();
+    }
+
+    private static String advice(LotInfo lot, int paddle) {
+        if (lot.hasFixedPrice()) {
+            return "the guest's purchase stands. Void it in the sale's Results.";
+        }
+        if (!lot.isSold()) {
+            return "bidding is closed, and the guest's bids stand. Check it in the sale's Results.";
+        }
+        return lot.paddle() == paddle
+                ? "the guest has won it. In the sale's Results, sell it to the runner-up or void it."
+                : "it is sold, and the guest's bids may have raised the price. Correct that in the sale's Results.";
+    }
+
+    static String counted(int bids) {
+        return bids + (bids == 1 ? " bid" : " bids");
+    }
+
+    private String bid(PlacedBid bid, Map<Integer, String> guests) {
+        if (bid == null) {
+            return "none";
+        }
+        String name = bid.name().isBlank() ? guests.getOrDefault(bid.paddle(), "") : bid.name();
+        return new MoneyFormat(sale.currency()).format(bid.amountCents()) + " by "
+                + (name.isEmpty() ? bid.shownName() : name);
+    }
+
+    private String name(String number) {
+        return "Lot " + number
+                + lot(number).map(lot -> " (" + lot.title() + ")").orElse("");
+    }
+
+    private Optional<LotInfo> lot(String number) {
+        return sale.lots().stream().filter(lot -> lot.lot().equals(number)).findFirst();
+    }
+}
