@@ -48,6 +48,11 @@ public interface ClusterFeed extends AutoCloseable {
     /** The bidding side. In a replay every call fails with a sentence. */
     AuctionHouse house();
 
+    /** Returns true if the cluster has operators, and the user is one of them. */
+    default boolean isOperator() {
+        return false;
+    }
+
     /** Returns the bids that {@link #house} has sent to an auction, in order. */
     default List<SentBid> sentBids(String auctionId) {
         return List.of();

@@ -196,6 +196,11 @@ public final class LiveFeed implements ClusterFeed {
     }
 
     @Override
+    public boolean isOperator() {
+        return admission.operators().exist() && admission.operators().mayOperate();
+    }
+
+    @Override
     public AuctionHouse house() {
         return house;
     }

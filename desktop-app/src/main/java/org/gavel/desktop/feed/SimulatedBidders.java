@@ -38,16 +38,23 @@ final class SimulatedBidders {
     /** The most that each bidder would pay for each lot. */
     private final Map<String, Long> limits = new HashMap<>();
 
+    private boolean isAbsent;
+
     SimulatedBidders(World world, Host host, Random random) {
         this.world = world;
         this.host = host;
         this.random = random;
     }
 
+    void stayAway() {
+        isAbsent = true;
+    }
+
     /** Joins every sale that the bidders have not seen yet. */
     void joinNewSales(AuctionList list) {
         for (AuctionInfo auction : list.auctions()) {
-            if (auction.isSale()
+            if (!isAbsent
+                    && auction.isSale()
                     && auction.status() != AuctionStatus.FINISHED
                     && !sales.containsKey(auction.auctionId())) {
                 sales.put(auction.auctionId(), null);

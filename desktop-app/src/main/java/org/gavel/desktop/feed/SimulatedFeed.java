@@ -137,6 +137,11 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         return buffer.take(nowMs);
     }
 
+    /** Keeps the simulated bidders out of the sales that start from now on. */
+    public void dismissBidders() {
+        stage(any -> room.stayAway());
+    }
+
     @Override
     public AuctionHouse house() {
         return house;

@@ -89,6 +89,10 @@ final class Studio implements AutoCloseable {
         passUntil("the event is open", () -> app().event().isPresent() && shows("overview-add-sale"));
     }
 
+    void dismissBidders() {
+        simulation.dismissBidders();
+    }
+
     MainWindow app() {
         return window.window();
     }

@@ -91,8 +91,10 @@ public final class FakeEvent implements EventAccess, FeedSource {
 
     private final Map<String, SaleInfo> sales = new LinkedHashMap<>();
     private final Map<String, AuctionListener> listeners = new HashMap<>();
-    private final AuctionHouse house =
-            FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> answer(method.getName(), arguments));
+    private final AuctionHouse house = FakeDesk.proxy(
+            AuctionHouse.class,
+            (proxy, method, arguments) ->
+                    method.getName().equals("histories") ? new FakeHistories() : answer(method.getName(), arguments));
     private volatile FakeFeed feed = FakeFeed.ringOf(0);
     private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
     private EventProfile profile = EventProfile.NONE;

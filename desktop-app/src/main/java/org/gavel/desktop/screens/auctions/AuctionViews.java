@@ -220,7 +220,7 @@ final class AuctionViews {
             return "Too few of the sale's computers are responding (" + PlainText.line(entry.notice()) + ").";
         }
         if (state == AuctionRow.State.PENDING
-                || entry.row().bids() == 0 && entry.sale().log().isEmpty()) {
+                || entry.row().bids() == 0 && entry.sale().progress().isEmpty()) {
             return "The auction is about to start.";
         }
         return state == AuctionRow.State.PAUSED

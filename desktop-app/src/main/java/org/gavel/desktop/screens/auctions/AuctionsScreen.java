@@ -46,6 +46,7 @@ public final class AuctionsScreen implements Screen {
     private final RingBidPanel panel = new RingBidPanel(this::sender, this::showSale, this::select);
     private Desk desk;
     private BoardModel model;
+    private OwnAuctions own;
     private Board board;
     private EventSaleList saleList;
     private LotDetail detail;
@@ -91,6 +92,7 @@ public final class AuctionsScreen implements Screen {
             starting(false);
             openSale.prepare();
         });
+        own = savedAuctions();
         learnAnew();
         detail = new LotDetail(desk, "auction", sender(desk));
         board = new Board(desk, detail, new Board.Actions(this::select, this::refresh, () -> starting(true), openSale::prepare,
@@ -130,7 +132,7 @@ public final class AuctionsScreen implements Screen {
         model = new BoardModel(me.toString(), desk.settings().name(), house::watch);
         ledger = new LedgerModel(desk::house, desk.ui(), () -> { });
         model.cancelled(id -> ledger.ledger().isCancelled(id));
-        syncOwnBids();
+        model.rememberIn(own);
         panel.begin(model, starting);
         starting.begin(model);
         openSale.begin(model);
@@ -142,6 +144,7 @@ public final class AuctionsScreen implements Screen {
     public void onTick(Tick tick) {
         if (tick.reset() || house != desk.house() || !me.equals(desk.settings().bidder())) {
             selected = tick.reset() ? "" : selected;
+            own = tick.reset() ? savedAuctions() : own;
             // A first bid that waits for the user's name must survive the change of ID that the name brings.
             if (tick.reset() || named && !me.equals(desk.settings().bidder())) {
                 bidding.forget();
@@ -157,7 +160,7 @@ public final class AuctionsScreen implements Screen {
             ledger.poll(tick.view().nowMs()); // A sale that is cancelled ends, and only the ledger says why.
         }
         model.tick(tick.view());
-        syncOwnBids();
+        saveAuctions();
         bidding.settle();
         openSale.tick();
         notifier.update(model);
@@ -172,14 +175,15 @@ public final class AuctionsScreen implements Screen {
         }
     }
 
-    /** Keeps the user's bids across restarts. A simulation repeats its auctions' IDs and groups, so its bids are not kept. */
-    private void syncOwnBids() {
-        if (desk.feed().mode() == FeedMode.LIVE) {
-            Preferences preferences = desk.preferences().get();
-            String bids = model.syncOwnBids(preferences.bids());
-            if (!bids.equals(preferences.bids())) {
-                desk.preferences().set(preferences.withBids(bids));
-            }
+    /** A simulation repeats its auctions' IDs and groups, so it neither reads nor changes what is saved. */
+    private OwnAuctions savedAuctions() {
+        return new OwnAuctions(desk.feed().mode() == FeedMode.LIVE ? desk.preferences().get() : Preferences.defaults());
+    }
+
+    private void saveAuctions() {
+        Preferences preferences = desk.preferences().get();
+        if (desk.feed().mode() == FeedMode.LIVE && !own.marks().equals(preferences.auctions())) {
+            desk.preferences().set(preferences.withAuctions(own.marks()));
         }
     }
 
@@ -256,7 +260,7 @@ public final class AuctionsScreen implements Screen {
         boolean unreachable = row != null && row.sale() && !isSale && desk.event().isPresent();
         Visibility.show(!starting.isOpen() && row != null && !unreachable, detail);
         if (row != null) {
-            board.showDetail(model.entry(selected), isSale);
+            board.showDetail(model.entry(selected), isSale, own.wasStartedHere(model.sale(selected)));
         }
         if (inFront && (replaced || wasEmpty && board.isFilled() && !starting.isOpen())) {
             focus(); // The control that had the focus is gone, and the next one would be the search field.

@@ -2,78 +2,121 @@ package org.gavel.desktop.screens.auctions;
 
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import org.gavel.desktop.screens.sale.BidLine;
+import java.util.Map;
+import java.util.Set;
 import org.gavel.node.text.RegionalCsv;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryWords;
 
-/** Bids for a spreadsheet, the oldest first. */
+/** Writes the bids, purchases and refused attempts of histories for a spreadsheet, oldest first. */
 final class BidsCsv {
-    /** Both are understood by Excel in every region, as a date with its time. */
+    /** Excel reads this as a date with its time in every region. */
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+
     private static final DateTimeFormatter OFFSET = DateTimeFormatter.ofPattern("xxx", Locale.ROOT);
+    private static final List<String> COLUMNS = List.of(
+            "item",
+            "auction",
+            "number",
+            "date and time",
+            "offset from UTC",
+            "bidder",
+            "amount",
+            "result",
+            "paddle",
+            "how",
+            "units");
 
     /**
-     * One auction's bids.
+     * One auction's history.
      *
-     * @param oldestFirst those that are known
-     * @param missing     accepted ones that are not
-     * @param sold        the last accepted one has won the item
+     * @param gaps a sentence for each way in which it is incomplete
      */
-    record Auction(String title, String auctionId, List<BidLine> oldestFirst, long missing, boolean sold) { }
+    record Auction(String title, String auctionId, List<HistoryLine> lines, List<String> gaps) {
+        List<HistoryLine> bids() {
+            return lines.stream()
+                    .filter(line -> line.kind() == HistoryLine.Kind.BID
+                            || line.kind() == HistoryLine.Kind.PURCHASE
+                            || line.kind().isRefusal())
+                    .toList();
+        }
+    }
 
     private final RegionalCsv csv;
     private final ZoneId zone;
 
-    /** @param region whose spreadsheets are to read it */
     BidsCsv(Locale region, ZoneId zone) {
         csv = new RegionalCsv(region);
         this.zone = zone;
     }
 
     String of(List<Auction> auctions) {
-        StringBuilder text = new StringBuilder(RegionalCsv.BYTE_ORDER_MARK);
-        text.append(csv.row(List.of("item", "auction", "number", "date and time", "offset from UTC", "bidder", "amount", "result")));
+        StringBuilder text = new StringBuilder(RegionalCsv.BYTE_ORDER_MARK).append(csv.row(COLUMNS));
         for (Auction auction : auctions) {
-            if (auction.missing() > 0) {
-                text.append(csv.row(List.of(RegionalCsv.text(auction.title()), RegionalCsv.text(auction.auctionId()), "", "", "", "", "",
-                    RegionalCsv.text(auction.missing() + (auction.missing() == 1 ? " earlier bid is" : " earlier bids are") + " missing from this export"))));
-            }
-            List<Long> times = times(auction.oldestFirst());
-            for (int i = 0; i < auction.oldestFirst().size(); i++) {
-                BidLine bid = auction.oldestFirst().get(i);
-                ZonedDateTime at = Instant.ofEpochMilli(times.get(i)).atZone(zone);
-                String item = bid.lot().isEmpty() ? auction.title() : auction.title() + ", lot " + bid.lot();
-                text.append(csv.row(List.of(RegionalCsv.text(item), RegionalCsv.text(auction.auctionId()), Long.toString(bid.seq()), at.format(TIME), at.format(OFFSET), RegionalCsv.text(bid.bidder()),
-                    csv.amount(bid.amountCents()), RegionalCsv.text(result(auction, i)))));
-            }
+            auction.gaps().forEach(gap -> text.append(gapRow(auction, gap)));
+            Set<HistoryLine> winners = winners(auction.lines());
+            auction.bids().forEach(bid -> text.append(row(auction, bid, winners.contains(bid))));
         }
         return text.toString();
     }
 
-    /**
-     * When each was made: its auction time, and how far the clock was ahead of that. Auction time may stand still and never runs ahead, so that whatever came later
-     * and at once tells when those before it were made that came late, all together, after a connection was lost.
-     */
-    private static List<Long> times(List<BidLine> bids) {
-        List<Long> times = new ArrayList<>(bids.stream().map(BidLine::heardMs).toList());
-        long ahead = Long.MAX_VALUE;
-        for (int i = bids.size() - 1; i >= 0; i--) {
-            ahead = Math.min(ahead, bids.get(i).heardMs() - bids.get(i).timeMs());
-            times.set(i, bids.get(i).timeMs() + ahead);
-        }
-        return times;
+    private String gapRow(Auction auction, String gap) {
+        List<String> cells = new ArrayList<>(Collections.nCopies(COLUMNS.size(), ""));
+        cells.set(COLUMNS.indexOf("item"), RegionalCsv.text(auction.title()));
+        cells.set(COLUMNS.indexOf("auction"), RegionalCsv.text(auction.auctionId()));
+        cells.set(COLUMNS.indexOf("result"), RegionalCsv.text(gap));
+        return csv.row(cells);
     }
 
-    private static String result(Auction auction, int place) {
-        BidLine bid = auction.oldestFirst().get(place);
-        if (!bid.accepted()) {
+    private String row(Auction auction, HistoryLine bid, boolean hasWon) {
+        int paddle = bid.bidder().paddle();
+        return csv.row(List.of(
+                RegionalCsv.text(bid.lot().isEmpty() ? auction.title() : auction.title() + ", lot " + bid.lot()),
+                RegionalCsv.text(auction.auctionId()),
+                bid.seq() == 0 ? "" : Long.toString(bid.seq()),
+                time(bid, TIME),
+                time(bid, OFFSET),
+                RegionalCsv.text(
+                        bid.bidder().name().isEmpty()
+                                ? bid.bidder().label()
+                                : bid.bidder().name()),
+                bid.amountCents() == 0 ? "" : csv.amount(bid.amountCents()),
+                RegionalCsv.text(result(bid, hasWon)),
+                paddle == 0 ? "" : Integer.toString(paddle),
+                RegionalCsv.text(HistoryWords.how(bid)),
+                Integer.toString(bid.count())));
+    }
+
+    private String time(HistoryLine bid, DateTimeFormatter format) {
+        return bid.atMs().isEmpty()
+                ? ""
+                : Instant.ofEpochMilli(bid.atMs().getAsLong()).atZone(zone).format(format);
+    }
+
+    private static Set<HistoryLine> winners(List<HistoryLine> lines) {
+        Map<String, HistoryLine> highBids = new HashMap<>();
+        Set<HistoryLine> winners = new HashSet<>();
+        for (HistoryLine line : lines) {
+            if (line.isStandingBid()) {
+                highBids.put(line.lot(), line);
+            } else if (line.kind() == HistoryLine.Kind.SOLD && !line.struck() && highBids.containsKey(line.lot())) {
+                winners.add(highBids.get(line.lot()));
+            }
+        }
+        return winners;
+    }
+
+    private static String result(HistoryLine bid, boolean hasWon) {
+        if (bid.kind().isRefusal()) {
             return "rejected: " + bid.reason().sentence();
         }
-        boolean last = auction.oldestFirst().subList(place + 1, auction.oldestFirst().size()).stream().noneMatch(BidLine::accepted);
-        return auction.sold() && last ? "won" : "accepted";
+        return bid.struck() ? "struck out" : hasWon ? "won" : "accepted";
     }
 }

@@ -5,60 +5,105 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import javafx.stage.FileChooser;
-import org.gavel.desktop.screens.sale.BidLog;
+import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.screens.sale.HistoryRows;
+import org.gavel.desktop.screens.sale.OlderBids;
+import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.auction.HistoryWords;
+import org.gavel.protocol.client.RoomPaddles;
 
-/** Exports all bids that the app knows to a CSV file, and reports how many are missing. */
+/** Exports the histories of all auctions on the board to a CSV file, and reports what is missing. */
 final class BidsExport {
+    private static final String FAILED = "The bids were not exported";
+
     private BidsExport() {}
 
     static void ask(Desk desk, BoardModel model) {
-        SaveDialog.ask(
-                desk,
-                "Export the bids of all auctions",
-                "bids-" + LocalDate.now() + ".csv",
-                "The bids were not exported",
-                file -> write(file, model),
-                new FileChooser.ExtensionFilter("CSV (this computer's regional format)", "*.csv"),
-                new FileChooser.ExtensionFilter("All files", "*"));
+        desk.chooseFileToSave(
+                        "Export the bids of all auctions",
+                        "bids-" + LocalDate.now() + ".csv",
+                        new FileChooser.ExtensionFilter("CSV (this computer's regional format)", "*.csv"),
+                        new FileChooser.ExtensionFilter("All files", "*"))
+                .ifPresent(file -> export(desk, model, file));
+    }
+
+    private static void export(Desk desk, BoardModel model, Path file) {
+        Notice waiting = Notice.of("Exporting the bids…", "The app is reading them from the cluster.");
+        desk.notify(waiting);
+        boolean isStaff =
+                desk.event().isPresent() || model.sales().values().stream().anyMatch(SaleModel::isClerk);
+        desk.notifyFailure(
+                read(desk.house(), model, isStaff)
+                        .thenApplyAsync(auctions -> SaveDialog.write(file, FAILED, chosen -> write(chosen, auctions)))
+                        .thenAcceptAsync(
+                                result -> {
+                                    desk.withdraw(waiting);
+                                    desk.notify(result);
+                                },
+                                desk.ui()),
+                FAILED);
+    }
+
+    /** Reads one auction after another, so that the export does not hold up the bidding. */
+    static CompletableFuture<List<BidsCsv.Auction>> read(AuctionHouse house, BoardModel model, boolean withGuestList) {
+        List<BidsCsv.Auction> auctions = new ArrayList<>();
+        CompletableFuture<Map<Integer, String>> guests = withGuestList
+                ? house.ledger().thenApply(RoomPaddles::names).exceptionally(failure -> Map.of())
+                : CompletableFuture.completedFuture(Map.of());
+        CompletableFuture<?> previous = guests;
+        for (AuctionRow row : model.rows()) {
+            OlderBids older = model.sale(row.auctionId()).olderBids();
+            previous = previous.thenCompose(done -> readOne(house, row, older, guests.join()))
+                    .thenAccept(auctions::add);
+        }
+        return previous.thenApply(done -> auctions);
+    }
+
+    private static CompletableFuture<BidsCsv.Auction> readOne(
+            AuctionHouse house, AuctionRow row, OlderBids older, Map<Integer, String> guests) {
+        HistoryQuery query = HistoryQuery.of(row.auctionId(), "");
+        return house.histories().all(query).handle((answer, failure) -> {
+            HistoryPage page = failure == null ? older.addTo(answer) : older.alone(query);
+            return new BidsCsv.Auction(
+                    row.title(),
+                    row.auctionId(),
+                    page.lines().stream()
+                            .map(line -> HistoryRows.named(line, guests))
+                            .toList(),
+                    failure == null
+                            ? HistoryWords.gaps(page)
+                            : List.of("The history could not be read: " + Failures.message(failure) + "."));
+        });
     }
 
     /** Writes the file and returns the notice for the user. */
-    static Notice write(Path file, BoardModel model) throws IOException {
-        List<BidsCsv.Auction> auctions = model.rows().stream()
-                .map(row -> auction(row, model.sale(row.auctionId()).log()))
-                .toList();
+    static Notice write(Path file, List<BidsCsv.Auction> auctions) throws IOException {
         Files.writeString(
                 file, new BidsCsv(Locale.getDefault(Locale.Category.FORMAT), ZoneId.systemDefault()).of(auctions));
-        int bids = auctions.stream()
-                .mapToInt(auction -> auction.oldestFirst().size())
-                .sum();
-        long missing = auctions.stream().mapToLong(BidsCsv.Auction::missing).sum();
-        String all = bids
-                + (bids == 1 ? " bid from " : " bids from ")
-                + auctions.size()
-                + (auctions.size() == 1 ? " auction: " : " auctions: ")
-                + file;
-        return missing == 0
+        int bids = auctions.stream().mapToInt(auction -> auction.bids().size()).sum();
+        long incomplete =
+                auctions.stream().filter(auction -> !auction.gaps().isEmpty()).count();
+        String all = counted(bids, "bid") + " from " + counted(auctions.size(), "auction") + ": " + file;
+        return incomplete == 0
                 ? Notice.of("Bids exported", all)
                 : Notice.warning(
                         "Some bids were not exported",
-                        all + ". " + missing + (missing == 1 ? " earlier bid is" : " earlier bids are")
-                                + " missing because the app was not connected yet. The file lists the affected auctions.");
+                        all + ". The file says what is missing from " + counted(incomplete, "auction") + ".");
     }
 
-    private static BidsCsv.Auction auction(AuctionRow row, BidLog book) {
-        long missing = book.missing(row.bids());
-        return new BidsCsv.Auction(
-                row.title(),
-                row.auctionId(),
-                book.lines(),
-                missing,
-                book.closing() != null && book.closing().sold());
+    private static String counted(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
     }
 }

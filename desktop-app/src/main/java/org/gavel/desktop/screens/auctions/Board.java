@@ -89,7 +89,7 @@ final class Board extends HBox {
         open.getStyleClass().add("accent");
         open.setMinWidth(USE_PREF_SIZE);
         open.setOnAction(event -> actions.openSale().run());
-        detail.addToFoot(state, release, end, open);
+        detail.addToFoot(state, release, end, end.menu(), open);
     }
 
     /** Returns the area on which a lot list can be dropped. */
@@ -156,12 +156,12 @@ final class Board extends HBox {
      *
      * @param opens whether it is a sale that can be opened
      */
-    void showDetail(BoardEntry entry, boolean opens) {
+    void showDetail(BoardEntry entry, boolean opens, boolean wasStartedHere) {
         AuctionRow row = entry.row();
         detail.showAuction(entry.sale(), AuctionViews.item(entry, photos), opens);
         Visibility.show(opens, open);
         release.show(row.isOver() || opens ? "" : row.auctionId());
-        end.show(row);
+        end.show(row, wasStartedHere || entry.sale().isClerk() || desk.feed().isOperator());
         state.setText(row.isOver() ? "ended" : row.state().word());
         Visibility.show(!opens && !row.isOver() && row.state() != AuctionRow.State.RUNNING, state);
         protocol.setText(entry.notice());

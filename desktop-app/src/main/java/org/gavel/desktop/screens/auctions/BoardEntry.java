@@ -1,13 +1,11 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.AuctionReach;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.SampleItems;
-import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.protocol.auction.Item;
@@ -28,6 +26,7 @@ final class BoardEntry {
     /** Null while the auction is not followed. */
     private AuctionInbox inbox;
 
+    private boolean isBidNoted;
     private boolean wasFollowed;
     /** Whether the auction had ended before the app followed it. Its result is then no news. */
     private boolean followedAfterEnd;
@@ -38,11 +37,9 @@ final class BoardEntry {
     private long outOfReachMs = Long.MIN_VALUE;
 
     private String notice = "";
-    private List<BidLine> savedBids;
 
     BoardEntry(SaleModel sale) {
         this.sale = sale;
-        savedBids = sale.log().ownBids();
     }
 
     void reported(AuctionInfo now) {
@@ -52,7 +49,7 @@ final class BoardEntry {
     /** An ended auction is followed once if the user may have won or lost it, because only its nodes can tell. */
     boolean wantsFollowing(String myName, long reportMs) {
         boolean involved = info.leader() != null && !myName.isEmpty() && Names.isSame(info.leader(), myName)
-                || sale.isSingleAuction() && !savedBids.isEmpty();
+                || sale.isSingleAuction() && sale.hasBid();
         return !isFollowed() && reportMs > brokenOffMs && (!isOver() || involved && !wasFollowed);
     }
 
@@ -72,12 +69,12 @@ final class BoardEntry {
         AuctionInbox.Mail mail = inbox.take();
         sale.update(mail.events(), mail.sale(), view.nowMs());
         notice = mail.notice();
-        if (mail.ended() && !sale.log().isClosed()) {
+        if (mail.ended() && !sale.progress().isClosed()) {
             // The manager may not have known the auction yet, or the user may have left it from another program.
             brokenOffMs = view.market().atMs();
             notice = "";
             inbox = null;
-        } else if (sale.log().isClosed() && (mail.ended() || sale.isOver())) {
+        } else if (sale.progress().isClosed() && (mail.ended() || sale.isOver())) {
             // The final state of the lots arrives after the closing event, and a tick may fall between the two.
             inbox = null;
         }
@@ -96,21 +93,21 @@ final class BoardEntry {
             outOfReachMs = view.nowMs();
         }
         // Nodes respond again a moment before the app has learnt what it missed.
-        sale.outOfReach(!isOver() && Math.max(view.market().atMs(), sale.log().heardMs()) <= outOfReachMs);
+        sale.outOfReach(
+                !isOver() && Math.max(view.market().atMs(), sale.progress().heardMs()) <= outOfReachMs);
         row = info.isSale() ? BoardRows.ofSale(info, sale, view) : BoardRows.ofItem(info, sale, clock, view);
         sale.clockStopped(row.state() != AuctionRow.State.RUNNING || row.paused());
-        sale.log().setCountdownMs(row.isOver() ? -1 : row.leftMs());
         if (!info.isSale() && !followedAfterEnd && before != null && before.mine() != row.mine()) {
             AuctionViews.notification(row).ifPresent(notifications);
         }
         return row;
     }
 
-    /** Returns the user's bids if they have changed since the last call. */
-    Optional<List<BidLine>> takeUnsavedBids() {
-        List<BidLine> before = savedBids;
-        savedBids = sale.log().ownBids();
-        return Optional.of(savedBids).filter(own -> !own.equals(before));
+    /** Returns true once, as soon as the user is known to have bid. */
+    boolean takeFirstBid() {
+        boolean isFirst = sale.hasBid() && !isBidNoted;
+        isBidNoted |= isFirst;
+        return isFirst;
     }
 
     /** Returns one unit of money while the increment is unknown. */
@@ -134,7 +131,7 @@ final class BoardEntry {
     }
 
     boolean isOver() {
-        return BoardRows.isOver(info, sale.log());
+        return BoardRows.isOver(info, sale.progress());
     }
 
     SaleModel sale() {

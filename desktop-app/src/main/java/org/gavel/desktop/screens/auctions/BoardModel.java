@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
@@ -52,7 +53,7 @@ final class BoardModel {
     private final Set<String> lapsed = new HashSet<>();
     private final List<SaleNotification> notifications = new ArrayList<>();
     private Predicate<String> cancelled = id -> false;
-    private String storedBids = "";
+    private OwnAuctions own = new OwnAuctions(Preferences.defaults());
     private List<AuctionRow> rows = List.of();
 
     /**
@@ -70,7 +71,12 @@ final class BoardModel {
     void tick(ClusterView view) {
         Map<String, AuctionInfo> listed = listed(view.market());
         listed.values().forEach(info -> list(info, view.market().atMs()));
-        entries.values().forEach(entry -> entry.absorb(view));
+        entries.values().forEach(entry -> {
+            entry.absorb(view);
+            if (entry.takeFirstBid()) {
+                own.noteBid(entry.sale(), me);
+            }
+        });
         for (String id : List.copyOf(entries.keySet())) {
             if (entries.size() > KEPT_MAX
                     && !listed.containsKey(id)
@@ -121,7 +127,7 @@ final class BoardModel {
         BoardEntry entry = entries.get(info.auctionId());
         if (entry == null || entry.info().group() != info.group()) {
             SaleModel sale = new SaleModel(me, info);
-            sale.log().restore(StoredBids.of(storedBids, storageKey(sale), myName));
+            own.restore(sale, me, myName);
             entry = new BoardEntry(sale);
             entries.put(info.auctionId(), entry);
         }
@@ -132,23 +138,9 @@ final class BoardModel {
         }
     }
 
-    private String storageKey(SaleModel sale) {
-        return StoredBids.key(me, sale.id(), sale.group());
-    }
-
-    /**
-     * Exchanges the user's own bids with the preferences.
-     *
-     * @param stored the text that the preferences hold; auctions that are listed from now on start with its bids
-     * @return the text with the bids that have been accepted since the last call
-     */
-    String syncOwnBids(String stored) {
-        storedBids = stored;
-        for (BoardEntry entry : entries.values()) {
-            entry.takeUnsavedBids()
-                    .ifPresent(own -> storedBids = StoredBids.with(storedBids, storageKey(entry.sale()), own));
-        }
-        return storedBids;
+    /** Sets where the user's part in auctions is remembered, which outlives this model. */
+    void rememberIn(OwnAuctions memory) {
+        own = memory;
     }
 
     /** Sets which sales are cancelled. They have no row. */
@@ -177,6 +169,7 @@ final class BoardModel {
 
     /** Lists an auction that the user has started, so that it is followed at once. */
     void started(StartResult result, String itemId) {
+        own.noteStart(result);
         String title = items.containsKey(itemId) ? items.get(itemId).title() : itemId;
         justStarted.put(
                 result.auctionId(),

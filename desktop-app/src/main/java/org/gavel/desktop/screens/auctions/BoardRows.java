@@ -9,7 +9,7 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.State;
 import org.gavel.desktop.screens.bidform.Mine;
-import org.gavel.desktop.screens.sale.BidLog;
+import org.gavel.desktop.screens.sale.AuctionProgress;
 import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.EntryKind;
@@ -26,22 +26,22 @@ import org.gavel.protocol.text.PlainText;
 final class BoardRows {
     private BoardRows() {}
 
-    static boolean isOver(AuctionInfo info, BidLog book) {
-        return info.status().isOver() || book.isClosed();
+    static boolean isOver(AuctionInfo info, AuctionProgress progress) {
+        return info.status().isOver() || progress.isClosed();
     }
 
     /** Builds the row for an auction of one item. */
     static AuctionRow ofItem(AuctionInfo info, SaleModel single, Countdown clock, ClusterView view) {
-        BidLog book = single.log();
+        AuctionProgress progress = single.progress();
         MoneyFormat money = SampleItems.money(info.itemId(), info.title());
         LotInfo lot = single.isKnown() ? single.currentLot().lot() : null;
-        boolean over = isOver(info, book);
+        boolean over = isOver(info, progress);
         boolean newer = lot != null && (!lot.isOpen() || lot.bids() >= info.bids());
         // An auction that ended without events and without bids has no price.
         long price = newer ? lot.priceCents() : (over ? info.bids() > 0 : info.isReported()) ? info.priceCents() : -1;
         String leader = newer ? single.highBidder(lot) : info.leader() == null ? "" : PlainText.line(info.leader());
         boolean belowReserve = newer && lot.bids() > 0 && Boolean.FALSE.equals(lot.reserveMet());
-        long leftMs = over ? 0 : leftMs(info, book, clock, view);
+        long leftMs = over ? 0 : leftMs(info, progress, clock, view);
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
         boolean starting = leftMs == Countdown.UNKNOWN
                 && !info.standsStill()
@@ -138,33 +138,34 @@ final class BoardRows {
     }
 
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
-    private static long leftMs(AuctionInfo info, BidLog book, Countdown clock, ClusterView view) {
+    private static long leftMs(AuctionInfo info, AuctionProgress progress, Countdown clock, ClusterView view) {
         long reportedAtMs = view.market().atMs();
-        boolean newer = book.leftMs() != Outcome.ABSENT
+        boolean newer = progress.leftMs() != Outcome.ABSENT
                 && (!info.isReported()
-                        || book.heardMs() > reportedAtMs && (book.isCurrent() || book.leftMs() < info.endsInMs()));
+                        || progress.heardMs() > reportedAtMs
+                                && (progress.isCurrent() || progress.leftMs() < info.endsInMs()));
         return newer
-                ? clock.updateFromEvent(info, book.leftMs(), book.heardMs(), view)
+                ? clock.updateFromEvent(info, progress.leftMs(), progress.heardMs(), view)
                 : clock.update(info, info.isReported() ? info.endsInMs() : -1, reportedAtMs, view);
     }
 
-    private static boolean isCancelled(AuctionInfo info, BidLog book) {
+    private static boolean isCancelled(AuctionInfo info, AuctionProgress progress) {
         return info.status() == AuctionStatus.CANCELLED
-                || book.closing() != null && book.closing().kind() == EntryKind.CANCELLED;
+                || progress.closing() != null && progress.closing().kind() == EntryKind.CANCELLED;
     }
 
     /** @param newer whether the lot has every known bid; if it lacks one, the high bidder is unknown */
     private static Mine mine(AuctionInfo info, SaleModel single, boolean newer, boolean over) {
-        BidLog book = single.log();
+        AuctionProgress progress = single.progress();
         LotRow row = single.currentLot();
         boolean leads = single.isUser(row.lot().leader());
         boolean hasBid = leads
-                || !book.ownBids().isEmpty()
+                || single.hasBid()
                 || single.user().filter(user -> user.bids() > 0).isPresent();
         boolean sold = row.lot().isOpen()
                 ? info.leader() != null && !info.leader().isEmpty()
                 : row.lot().isSold();
-        if (over && isCancelled(info, book)) {
+        if (over && isCancelled(info, progress)) {
             return hasBid || single.isClerk() ? Mine.CANCELLED : Mine.NOTHING;
         }
         if (single.isClerk()) {
@@ -183,8 +184,8 @@ final class BoardRows {
 
     /** Describes the result, for example "sold to you for 70.00", "not sold: no bids" or "cancelled: ...". */
     private static String result(AuctionInfo info, SaleModel single, String leader, MoneyFormat money) {
-        Outcome closing = single.log().closing();
-        if (isCancelled(info, single.log())) {
+        Outcome closing = single.progress().closing();
+        if (isCancelled(info, single.progress())) {
             return withReason("cancelled", closing);
         }
         if (closing == null) {

@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.auctions;
 
 import javafx.scene.control.Button;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
@@ -14,17 +16,31 @@ import org.gavel.protocol.text.PlainText;
 /** Ends a running auction of one item before its time, after a question. */
 final class EndButton extends Button {
     private final Desk desk;
+    private final MenuButton menu = new MenuButton("More");
 
     EndButton(Desk desk) {
         super("End now…");
         this.desk = desk;
         setId(Ids.Auctions.END);
         setMinWidth(USE_PREF_SIZE);
-        Visibility.show(false, this);
+        MenuItem item = new MenuItem(getText());
+        item.setOnAction(event -> fire());
+        menu.getItems().add(item);
+        menu.setId(Ids.Auctions.END + "-menu");
+        menu.setMinWidth(USE_PREF_SIZE);
+        Visibility.show(false, this, menu);
     }
 
-    void show(AuctionRow row) {
-        Visibility.show(!desk.readOnly() && !row.sale() && row.state() == AuctionRow.State.RUNNING, this);
+    /** Returns the menu that replaces the button in somebody else's auction. */
+    MenuButton menu() {
+        return menu;
+    }
+
+    /** @param isInCharge whether the user has started the auction or is an operator */
+    void show(AuctionRow row, boolean isInCharge) {
+        boolean canEnd = !desk.readOnly() && !row.sale() && row.state() == AuctionRow.State.RUNNING;
+        Visibility.show(canEnd && isInCharge, this);
+        Visibility.show(canEnd && !isInCharge, menu);
         setOnAction(event -> confirm(row.auctionId(), PlainText.line(row.title())));
     }
 
@@ -33,7 +49,8 @@ final class EndButton extends Button {
                 Ids.Auctions.END_QUESTION,
                 "End the auction of " + title + " now?",
                 "The highest bid wins if it meets the reserve, and the auction's nodes become idle. Only its seller can"
-                        + " end it. If the house sells, anybody can, unless the cluster has operators.",
+                        + " end it. If the house sells, anybody can, unless the cluster has operators. Everybody will"
+                        + " see in its history that you ended it.",
                 "End auction",
                 "Keep it running");
         Dialogs.confirm(desk, question, () -> desk.feeds().withName(() -> end(auctionId, title)));

@@ -8,7 +8,6 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
-import org.gavel.desktop.screens.sale.BidLine;
 import org.gavel.desktop.screens.sale.BidSender;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
@@ -123,17 +122,14 @@ final class RingBidPanel implements BidPanel {
             return List.of();
         }
         MoneyFormat money = auctions.entry(id).row().money();
-        return auctions.sale(id).log().ladder(BidLine::accepted).stream()
-                .limit(BIDS_MAX)
-                .map(bid -> new Bid(bid.seq(), bid.heardMs(), bid.bidder(), bid.own(), money.format(bid.amountCents())))
-                .toList();
+        return auctions.sale(id).arrivals().newestFirst(money);
     }
 
     @Override
     public boolean hasBid(String id) {
         return auctions != null
                 && auctions.sale(id) != null
-                && !auctions.sale(id).log().ownBids().isEmpty();
+                && auctions.sale(id).hasBid();
     }
 
     @Override

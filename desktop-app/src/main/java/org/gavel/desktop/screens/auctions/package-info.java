@@ -3,12 +3,12 @@
  * and the detail panel of an auction are those of a sale, in {@code sale}.
  *
  * <p>{@code BoardModel} lists the auctions. Each {@code BoardEntry} feeds the {@code SaleModel} of one of them, and
- * {@code BoardRows} combines that with the manager's report. These, {@code AuctionViews}, {@code StoredBids} and
+ * {@code BoardRows} combines that with the manager's report. These, {@code AuctionViews}, {@code OwnAuctions} and
  * {@code StartModel} use no controls. {@code StartController} follows a new auction from the user to the answer.
  *
  * <p>No price is older than the user's last bid, and the reserve is shown nowhere.
  *
- * <p>The limits are {@code BoardModel.FOLLOWED_MAX} and {@code KEPT_MAX}, {@code BidLog.LINES_MAX},
- * {@code AuctionInbox.EVENTS_MAX} and {@code StoredBids.LINES}.
+ * <p>The limits are {@code BoardModel.FOLLOWED_MAX} and {@code KEPT_MAX}, {@code AuctionInbox.EVENTS_MAX} and
+ * {@code OwnAuctions.LINES}.
  */
 package org.gavel.desktop.screens.auctions;

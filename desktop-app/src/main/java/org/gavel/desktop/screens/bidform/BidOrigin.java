@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.bidform;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.Outcome;
 
-/** How a line of a bid history came about. */
+/** How a bid in the clerk's log came about. */
 public enum BidOrigin {
     /** The bidder's own command placed it. */
     DIRECT(""),
@@ -25,9 +25,5 @@ public enum BidOrigin {
     /** Returns the text, followed by this origin in brackets unless the bid was direct. */
     public String addTo(String text) {
         return label.isEmpty() ? text : text + " (" + label + ")";
-    }
-
-    String label() {
-        return label;
     }
 }

@@ -14,6 +14,8 @@ import org.gavel.desktop.screens.bidform.Offer;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.BidResult;
@@ -173,9 +175,28 @@ public final class BidSender {
 
     private CompletableFuture<BidResult> request(Target target, Offer offer) {
         SaleWord word = SaleWord.bid(offer.kind(), target.lot(), offer.cents(), 0);
-        return target.lot().isEmpty() && offer.kind() == BidKind.BID
+        CompletableFuture<BidResult> answer = target.lot().isEmpty() && offer.kind() == BidKind.BID
                 ? desk.house().bid(target.auctionId(), offer.cents(), null)
                 : desk.house().say(target.auctionId(), offer.count() > 0 ? word.times(offer.count()) : word);
+        answer.thenAcceptAsync(result -> reportIfLate(target, offer, result), desk.ui());
+        return answer;
+    }
+
+    /** A bid that was refused after the auction's end has no entry in its log, so the history must be told of it. */
+    private void reportIfLate(Target target, Offer offer, BidResult result) {
+        if (result.seq() == 0 && !result.accepted()) {
+            HistoryLine.Person user = new HistoryLine.Person(
+                    desk.settings().bidder(),
+                    desk.settings().name(),
+                    saleOf(target)
+                            .filter(sale -> !sale.isSingleAuction())
+                            .map(SaleModel::myPaddle)
+                            .orElse(0));
+            long cents = offer.kind() == BidKind.MAXIMUM ? 0 : offer.cents();
+            desk.house()
+                    .histories()
+                    .reportLate(new LateBid(target.auctionId(), target.lot(), user, HistoryLine.Source.CLIENT, cents));
+        }
     }
 
     private Optional<SaleModel> saleOf(Target target) {

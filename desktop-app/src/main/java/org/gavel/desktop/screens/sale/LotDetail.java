@@ -7,10 +7,9 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
-import org.gavel.desktop.screens.bidform.BidHistory;
 import org.gavel.desktop.screens.bidform.BidStanding;
+import org.gavel.desktop.screens.bidform.HistoryList;
 import org.gavel.desktop.screens.bidform.ItemSummary;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Photo;
@@ -34,6 +33,7 @@ public final class LotDetail extends VBox {
     private final PriceChart chart = new PriceChart();
 
     private final BidForm form;
+    private final HistoryPresenter lotHistory;
 
     @FXML
     private VBox body;
@@ -42,9 +42,9 @@ public final class LotDetail extends VBox {
     private Label category;
 
     @FXML
-    private BidHistory history;
+    private HistoryList history;
 
-    /** Stands in for the history if the item takes no bids. */
+    /** Shows a sale's progress, or the buyers at a fixed price. */
     @FXML
     private Label notes;
 
@@ -70,6 +70,7 @@ public final class LotDetail extends VBox {
         body.setId(idPrefix + "-detail");
         summary = new ItemSummary(idPrefix);
         form = bids.newForm();
+        lotHistory = new HistoryPresenter(desk, history, chart);
         body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));
         Visibility.show(false, chart, star, category);
         Labels.allowShortening(caption);
@@ -102,18 +103,22 @@ public final class LotDetail extends VBox {
      */
     public void showAuction(SaleModel sale, ItemView item, boolean ofLots) {
         BidStanding standing = bids.model().standing();
-        show(sale, "", item, standing.priceCents(), standing.money());
+        show(item);
+        Visibility.show(!ofLots, history);
+        if (!ofLots) {
+            lotHistory.show(sale, "", item, standing.money());
+        }
         showNotes(ofLots ? LotViews.progress(sale) : null);
         Visibility.show(!ofLots && !item.clock().equals(ItemView.Clock.ENDED), form);
-        List<PriceStep> steps = sale.log().steps();
-        Visibility.show(!ofLots && heightEm() >= CHART_FROM_EM && steps.size() > 1, chart);
-        chart.show(steps, sale.log().estimatedTimeMs(), standing.money());
+        Visibility.show(
+                !ofLots && heightEm() >= CHART_FROM_EM && sale.isSingleAuction() && lotHistory.hasChart(), chart);
         caption.setText(ofLots ? "" : LotViews.participants(sale, item));
     }
 
     void showLot(SaleModel sale, LotRow row, ItemView item) {
         bids.choose(sale, row.number(), row.name(), LotViews.standing(sale, row));
-        show(sale, row.number(), item, row.lot().bids() > 0 ? row.lot().priceCents() : -1, sale.money());
+        show(item);
+        lotHistory.show(sale, row.number(), item, sale.money());
         String group = row.lot().texts().get(LotField.CATEGORY);
         category.setText(ReadingOrder.leftToRight("Category: " + PlainText.line(group)));
         Visibility.show(!group.isEmpty(), category);
@@ -131,18 +136,16 @@ public final class LotDetail extends VBox {
         Visibility.show(!sale.isOver() && !(fixed && row.lot().phase().isOver()), form);
     }
 
-    private void show(SaleModel sale, String lot, ItemView item, long highCents, MoneyFormat money) {
+    private void show(ItemView item) {
         summary.show(item, !desk.preferences().get().reducedMotion());
         about = item.about();
         Visibility.show(about.photo() != Photo.NONE, enlarge);
-        history.show(LotViews.history(sale, lot, highCents, money), item.price().bids(), LotViews.noBids(sale, item));
     }
 
-    /** @param text null to show the history */
+    /** @param text null if there are no notes */
     private void showNotes(String text) {
         notes.setText(text);
         Visibility.show(text != null, notes);
-        Visibility.show(text == null, history);
     }
 
     /** Moves the focus to the amount when the user presses B. */

@@ -79,14 +79,4 @@ public final class LotText {
                         : sale.nameOf(paddle) + " (paddle " + paddle + ")")
                 .orElse(PlainText.line(bid.shownName()));
     }
-
-    static String bidderLabel(String bidderId, String name, SaleModel sale) {
-        return sale.info().bidders().stream()
-                .filter(one -> one.uid().equals(bidderId))
-                .findFirst()
-                .map(one -> sale.nameOf(one.paddle()).isEmpty()
-                        ? "Paddle " + one.paddle()
-                        : one.paddle() + " " + sale.nameOf(one.paddle()))
-                .orElse(PlainText.line(name));
-    }
 }

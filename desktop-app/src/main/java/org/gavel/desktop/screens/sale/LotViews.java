@@ -9,7 +9,6 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
-import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.bidform.Photo;
@@ -17,7 +16,6 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Purchases;
-import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.FixedPriceInfo;
@@ -200,35 +198,6 @@ final class LotViews {
         };
     }
 
-    /**
-     * Returns the latest bids, newest first. Only a single auction shows rejected bids.
-     *
-     * @param lot the lot's number, or an empty string in a single auction
-     * @param highCents the high bid, or -1 if there is none
-     */
-    static List<HistoryRow> history(SaleModel sale, String lot, long highCents, MoneyFormat money) {
-        List<BidLine> bids = sale.log().ladder(bid -> bid.lot().equals(lot) && (bid.accepted() || lot.isEmpty()));
-        // Several bids can have the current price, after a tie with a maximum or an undo. Only the newest is winning.
-        BidLine high = bids.stream()
-                .filter(bid -> bid.accepted() && bid.amountCents() == highCents)
-                .findFirst()
-                .orElse(null);
-        return bids.stream()
-                .map(bid -> new HistoryRow(
-                        bid.seq(),
-                        bid.timeMs(),
-                        bid.own()
-                                ? HistoryRow.YOU
-                                : lot.isEmpty()
-                                        ? bid.bidder()
-                                        : LotText.bidderLabel(bid.bidderId(), bid.bidder(), sale),
-                        money.format(bid.amountCents()),
-                        bid.equals(high),
-                        bid.accepted() ? "" : rejection(bid.reason(), money),
-                        bid.origin()))
-                .toList();
-    }
-
     /** Returns a line on the current lot, if there is one, and another on the user's lots. */
     static String progress(SaleModel sale) {
         LotRow now = sale.isOver() ? null : sale.currentLot();
@@ -250,24 +219,6 @@ final class LotViews {
                                 + (one.getValue() == 1 ? "" : " × " + one.getValue()))
                 .collect(Collectors.joining("\n"));
         return shown + (counts.size() > BUYERS_SHOWN ? "\nand " + (counts.size() - BUYERS_SHOWN) + " more" : "");
-    }
-
-    private static String rejection(Reason reason, MoneyFormat money) {
-        return reason.equals(Reason.NONE) ? "no reason given" : reason.sentence(money::format);
-    }
-
-    /** Explains an empty history: bids may exist that the app has not received. */
-    static String noBids(SaleModel sale, ItemView item) {
-        long bids = item.price().bids();
-        if (bids == 0) {
-            return "No bids yet";
-        }
-        if (sale.isSingleAuction() && item.clock().equals(ItemView.Clock.ENDED)) {
-            return "Bid history not available";
-        }
-        return sale.isSingleAuction() && sale.log().isEmpty()
-                ? "Loading bids…"
-                : bids + (bids == 1 ? " earlier bid" : " earlier bids");
     }
 
     static String participants(SaleModel sale, ItemView item) {

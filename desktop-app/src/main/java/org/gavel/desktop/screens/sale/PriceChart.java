@@ -11,9 +11,9 @@ import javafx.scene.shape.PathElement;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
-import org.gavel.node.text.Durations;
+import org.gavel.desktop.ui.TimeOfDay;
 
-/** The price over auction time, as steps: it stands until the next bid. */
+/** The price over the time of day, as steps: it stands until the next bid. */
 final class PriceChart extends Pane {
     private static final double LEFT = 56;
     private static final double BOTTOM = 20;
@@ -47,7 +47,7 @@ final class PriceChart extends Pane {
         return Labels.of("", "subtle", "axis");
     }
 
-    /** @param nowMs auction time; the last price stands until then */
+    /** @param nowMs the time of day; the last price stands until then */
     void show(List<PriceStep> newSteps, long nowMs, MoneyFormat format) {
         money = format;
         if (newSteps.equals(steps) && nowMs / 1_000 == untilMs / 1_000) {
@@ -97,8 +97,8 @@ final class PriceChart extends Pane {
         place(highest, money.format(high), true, high > low ? TOP : TOP + height);
         lowest.setVisible(high > low);
         place(lowest, money.format(low), true, TOP + height);
-        place(begin, Durations.clock(from), false, LEFT);
-        place(end, Durations.clock(until), false, LEFT + width);
+        place(begin, TimeOfDay.toTheSecond(from), false, LEFT);
+        place(end, TimeOfDay.toTheSecond(until), false, LEFT + width);
     }
 
     private static void place(Label label, String text, boolean left, double at) {

@@ -1,4 +1,4 @@
 package org.gavel.desktop.screens.sale;
 
-/** From this auction time on, this price. */
+/** From this time of day on, this price. */
 public record PriceStep(long timeMs, long priceCents) { }

@@ -34,6 +34,9 @@ final class SaleMenu extends MenuButton {
         item("Projector view (F11)", onProjector);
         item("Bid from a phone…", () -> PhoneDialogs.invite(desk));
         item("Load pictures from a folder…", this::pictures);
+        item("History of all lots…", () -> new HistoryDialog(
+                        desk, sale.get(), "", sale.get().money())
+                .show(sale.get().info().title()));
         ClerkDialogs clerk = new ClerkDialogs(desk, sale);
         getItems().add(new SeparatorMenuItem());
         clerkItem("Add or correct lots from a list…", () -> true, () -> ListReader.choose(desk, this::updateLots));

@@ -49,7 +49,8 @@ public final class SaleModel {
     private final String id;
     private final long group;
     private final boolean single;
-    private final BidLog log;
+    private final AuctionProgress progress = new AuctionProgress();
+    private final BidArrivals arrivals;
     private final Set<String> starred = new HashSet<>();
     private final Set<String> announced = new HashSet<>();
     /** The user's latest bids, accepted or not, newest first, from the sale's ordered events. */
@@ -65,6 +66,8 @@ public final class SaleModel {
     /** The answer to the user's latest bid, or null. */
     private BidResult answer;
 
+    private OlderBids olderBids = OlderBids.NONE;
+    private boolean hasBid;
     private long receivedMs;
     private List<LotRow> rows = List.of();
     private Map<Integer, String> guests = Map.of();
@@ -108,7 +111,7 @@ public final class SaleModel {
         this.id = id;
         this.group = group;
         this.single = single;
-        log = new BidLog(me);
+        arrivals = new BidArrivals(me);
     }
 
     /** A single auction has no notifications here, because the board may learn of its end first. */
@@ -127,7 +130,12 @@ public final class SaleModel {
      */
     public void update(List<AuctionEvent> events, SaleInfo now, long nowMs) {
         for (AuctionEvent event : events) {
-            log.absorb(event, nowMs);
+            progress.absorb(event, nowMs);
+            if (event.kind() == EventKind.BID) {
+                arrivals.add(event.seq(), event.outcome(), nowMs);
+                hasBid |=
+                        event.outcome().isAccepted() && (isUser(event.outcome().by()) || single && event.own());
+            }
             update(event);
         }
         if (now != null) {
@@ -142,7 +150,11 @@ public final class SaleModel {
         if (!single) {
             return;
         }
-        log.answered(result, nowMs);
+        if (result.seq() > 0 && result.outcome().isBid()) {
+            progress.advance(result.seq(), result.outcome());
+            arrivals.add(result.seq(), result.outcome(), nowMs);
+            hasBid |= result.accepted();
+        }
         if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
             answer = result;
             update(info, receivedMs);
@@ -316,6 +328,10 @@ public final class SaleModel {
                             && row.lot().isOpen()
                             && row.lot().priceCents() < was.lot().priceCents()) {
                 notifyUndone(row, was);
+            } else if (was.mine() == Mine.OUTBID
+                    && row.mine().isHighBidder()
+                    && row.lot().priceCents() <= was.lot().priceCents()) {
+                notifyLeading("You are the high bidder again: ", row);
             } else if (row.mine() != was.mine()) {
                 changed.computeIfAbsent(row.mine(), mine -> new ArrayList<>()).add(row);
             }
@@ -357,14 +373,31 @@ public final class SaleModel {
         notifyUpcoming();
     }
 
-    /** Notifies the user that a win or a high bid was undone. */
+    private void notifyLeading(String what, LotRow row) {
+        notifications.add(new SaleNotification(
+                id,
+                row.number(),
+                what + row.name(),
+                "A clerk has taken back other bids. Yours stands at "
+                        + money().format(row.lot().priceCents()),
+                false));
+    }
+
+    /** Notifies the user that a win or a high bid was undone, or that the bids which had driven it up are gone. */
     private void notifyUndone(LotRow row, LotRow was) {
-        String why = events.stream()
-                .filter(event -> event.action() == SaleAction.UNDO
-                        && SaleLot.key(event.outcome().lot()).equals(key(row.lot())))
-                .findFirst()
-                .map(event -> event.outcome().reason())
-                .orElse(null);
+        Optional<AuctionEvent> cause = events.stream()
+                .filter(event ->
+                        event.action() == SaleAction.REMOVE_BIDS && was.lot().isOpen()
+                                || event.action() == SaleAction.UNDO
+                                        && SaleLot.key(event.outcome().lot()).equals(key(row.lot())))
+                .findFirst();
+        if (row.mine().isHighBidder()
+                && cause.filter(event -> event.action() == SaleAction.REMOVE_BIDS)
+                        .isPresent()) {
+            notifyLeading("The price has fallen: ", row);
+            return;
+        }
+        String why = cause.map(event -> event.outcome().reason()).orElse(null);
         notifications.add(new SaleNotification(
                 id,
                 row.number(),
@@ -434,8 +467,32 @@ public final class SaleModel {
         return group;
     }
 
-    public BidLog log() {
-        return log;
+    public AuctionProgress progress() {
+        return progress;
+    }
+
+    public BidArrivals arrivals() {
+        return arrivals;
+    }
+
+    /** Returns a value that changes with every entry of the log that the app learns of. */
+    Object historyState() {
+        return List.of(progress.lastSeq(), progress.isClosed(), isKnown() ? info.seq() : 0);
+    }
+
+    public OlderBids olderBids() {
+        return olderBids;
+    }
+
+    /** Returns whether the app knows of an accepted bid of the user. */
+    public boolean hasBid() {
+        return hasBid;
+    }
+
+    /** Restores what earlier runs of the app knew about the user's bids. */
+    public void restoreBids(boolean hadBid, OlderBids older) {
+        olderBids = older;
+        hasBid |= hadBid || !older.bids().isEmpty();
     }
 
     /** Returns whether the sale's nodes have sent its state. Until then it has no lots, and no {@link #info}. */

@@ -9,6 +9,7 @@ import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.screens.bidform.HistoryRow;
+import org.gavel.desktop.testing.FakeHistories;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
@@ -29,16 +30,16 @@ class AuctionsScreenTest extends AuctionsWindow {
 
     @Test
     void shouldNotCallBidsThatItHasNotHeardNone() {
+        house.histories.unrecorded = 12;
         open(false, Auctions.info("lamp-1", "lamp", "running", 9_000, "noa", 12, 60_000));
-        TestWindow.await("why the ladder is empty", () -> placeholder().equals("Loading bids…"));
-        house.listeners.get("lamp-1").onEvent(Auctions.event("lamp-1", 20, 1_000, "{\"type\":\"snapshot\",\"state\":\"running\",\"priceCents\":9000,\"leader\":\""
-            + Auctions.NOA + "\",\"leaderName\":\"noa\",\"minimumCents\":9500,\"bids\":12,\"endsAtMs\":60000,\"timeMs\":1000}"));
-        TestWindow.await("that others came before", () -> placeholder().equals("12 earlier bids"));
+        TestWindow.await("the gap", () -> window.find("history-gaps", Label.class).getText().equals("12 earlier bids were not recorded."));
+        assertThat(TestWindow.call(this::placeholder)).isEmpty();
     }
 
     @Test
     void shouldKeepNamesOfSixtyLettersWithinTheWindow() {
         String sixty = "bidder-with-a-name-of-sixty-letters-because-somebody-wants-it";
+        house.histories.lines.add(FakeHistories.bid(3, sixty, 5_000));
         open(false, Auctions.info("lamp-1", "lamp", "running", 4_000, sixty, 0, 60_000));
         TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
         house.listeners.get("lamp-1").onEvent(Auctions.event("lamp-1", 2, 900, "{\"type\":\"join\",\"result\":\"accepted\",\"by\":\"" + Auctions.NOA + "\",\"name\":\"" + sixty + "\"}"));
@@ -81,7 +82,9 @@ class AuctionsScreenTest extends AuctionsWindow {
 
     @Test
     void shouldShowTheLadderWithTheNewestFirst() {
+        house.histories.lines.add(FakeHistories.bid(3, "noa", 5_000));
         openOnLamp();
+        house.histories.lines.add(FakeHistories.bid(4, "mika", 6_000));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
         TestWindow.await("two lines", () -> window.find(Ids.Auctions.LADDER, ListView.class).getItems().size() == 2);
         assertThat(((HistoryRow) window.find(Ids.Auctions.LADDER, ListView.class).getItems().get(0)).amount()).isEqualTo("€60");

@@ -8,33 +8,26 @@ import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-import org.gavel.desktop.screens.bidform.BidOrigin;
-import org.gavel.desktop.screens.sale.BidLine;
+import java.util.OptionalLong;
+import org.gavel.desktop.testing.FakeHistories;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.Reason;
-import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BidsCsvTest {
-    private static final long EVENING_MS = 1_797_879_600_000L;
-
-    private static BidLine bid(long seq, long timeMs, long receivedMs, String bidder, long cents, String reason) {
-        return new BidLine(
+    private static HistoryLine bid(long seq, long afterMs, String bidder, long cents, String reason) {
+        return FakeHistories.line(
+                reason.isEmpty() ? HistoryLine.Kind.BID : HistoryLine.Kind.REFUSED_BID,
                 seq,
-                timeMs,
-                EVENING_MS + receivedMs,
-                "",
+                afterMs,
                 bidder,
-                false,
                 cents,
-                reason.isEmpty(),
-                Reason.ofText(reason),
-                "",
-                BidOrigin.DIRECT);
+                reason);
     }
 
     private static String csv(Locale region, BidsCsv.Auction... auctions) {
@@ -49,31 +42,32 @@ class BidsCsvTest {
                                 "Banker's lamp",
                                 "lamp-1",
                                 List.of(
-                                        bid(3, 0, 0, "noa", 5_000, ""),
-                                        bid(4, 1_000, 1_000, "José", 5_050, "bid at least 55.00"),
-                                        bid(5, 2_000, 2_000, "mika", 5_500, "")),
-                                0,
-                                true)))
-                .isEqualTo("\uFEFFitem,auction,number,date and time,offset from UTC,bidder,amount,result\r\n"
-                        + "\"Banker's lamp\",\"lamp-1\",3,2026-12-21 20:00:00,+01:00,\"noa\",50.00,\"accepted\"\r\n"
-                        + "\"Banker's lamp\",\"lamp-1\",4,2026-12-21 20:00:01,+01:00,\"José\",50.50,\"rejected: bid at least 55.00\"\r\n"
-                        + "\"Banker's lamp\",\"lamp-1\",5,2026-12-21 20:00:02,+01:00,\"mika\",55.00,\"won\"\r\n");
+                                        bid(3, 0, "noa", 5_000, ""),
+                                        bid(4, 1_000, "José", 5_050, "bid at least 55.00"),
+                                        bid(5, 2_000, "mika", 5_500, ""),
+                                        FakeHistories.line(HistoryLine.Kind.SOLD, 6, 3_000, "mika", 5_500, "")),
+                                List.of())))
+                .isEqualTo(
+                        "\uFEFFitem,auction,number,date and time,offset from UTC,bidder,amount,result,paddle,how,units\r\n"
+                                + "\"Banker's lamp\",\"lamp-1\",3,2026-12-21 20:00:00,+01:00,\"noa\",50.00,\"accepted\",,\"phone\",1\r\n"
+                                + "\"Banker's lamp\",\"lamp-1\",4,2026-12-21 20:00:01,+01:00,\"José\",50.50,\"rejected: bid at least 55.00\",,\"phone\",1\r\n"
+                                + "\"Banker's lamp\",\"lamp-1\",5,2026-12-21 20:00:02,+01:00,\"mika\",55.00,\"won\",,\"phone\",1\r\n");
     }
 
     @Test
     void shouldSeparateColumnsWithSemicolonsWhereAmountsHaveAComma() {
         assertThat(csv(
                         Locale.GERMANY,
-                        new BidsCsv.Auction("Lampe", "lamp-1", List.of(bid(3, 0, 0, "noa", 5_050, "")), 0, false)))
-                .contains(";\"noa\";50,50;\"accepted\"\r\n");
+                        new BidsCsv.Auction("Lampe", "lamp-1", List.of(bid(3, 0, "noa", 5_050, "")), List.of())))
+                .contains(";\"noa\";50,50;\"accepted\";;\"phone\";1\r\n");
     }
 
     @Test
     void shouldWriteTheSwissFormat() {
         assertThat(csv(
                         Locale.forLanguageTag("de-CH"),
-                        new BidsCsv.Auction("Lampe", "lamp-1", List.of(bid(3, 0, 0, "noa", 5_050, "")), 0, false)))
-                .contains(";\"noa\";50.50;\"accepted\"\r\n");
+                        new BidsCsv.Auction("Lampe", "lamp-1", List.of(bid(3, 0, "noa", 5_050, "")), List.of())))
+                .contains(";\"noa\";50.50;\"accepted\";;\"phone\";1\r\n");
     }
 
     @ParameterizedTest
@@ -81,14 +75,14 @@ class BidsCsvTest {
     void shouldWriteOneKindOfDigitsAndOneCalendar(String language) {
         assertThat(csv(
                         Locale.forLanguageTag(language),
-                        new BidsCsv.Auction("Lamp", "lamp-1", List.of(bid(3, 0, 0, "noa", 5_050, "")), 0, false)))
-                .endsWith("\"lamp-1\",3,2026-12-21 20:00:00,+01:00,\"noa\",50.50,\"accepted\"\r\n");
+                        new BidsCsv.Auction("Lamp", "lamp-1", List.of(bid(3, 0, "noa", 5_050, "")), List.of())))
+                .endsWith("\"lamp-1\",3,2026-12-21 20:00:00,+01:00,\"noa\",50.50,\"accepted\",,\"phone\",1\r\n");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+49 30", "-3", "@noa", "\tx", "\uFF1D1"})
     void shouldEscapeTextThatASpreadsheetWouldRunAsAFormula(String name) {
-        assertThat(csv(Locale.US, new BidsCsv.Auction(name, "lamp-1", List.of(bid(1, 2, 2, name, 300, "")), 0, false)))
+        assertThat(csv(Locale.US, new BidsCsv.Auction(name, "lamp-1", List.of(bid(1, 2, name, 300, "")), List.of())))
                 .contains("\r\n\"'" + name + "\",", ",\"'" + name + "\",3.00");
     }
 
@@ -97,56 +91,46 @@ class BidsCsvTest {
         assertThat(csv(
                         Locale.US,
                         new BidsCsv.Auction(
-                                "A \"big\"\nvase", "vase-1", List.of(bid(1, 2, 2, "a,b", 300, "")), 0, false)))
+                                "A \"big\"\nvase", "vase-1", List.of(bid(1, 2, "a,b", 300, "")), List.of())))
                 .contains("\"A \"\"big\"\"\nvase\"", "\"a,b\"");
     }
 
-    /** The connection was lost for a minute, so all bids from that time arrived together. */
     @Test
-    void shouldWriteWhenABidWasMadeAndNotWhenItArrived() {
-        assertThat(csv(
-                        Locale.US,
-                        new BidsCsv.Auction(
-                                "Vase",
-                                "vase-1",
-                                List.of(
-                                        bid(1, 10_000, 70_000, "noa", 300, ""),
-                                        bid(2, 40_000, 70_000, "noa", 400, ""),
-                                        bid(3, 70_000, 70_000, "noa", 500, "")),
-                                0,
-                                false)))
-                .contains(" 20:00:10,", " 20:00:40,", " 20:01:10,");
+    void shouldMarkAStruckBidAndLeaveAnUnknownTimeEmpty() {
+        HistoryLine bid = new HistoryLine(
+                0,
+                OptionalLong.empty(),
+                "12a",
+                HistoryLine.Kind.BID,
+                HistoryLine.Source.UNKNOWN,
+                new HistoryLine.Person(new Uid(1), "", 17),
+                HistoryLine.Person.NOBODY,
+                5_050,
+                1,
+                true,
+                Reason.NONE);
+        assertThat(csv(Locale.US, new BidsCsv.Auction("Fair", "fair-1", List.of(bid), List.of())))
+                .contains("\"Fair, lot 12a\",\"fair-1\",,,,\"paddle 17\",50.50,\"struck out\",17,");
     }
 
     @Test
-    void shouldExportAllAuctionsToOneFileAndReportMissingBids(@TempDir Path dir) throws IOException {
-        Map<String, AuctionListener> listeners = new TreeMap<>();
-        BoardModel model = new BoardModel(
-                Auctions.ME, "mika", (id, listener) -> listeners.put(id, ScriptedAuction.around(listener)));
+    void shouldExportBidsThatTheAppNeverSawAndSayWhatIsMissing(@TempDir Path dir) throws IOException {
+        FakeHouse house = new FakeHouse();
+        BoardModel model = new BoardModel(Auctions.ME, "mika", house::watch);
         model.tick(Auctions.view(
-                1_000,
-                Auctions.market(
-                        1_000,
-                        Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000),
-                        Auctions.info("vase-2", "vase", "finished", 9_000, "noa", 7, 0))));
-        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 1, 1_000, Auctions.NOA, "noa", 5_000));
-        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_000, Auctions.ME, "mika", 6_000));
-        model.tick(Auctions.view(
-                2_000, Auctions.market(1_000, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000))));
+                1_000, Auctions.market(1_000, Auctions.info("vase-2", "vase", "finished", 9_000, "noa", 7, 0))));
+        house.histories.lines.add(FakeHistories.bid(9, "noa", 9_000));
+        house.histories.unrecorded = 6;
         Path file = dir.resolve("bids.csv");
-        assertThat(BidsExport.write(file, model).sentence())
-                .startsWith("2 bids from 2 auctions: ")
-                .contains("7 earlier bids are missing because the app was not connected yet");
-        assertThat(Files.readString(file))
-                .startsWith("\uFEFFitem")
-                .contains("\"lamp-1\"", "\"mika\"", "7 earlier bids are missing from this export");
-    }
 
-    @Test
-    void shouldNameTheLotOfASale() {
-        BidLine bid =
-                new BidLine(3, 0, EVENING_MS, "", "noa", false, 5_050, true, Reason.NONE, "12a", BidOrigin.DIRECT);
-        assertThat(csv(Locale.US, new BidsCsv.Auction("An evening", "evening-1", List.of(bid), 0, false)))
-                .contains("\"An evening, lot 12a\",\"evening-1\",3,");
+        assertThat(BidsExport.write(file, BidsExport.read(house, model, true).join())
+                        .sentence())
+                .startsWith("1 bid from 1 auction: ")
+                .contains("what is missing");
+        assertThat(Files.readString(file)).contains("\"noa\"", "6 earlier bids were not recorded");
+
+        house.histories.failure = new NoAnswerException("no node answers");
+        BidsExport.write(file, BidsExport.read(house, model, true).join());
+        assertThat(Files.readString(file)).contains("could not be read: no node answers");
     }
 }

@@ -6,13 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.gavel.desktop.screens.bidform.BidOrigin;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Mine;
-import org.gavel.desktop.screens.sale.BidLine;
-import org.gavel.desktop.screens.sale.BidLog;
-import org.gavel.desktop.screens.sale.PriceStep;
 import org.gavel.desktop.screens.sale.SaleNotification;
-import org.gavel.protocol.auction.Reason;
+import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -118,7 +115,7 @@ class BoardModelTest {
     }
 
     @Test
-    void shouldKeepTheLadderTheStepsAndTheNames() {
+    void shouldKeepTheArrivalsAndTheNames() {
         tick(1_000);
         AuctionListener lamp = listeners.get("lamp-1");
         lamp.onEvent(Auctions.event("lamp-1", 2, 100, "{\"type\":\"join\",\"result\":\"accepted\",\"by\":\"" + Auctions.NOA + "\",\"name\":\"noa\"}"));
@@ -127,22 +124,8 @@ class BoardModelTest {
             + "\",\"name\":\"mika\",\"amountCents\":5000,\"priceCents\":5000,\"leader\":\"" + Auctions.NOA + "\",\"leaderName\":\"noa\",\"minimumCents\":5500,\"bids\":1,"
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
-        BidLog book = model.sale("lamp-1").log();
-        assertThat(book.ladder(bid -> true)).containsExactly(new BidLine(4, 1_100, 2_000, Auctions.ME, "mika", true, 5_000, false, Reason.ofText("bid at least 55.00"), "", BidOrigin.DIRECT),
-            new BidLine(3, 1_000, 2_000, Auctions.NOA, "noa", false, 5_000, true, Reason.NONE, "", BidOrigin.DIRECT));
-        assertThat(book.steps()).containsExactly(new PriceStep(1_000, 5_000));
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).containsExactly(new BidPanel.Bid(3, 2_000, "noa", false, "50.00"));
         assertThat(model.sale("lamp-1").bidderNames()).containsExactly("noa");
-    }
-
-    @Test
-    void shouldDrawNoStepForAPriceThatStoodForNoTime() {
-        tick(1_000);
-        AuctionListener lamp = listeners.get("lamp-1");
-        lamp.onEvent(Auctions.bid("lamp-1", 1, 0, "", "", 0));
-        lamp.onEvent(Auctions.bid("lamp-1", 2, 0, "", "", 4_000));
-        lamp.onEvent(Auctions.bid("lamp-1", 3, 900, Auctions.NOA, "noa", 5_000));
-        tick(2_000);
-        assertThat(model.sale("lamp-1").log().steps()).containsExactly(new PriceStep(0, 4_000), new PriceStep(900, 5_000));
     }
 
     @Test
@@ -231,8 +214,7 @@ class BoardModelTest {
         assertThat(model.notifications()).isEmpty();
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 1_500, Auctions.ME, "mika", 7_000));
         tick(2_700);
-        assertThat(model.sale("lamp-1").log().ladder(bid -> true)).extracting(BidLine::amountCents).as("each once, in its order").containsExactly(7_000L, 6_000L, 5_000L);
-        assertThat(model.sale("lamp-1").log().steps()).extracting(PriceStep::priceCents).containsExactly(5_000L, 7_000L);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).extracting(BidPanel.Bid::seq).as("each once, in its order").containsExactly(5L, 4L, 3L);
     }
 
     @Test
@@ -273,7 +255,7 @@ class BoardModelTest {
         assertThat(row().title() + row().leader()).doesNotContain("\n", "\u202e");
         listeners.get("vase-1").onEvent(Auctions.bid("vase-1", 3, 1_000, Auctions.NOA, "\u202ezed", 5_000));
         model.tick(Auctions.view(2_000, Auctions.market(1_000, vase)));
-        assertThat(row().leader() + model.sale("vase-1").log().ladder(bid -> true).get(0).bidder()).isEqualTo("zedzed");
+        assertThat(row().leader() + model.sale("vase-1").arrivals().newestFirst(MoneyFormat.PLAIN).get(0).bidder()).isEqualTo("zedzed");
     }
 
     @Test
@@ -320,7 +302,7 @@ class BoardModelTest {
         }
         tick(2_000);
         assertThat(row().priceCents()).isEqualTo(5_000 + AuctionInbox.EVENTS_MAX + 10);
-        assertThat(model.sale("lamp-1").log().lines()).hasSize(BidLog.LINES_MAX);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).hasSize(BidPanel.BIDS_MAX);
     }
 
     /** The manager knows its auction no more, as after all nodes were started again; the client has not given it up yet. */
@@ -338,7 +320,7 @@ class BoardModelTest {
         assertThat(model.rows()).as("what is over stays").hasSizeGreaterThan(BoardModel.KEPT_MAX / 2);
         listeners.get("lamp-1").onEnd(new RefusedException("it is gone"));
         model.tick(Auctions.view(901_000, Auctions.market(901_000, first)));
-        assertThat(model.sale("lamp-1").log().isEmpty()).isTrue();
+        assertThat(model.sale("lamp-1").progress().isEmpty()).isTrue();
     }
 
     /** The nodes were all started again while the window stayed open. */

@@ -5,8 +5,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.gavel.desktop.testing.FakeHistories;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -52,6 +54,12 @@ final class FakeHouse implements AuctionHouse {
     final List<Start> starts = new CopyOnWriteArrayList<>();
     final List<String> released = new CopyOnWriteArrayList<>();
     final Map<String, AuctionListener> listeners = new ConcurrentHashMap<>();
+    final FakeHistories histories = new FakeHistories();
+
+    @Override
+    public AuctionHistories histories() {
+        return histories;
+    }
 
     @Override
     public CompletableFuture<StartResult> start(StartRequest request) {

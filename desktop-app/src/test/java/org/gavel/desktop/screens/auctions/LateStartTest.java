@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.desktop.screens.bidform.BidOrigin;
-import org.gavel.desktop.screens.sale.BidLine;
-import org.gavel.desktop.screens.sale.PriceStep;
+import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.screens.sale.OlderBids;
+import org.gavel.desktop.testing.FakeHistories;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.protocol.auction.Reason;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
-import org.gavel.protocol.client.BidResult;
 import org.junit.jupiter.api.Test;
 
 /** Tests what an app knows that connects while an auction is running. */
@@ -34,10 +35,6 @@ class LateStartTest {
                         + "\",\"leaderName\":\"noa\",\"minimumCents\":6500,\"bids\":5,\"endsAtMs\":" + END_MS + "}");
     }
 
-    private static BidLine ownBid(long seq, long timeMs, long heardMs, long cents) {
-        return new BidLine(seq, timeMs, heardMs, "", "mika", true, cents, true, Reason.NONE, "", BidOrigin.DIRECT);
-    }
-
     private void tick(long nowMs, AuctionInfo info) {
         model.tick(Auctions.view(nowMs, Auctions.market(1_000, info)));
     }
@@ -49,30 +46,28 @@ class LateStartTest {
         listeners.get("lamp-1").onEvent(snapshot());
         tick(2_000, at132);
         assertThat(model.rows().get(0).leftMs()).isEqualTo(END_MS - 133_000);
-
-        AuctionEvent bid = Auctions.bid("lamp-1", 6, 133_400, Auctions.ME, "mika", 6_500);
-        model.sale("lamp-1").answered(new BidResult(6, bid.outcome()), 2_000);
-        assertThat(model.sale("lamp-1").log().steps()).endsWith(new PriceStep(133_000, 6_500));
-
-        listeners.get("lamp-1").onEvent(bid);
-        tick(2_050, at132);
-        assertThat(model.sale("lamp-1").log().steps())
-                .containsExactly(new PriceStep(38_000, 6_000), new PriceStep(133_400, 6_500));
     }
 
     @Test
     void shouldRestoreOnlyThisBiddersBidsInThisAuction() {
-        BidLine own = ownBid(3, 20_000, 500, 5_500);
-        List<BidLine> other = List.of(ownBid(4, 30_000, 600, 5_800));
-        String stored = StoredBids.with("damaged\tline", StoredBids.key(Auctions.ME, "lamp-1", 2), List.of(own));
-        stored = StoredBids.with(stored, StoredBids.key(Auctions.NOA, "lamp-1", 2), other);
-        stored = StoredBids.with(stored, StoredBids.key(Auctions.ME, "lamp-1", 77), other);
-
-        model.syncOwnBids(stored);
+        String stored = String.join(
+                "\n",
+                "damaged\tline",
+                Auctions.ME + "/lamp-1/2\t3 20000 500 5500 \tdamaged\t5 21000 0 5600 ",
+                Auctions.NOA + "/lamp-1/2\t4 30000 600 5800 ",
+                Auctions.ME + "/lamp-1/77\t4 30000 600 5800 ");
+        model.rememberIn(new OwnAuctions(Preferences.defaults().withBids(stored)));
         tick(1_000, Auctions.info("lamp-1", 2, "lamp", "finished", 6_000, "noa", 5, 0));
 
-        assertThat(model.sale("lamp-1").log().ownBids()).containsExactly(own);
-        assertThat(model.syncOwnBids(stored)).isEqualTo(stored);
+        FakeHistories cluster = new FakeHistories();
+        OlderBids older = model.sale("lamp-1").olderBids();
+        cluster.lines.addAll(List.of(older.bids().get(0), FakeHistories.bid(0, "noa", 6_000)));
+        cluster.unrecorded = 3;
+        HistoryPage page =
+                older.addTo(cluster.page(HistoryQuery.of("lamp-1", "")).join());
+        assertThat(page.lines()).extracting(HistoryLine::amountCents).containsExactly(5_500L, 5_600L, 6_000L);
+        assertThat(page.lines().get(1).atMs()).isEmpty();
+        assertThat(page.unrecorded()).isEqualTo(2);
     }
 
     @Test

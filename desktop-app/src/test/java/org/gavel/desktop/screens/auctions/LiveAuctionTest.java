@@ -93,14 +93,14 @@ class LiveAuctionTest {
             assertThat(higher.accepted()).isTrue();
             bidAgainFromTheNotice(higher.minimumCents());
 
-            List<HistoryRow> before = ladder();
+            List<HistoryRow> before = ladder(3);
             assertThat(before).extracting(HistoryRow::amount).containsExactly(amount(higher.minimumCents()), amount(2 * first), amount(first));
-            assertThat(before).allMatch(bid -> bid.rejection().isEmpty());
+            assertThat(before).allMatch(bid -> bid.line().isStandingBid());
             killTheActiveUnderABid(auctionId);
 
-            assertThat(ladder()).as("what was accepted before is there, at its place").extracting(HistoryRow::seq).endsWith(before.stream().map(HistoryRow::seq).toArray(Long[]::new)).hasSize(4);
+            assertThat(ladder(4)).as("what was accepted before is there, at its place").extracting(row -> row.line().seq()).endsWith(before.stream().map(row -> row.line().seq()).toArray(Long[]::new)).hasSize(4);
             await("the rival is told the same, once each", () -> ear.bids.size() == 4);
-            assertThat(ear.bids).extracting(Told::seq).containsExactlyElementsOf(ladder().stream().map(HistoryRow::seq).sorted().toList());
+            assertThat(ear.bids).extracting(Told::seq).containsExactlyElementsOf(ladder(4).stream().map(row -> row.line().seq()).sorted().toList());
             assertThat(rival.bid(auctionId, 2 * LAST_CENTS, null).join().accepted()).as("the auction goes on").isTrue();
         }
     }
@@ -195,7 +195,7 @@ class LiveAuctionTest {
         await("the successor accepts the same bid", () -> message().equals(accepted(LAST_CENTS)));
         TestWindow.run(() -> live.window().window().open(ScreenId.AUCTIONS));
         await("nothing keeps the auction from going on", () -> message().equals(accepted(LAST_CENTS)));
-        await("it stands on the ladder", () -> ladder().get(0).amount().equals(amount(LAST_CENTS)));
+        await("it stands on the ladder", () -> ladder(4).get(0).amount().equals(amount(LAST_CENTS)));
     }
 
     private static String amount(long cents) {
@@ -237,8 +237,9 @@ class LiveAuctionTest {
         return message.getText();
     }
 
-    private List<HistoryRow> ladder() {
+    private List<HistoryRow> ladder(int lines) {
         ListView<?> ladder = live.window().find(Ids.Auctions.LADDER, ListView.class);
+        await("the history has caught up", () -> ladder.getItems().size() >= lines);
         return TestWindow.call(() -> ladder.getItems().stream().map(HistoryRow.class::cast).toList());
     }
 }

@@ -2,11 +2,9 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import javafx.scene.control.ListView;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Badge;
-import org.gavel.desktop.screens.bidform.BidOrigin;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class RestartTest extends AuctionsWindow {
     @Test
-    void shouldShowTheUsersEarlierBidsAfterARestart() {
+    void shouldKnowAfterARestartThatTheUserHasBid() {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 5_500));
         TestWindow.await("the bid is known", () -> message().equals("Min bid is €60"));
@@ -34,9 +32,28 @@ class RestartTest extends AuctionsWindow {
         laterHouse.listeners.get("lamp-1").onEvent(LateStartTest.snapshot());
         TestWindow.await("the snapshot is shown", () -> message().equals("Min bid is €65"));
 
-        ListView<?> history = window.find(Ids.Auctions.LADDER, ListView.class);
-        assertThat(TestWindow.call(() -> List.<Object>copyOf(history.getItems())))
-                .containsExactly(new HistoryRow(4, 2_000, HistoryRow.YOU, "€55", false, "", BidOrigin.DIRECT));
         assertThat(TestWindow.call(() -> cards().items().get(0).badge())).isEqualTo(Badge.OUTBID);
+        assertThat(isThere(Ids.Auctions.END)).isFalse();
+        assertThat(isThere(Ids.Auctions.END + "-menu")).isTrue();
+    }
+
+    @Test
+    void shouldShowAndKeepOlderBidsAndOfferTheEndToWhoeverStartedTheAuction() {
+        String older = Auctions.ME + "/lamp-1/2\t3 20000 500 5500 ";
+        feed.house(house);
+        feed.market(
+                Auctions.market(feed.nowMs(), Auctions.info("lamp-1", 2, "lamp", "running", 6_000, "noa", 5, 50_000)));
+        window = TestWindow.open(
+                feed, TestWindow.preferences().withBids(older).withAuctions("lamp-1/2\tstarted"), false);
+        TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
+
+        ListView<?> history = window.find(Ids.Auctions.LADDER, ListView.class);
+        TestWindow.await("the older bid", () -> history.getItems().size() == 1);
+        assertThat((HistoryRow) TestWindow.call(() -> history.getItems().get(0)))
+                .extracting(HistoryRow::bidder, HistoryRow::amount, HistoryRow::highest)
+                .containsExactly(HistoryRow.YOU, "€55", false);
+        assertThat(isThere(Ids.Auctions.END)).isTrue();
+        assertThat(TestWindow.call(() -> window.window().preferences().get().bids()))
+                .isEqualTo(older);
     }
 }

@@ -11,7 +11,6 @@ import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
-import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Test;
 
 class SaleModelTest {
@@ -175,40 +174,6 @@ class SaleModelTest {
         sale.update(List.of(one, all), null, 0);
         assertThat(sale.events().stream().map(event -> LotText.describe(event, sale)))
                 .containsExactly("Bidding on all open lots is closed", "Bidding on lot 2 is closed");
-    }
-
-    @Test
-    void shouldShowOnlyTheAcceptedBidsOfALotInItsHistory() {
-        List<AuctionEvent> bids = List.of(
-                bid(1, "1", SampleSale.ME, "accepted"),
-                bid(2, "2", SampleSale.NOA, "accepted"),
-                bid(3, "1", SampleSale.NOA, "accepted"),
-                bid(4, "1", SampleSale.ME, "rejected"));
-        sale.update(bids, SampleSale.waiting("silent", 2, SampleSale.NOA).info(), 0);
-
-        assertThat(LotViews.history(sale, "1", 3_000, sale.money()))
-                .extracting(row -> row.bidder() + " " + row.amount() + " " + row.highest())
-                .containsExactly("17 noa 30.00 true", "You 10.00 false");
-    }
-
-    private static AuctionEvent bid(long seq, String lot, String by, String result) {
-        String json = Json.object(
-                        "type",
-                        "bid",
-                        "result",
-                        result,
-                        "lot",
-                        lot,
-                        "by",
-                        by,
-                        "leader",
-                        by,
-                        "amountCents",
-                        seq * 1_000,
-                        "priceCents",
-                        seq * 1_000)
-                .toString();
-        return AuctionEvent.of("evening-1", seq, 0, Outcome.of(json), false);
     }
 
     @Test
