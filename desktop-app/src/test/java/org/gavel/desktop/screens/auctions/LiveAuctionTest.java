@@ -195,7 +195,7 @@ class LiveAuctionTest {
         await("the successor accepts the same bid", () -> message().equals(accepted(LAST_CENTS)));
         TestWindow.run(() -> live.window().window().open(ScreenId.AUCTIONS));
         await("nothing keeps the auction from going on", () -> message().equals(accepted(LAST_CENTS)));
-        await("it stands on the ladder", () -> ladder(4).get(0).amount().equals(amount(LAST_CENTS)));
+        await("it stands on the ladder", () -> ladder(0).get(0).amount().equals(amount(LAST_CENTS)));
     }
 
     private static String amount(long cents) {
