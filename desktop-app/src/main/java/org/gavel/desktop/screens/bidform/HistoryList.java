@@ -63,7 +63,7 @@ public final class HistoryList extends VBox {
 
     private static final class BidCell extends ListCell<HistoryRow> {
         private final Label bidder = Labels.shortenable("");
-        private final Label note = Labels.shortenable("", "caption");
+        private final Label note = Labels.untruncated("", "caption");
         private final Label origin = Labels.shortenable("", "caption");
         private final Label amount = Labels.untruncated("");
         private final Tooltip details = new Tooltip();
