@@ -34,7 +34,7 @@ public final class AuctionState {
     private Reason reason = Reason.NONE;
     /** Null in an auction of one item. */
     private Sale sale;
-    private final HistoryRecorder recorder;
+    private final LineRecorder recorder;
     private final BidCorrections corrections;
 
     /** Creates the state that a node keeps, which includes the history. */
@@ -43,7 +43,7 @@ public final class AuctionState {
     }
 
     private AuctionState(BidHistory history) {
-        recorder = new HistoryRecorder(bidders, history);
+        recorder = new LineRecorder(bidders, history);
         corrections = new BidCorrections(recorder);
     }
 

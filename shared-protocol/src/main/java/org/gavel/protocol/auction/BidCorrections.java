@@ -13,10 +13,10 @@ final class BidCorrections {
     /** The effect of removing a guest's bids from one lot. */
     private record Removal(LotState before, LotState after, List<HistoryLine> lines, int bids) {}
 
-    private final HistoryRecorder recorder;
+    private final LineRecorder recorder;
     private Recomputed result = Recomputed.NOTHING;
 
-    BidCorrections(HistoryRecorder recorder) {
+    BidCorrections(LineRecorder recorder) {
         this.recorder = recorder;
     }
 

@@ -21,7 +21,7 @@ final class Sale {
 
     private final Bidders bidders;
     private final SaleDesk desk;
-    private final HistoryRecorder recorder;
+    private final LineRecorder recorder;
     private final BidCorrections corrections;
     private final SaleList lots = new SaleList();
     /** The keys of the lots that a clerk has closed and that the clock has yet to sell or pass. */
@@ -53,7 +53,7 @@ final class Sale {
             Bidders bidders,
             RuleSet rules,
             long lastsUntilMs,
-            HistoryRecorder recorder,
+            LineRecorder recorder,
             BidCorrections corrections) {
         this.recorder = recorder;
         this.corrections = corrections;

@@ -18,7 +18,7 @@ import org.gavel.protocol.wire.MalformedException;
  * Turns what the rules have decided about one entry into lines of the history. A client's replica has no history, and
  * its recorder does nothing.
  */
-final class HistoryRecorder {
+final class LineRecorder {
 
     private final Bidders bidders;
 
@@ -32,7 +32,7 @@ final class HistoryRecorder {
     private String senderName = "";
     private boolean isRelayed;
 
-    HistoryRecorder(Bidders bidders, BidHistory history) {
+    LineRecorder(Bidders bidders, BidHistory history) {
         this.bidders = bidders;
         this.history = history;
     }
