@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.relay.RelayBids;
@@ -189,5 +190,10 @@ public final class AuctionRelay {
             bids.onEnd();
             onConnected(false);
         }
+    }
+
+    /** Returns the last few bids on a lot of a sale, newest first. {@link AuctionHistories} has all of them. */
+    public List<PlacedBid> rememberedBids(String lot) {
+        return lots.rememberedBids(lot);
     }
 }

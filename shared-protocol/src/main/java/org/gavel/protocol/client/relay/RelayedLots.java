@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.GuestMemory;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleRecord;
@@ -233,5 +234,10 @@ public final class RelayedLots {
             lots.put(guest.guest(), guest.lots().stream().map(this::lotNumber).toList());
         }
         return lots;
+    }
+
+    /** Returns the bids that the state of a lot names, for programs that were written for version 0.6. */
+    public List<PlacedBid> rememberedBids(String lot) {
+        return reported.containsKey(lot) ? RememberedBids.of(state, reported.get(lot)) : List.of();
     }
 }
