@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
@@ -34,10 +36,19 @@ public record NextBidder(Bidder bidder, String label, long cents) {
         }
         return house.histories()
                 .all(HistoryQuery.of(row.saleId(), ledger.sale(row.saleId()).single() ? "" : row.lot()))
+                .thenApply(NextBidder::requireCurrent)
                 .thenApply(page -> page.ranking().stream()
                         .map(bid -> of(ledger, row, bid))
                         .filter(next -> isEligible(ledger, row, next.bidder))
                         .findFirst());
+    }
+
+    private static HistoryPage requireCurrent(HistoryPage page) {
+        if (page.status() == HistoryPage.Status.PROVISIONAL) {
+            throw new NoAnswerException(
+                    "the auctioneer does not answer, so the list of bidders may be incomplete; try again once the sale runs");
+        }
+        return page;
     }
 
     private static NextBidder of(Ledger ledger, ResultRow row, HistoryLine bid) {

@@ -47,7 +47,8 @@ public final class BidsCommand extends PersonalCommand {
         if (json()) {
             lines.forEach(line -> out(GSON.toJson(toJson(parts[0], line))));
         } else if (lines.isEmpty()) {
-            out(PlainText.line(auction + " has no bids"));
+            out(PlainText.line(
+                    auction + (HistoryWords.gaps(page).isEmpty() ? " has no bids" : " has no bids on record")));
         } else {
             table(lines).forEach(this::out);
         }
