@@ -35,7 +35,7 @@ final class Refill {
         return nonce;
     }
 
-    /** A request without the nonce may have been under way since before the restore. */
+    /** A request without the nonce may have been in flight since before the restore. */
     void onAsked(Message.Prepare prepare, PeerId candidate) {
         if (nonce != 0 && prepare.nonce() == nonce) {
             onNewEpoch(prepare.epoch(), candidate);

@@ -19,11 +19,11 @@ enum Loss {
     DOUBTFUL_LOG_TWO_FAILOVERS(3),
     /**
      * One of five nodes has promised an epoch to a candidate that sleeps, and has then become doubtful and been
-     * refilled. The candidate wakes while the bid is under way.
+     * refilled. The candidate wakes while the bid is in flight.
      */
     FORGOTTEN_PROMISE_OF_FIVE(5),
     /**
-     * The leader is deposed without knowing it. Its request for a promise is still under way when one of the three
+     * The leader is deposed without knowing it. Its request for a promise is still in flight when one of the three
      * becomes doubtful.
      */
     DELAYED_PREPARE(3),

@@ -59,7 +59,7 @@ final class LossWorld extends Ensemble {
         return List.of(state);
     }
 
-    /** Delivers all messages among these nodes. The others stay under way. */
+    /** Delivers all messages among these nodes. The others stay in flight. */
     private int[] settle(int[] state, Integer... connected) {
         IntList due = new IntList(nodes * nodes);
         deliveries(state, DELIVER, due);
