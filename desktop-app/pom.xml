@@ -336,7 +336,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dprism.order=sw -Dtestfx.robot=glass ${gavel.display}</argLine>
+          <argLine>-Xms512m -Xmx1g ${gavel.testJit} -XX:+UseSerialGC -Dprism.order=sw -Dtestfx.robot=glass ${gavel.display}</argLine>
           <systemPropertyVariables>
             <!-- Where JavaFX unpacks its natives. Two that do so in one folder at the same time take them from each other. -->
             <javafx.cachedir>${project.build.directory}/javafx-${surefire.forkNumber}</javafx.cachedir>

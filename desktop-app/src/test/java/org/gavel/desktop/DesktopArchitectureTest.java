@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.scene.control.Dialog;
 import javafx.stage.Stage;
+import org.gavel.protocol.election.Quorum;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class DesktopArchitectureTest {
     private static final Map<String, List<String>> NODE_SURFACE = Map.ofEntries(
         Map.entry("client..", List.of(".")),
         Map.entry("text", List.of(".")),
-        Map.entry("cli", List.of("", "launch", "feed", "screens.start")),
+        Map.entry("cli", List.of("", "launch", "feed")),
         Map.entry("cli.output", List.of("feed")),
         Map.entry("cli.command", List.of("feed")),
         Map.entry("verification.linearizability", List.of("feed")),
@@ -110,6 +111,17 @@ class DesktopArchitectureTest {
         }
         assertThat(names.stream().filter(name -> names.indexOf(name) != names.lastIndexOf(name)).distinct())
             .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Outcome.java", "Recorder.java", "Verdicts.java");
+    }
+
+    @Test
+    void shouldLeaveCountingVotesToTheAccount() {
+        noClasses().should().dependOnClassesThat().belongToAnyOf(Quorum.class).check(WINDOW);
+    }
+
+    @Test
+    void shouldKeepTheCommandLineOutOfModelsAndScreens() {
+        noClasses().that().resideInAnyPackage(qualified("model.."), qualified("screens..")).should().dependOnClassesThat()
+                .resideInAnyPackage("org.gavel.node.cli..", "picocli..").check(WINDOW);
     }
 
     @Test

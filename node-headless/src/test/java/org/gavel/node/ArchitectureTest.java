@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.election.Quorum;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +137,20 @@ class ArchitectureTest {
             }
         }
         assertThat(sourcesWith(".fixedVoters()")).as("NodeSettings alone chooses the policy").isEmpty();
+    }
+
+    @Test
+    void shouldLeaveCountingVotesToTheAccount() {
+        noClasses().that().resideInAnyPackage("..client..", "..server.api..", "..cli..").should().dependOnClassesThat().belongToAnyOf(Quorum.class).check(CLASSES);
+    }
+
+    @Test
+    void shouldParseANoticeOnlyForOldRecordings() throws IOException {
+        for (String test : List.of("startsWith", "contains", "endsWith", "matches")) {
+            for (String parsing : List.of("notice()." + test, test + "(\"paused", test + "(\"read-only")) {
+                assertThat(sourcesWith(parsing)).as(parsing).isSubsetOf("StatusReports.java");
+            }
+        }
     }
 
     @Test

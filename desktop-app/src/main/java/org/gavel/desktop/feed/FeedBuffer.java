@@ -118,7 +118,7 @@ public final class FeedBuffer {
 
     /** Returns the latest report of every node. */
     synchronized List<NodeReport> reports() {
-        return List.copyOf(nodes.values());
+        return UnheardNodes.withKeptDown(nodes, market);
     }
 
     /** The person has seen enough of a lost node. */
@@ -156,7 +156,7 @@ public final class FeedBuffer {
         List<String> overdue = startedMs.keySet().stream().filter(uid -> nowMs - startedMs.get(uid) > STARTING_MAX_MS).toList();
         overdue.forEach(this::notStarting);
         overdue.forEach(startedMs::remove);
-        FeedFrame frame = new FeedFrame(nowMs, reset, new ArrayList<>(nodes.values()), List.copyOf(events), remembered, Math.min(past, events.size()), total, dropped, market, trouble);
+        FeedFrame frame = new FeedFrame(nowMs, reset, reports(), List.copyOf(events), remembered, Math.min(past, events.size()), total, dropped, market, trouble);
         events.clear();
         remembered.clear();
         past = 0;

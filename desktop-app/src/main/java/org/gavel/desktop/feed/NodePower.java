@@ -8,6 +8,6 @@ public enum NodePower {
     OFF,
     /** The user started the node again, and it has not rejoined the ring yet. */
     STARTING,
-    /** The node is a member of the ring, but has been unreachable ever since the app opened. */
+    /** The node is known only from others, because the app has not seen it fail. */
     ABSENT
 }

@@ -39,7 +39,7 @@ public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lo
 
     /** Returns whether the node was killed, and its supervisor is waiting for a request to restart it. */
     public boolean isKeptDown(long nowMs) {
-        return power == NodePower.ON && has(InjectedFault.Kind.KEEP_DOWN, nowMs);
+        return (power == NodePower.ON || power == NodePower.ABSENT) && has(InjectedFault.Kind.KEEP_DOWN, nowMs);
     }
 
     boolean has(InjectedFault.Kind kind, long nowMs) {

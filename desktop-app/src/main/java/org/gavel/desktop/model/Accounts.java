@@ -2,10 +2,12 @@ package org.gavel.desktop.model;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.Market;
@@ -14,7 +16,13 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.link.Links;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.Accounting;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.NodePresence;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.Observation;
+import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.text.PlainText;
 
 /** The accounts of all groups: the manager's, and that of each auction that has not ended. */
@@ -24,7 +32,8 @@ public record Accounts(GroupAccount ring, List<GroupAccount> auctions) {
         Map<Served, List<NodeView>> holders = NodeView.perAuction(nodes).stream()
                 .filter(node -> !node.status().auctionId().isEmpty() && power.of(node.uid()) != NodePower.ABSENT)
                 .collect(Collectors.groupingBy(node -> Served.by(node.status())));
-        List<GroupAccount> auctions = new ArrayList<>();
+        Observation seen = observe(nodes, power);
+List<GroupAccount> auctions = new ArrayList<>();
         holders.forEach((auction, members) -> {
             Optional<AuctionInfo> info =
                     listed(market).filter(auction::isThatOf).findFirst();
@@ -33,16 +42,32 @@ public record Accounts(GroupAccount ring, List<GroupAccount> auctions) {
                             members.stream().anyMatch(node -> node.health().isLiving()));
             if (isOpen) {
                 String title = info.map(AuctionInfo::title).map(PlainText::line).orElse(auction.auctionId());
-                auctions.add(new AccountReader(auction, title, members, nodes, power).read());
+                auctions.add(Accounting.merge(new Accounting.Group(auction.auctionId(), auction.group(), title), ReportedGroups.of(members.stream().map(NodeView::status), StatusReports::ofAuction), seen).withLogs(logs(members, NodeStatus::auction)));
             }
         });
         auctions.sort(Comparator.comparing(GroupAccount::auctionId).thenComparing(GroupAccount::state));
         return new Accounts(
-                new AccountReader(new Served("", Links.RING_GROUP), "", nodes, nodes, power).read(),
+                Accounting.merge(Accounting.Group.RING, ReportedGroups.of(nodes.stream().map(NodeView::status), StatusReports::ofRing), seen).withLogs(logs(nodes, NodeStatus::ringLog)),
                 List.copyOf(auctions));
     }
 
-    private static Stream<AuctionInfo> listed(Market market) {
+    private static Observation observe(List<NodeView> nodes, PowerView power) {
+List<NodeView> silent = nodes.stream().filter(node -> node.presence(power) == NodePresence.SILENT).toList();
+Map<Uid, Observation.Sighting> sightings = new HashMap<>();
+for (NodeView node : nodes) {
+sightings.put(node.uid(), new Observation.Sighting(node.name(), MachineView.host(node), node.presence(power), node.seenMsAgo(), node.blocked(),
+  silent.stream().filter(node::vouchesFor).map(NodeView::uid).collect(Collectors.toSet())));
+}
+return new Observation(nodes.stream().anyMatch(NodeView::isOutOfReach) ? Observation.Observer.CUT_OFF_WATCHER : Observation.Observer.WATCHER, sightings);
+}
+
+private static Map<Uid, NodeStatus.LogStatus> logs(List<NodeView> nodes, Function<NodeStatus, NodeStatus.LogStatus> part) {
+Map<Uid, NodeStatus.LogStatus> logs = new HashMap<>();
+nodes.forEach(node -> logs.put(node.uid(), part.apply(node.status())));
+return logs;
+}
+
+private static Stream<AuctionInfo> listed(Market market) {
         return Stream.concat(
                         Stream.ofNullable(market.status()).map(ClusterStatus::auctions),
                         Stream.ofNullable(market.list()).map(AuctionList::auctions))

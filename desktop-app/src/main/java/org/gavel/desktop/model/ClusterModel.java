@@ -119,8 +119,8 @@ public final class ClusterModel {
         PowerView power = starts.mark(PowerView.from(reports.values()), now);
         accounts = Accounts.of(nodes, power, frame.market());
         List<Banner> banners = sides.banners(nodes, accounts, names, power, frame);
-        ElectionsView known = new ElectionsView(elections.until(now), tracker.update(Offices.of(nodes), now, nodeNames), ElectionScene.NONE);
-        ClusterView view = new ClusterView(now, connection(nodes), nodes, groups, LeaderView.of(living, names), newest.id(), alive,
+        ElectionsView known = new ElectionsView(elections.until(now), tracker.update(ReportedGroups.offices(nodes), now, nodeNames), ElectionScene.NONE);
+        ClusterView view = new ClusterView(now, connection(nodes), nodes, groups, ReportedGroups.ofManager(living), newest.id(), alive,
             sides.lasting(), banners, List.of(), known, lastEvent, Sentences.of(lastEvent, names),
             heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power, accounts);
         return InjectedFaults.of(view).partition().fromEachSide(view);
@@ -192,8 +192,7 @@ public final class ClusterModel {
     private Map<String, Verdicts.Verdict> givenUp(Map<String, NodeReport> reports, List<NodeStatus> members, InstalledView newest, long now) {
         Set<Uid> witnesses = members.stream().map(status -> Uid.parseHex(status.uid())).collect(Collectors.toSet());
         Map<String, Verdicts.Verdict> givenUp = new LinkedHashMap<>();
-        Actives actives = new Actives(members);
-        reports.forEach((uid, report) -> verdicts.on(report, witnesses, newest, isOverdue(report, now), actives.isSucceeded(report.status()))
+        reports.forEach((uid, report) -> verdicts.on(report, witnesses, newest, isOverdue(report, now), ReportedGroups.hasSuccessor(report.status(), members))
             .ifPresent(verdict -> givenUp.put(uid, verdict)));
         return givenUp;
     }
@@ -247,12 +246,11 @@ public final class ClusterModel {
         Map<Served, LogCells> logs = logs(reports);
         Map<Served, Long> newestWordMs = new LinkedHashMap<>();
         reports.values().forEach(report -> newestWordMs.merge(Served.by(report.status()), report.heardMs(), Math::max));
-        Actives actives = new Actives(living.values());
         List<NodeView> nodes = new ArrayList<>();
         for (String uid : ringOrder.update(known, living)) {
             NodeReport report = reports.get(uid);
             boolean old = report.heardMs() + TOLD_MS < newestWordMs.get(Served.by(report.status()));
-            Role role = actives.isSucceeded(report.status()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().role());
+            Role role = ReportedGroups.hasSuccessor(report.status(), living.values()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().role());
             nodes.add(node(report, names.get(Uid.parseHex(uid)), role, health.get(uid), givenUp.get(uid), logs, old, now));
         }
         return nodes;
@@ -314,7 +312,7 @@ public final class ClusterModel {
         AuctionInfo info = frame.market().list() == null ? null
             : frame.market().list().auctions().stream().filter(auction::isThatOf).findFirst().orElse(null);
         return new GroupView(auction.auctionId(), members.stream().map(NodeView::uid).toList(), active == null ? Uid.NOBODY : active.uid(), active == null,
-            Actives.followers(active, members), Actives.notice(actives), info == null || !info.isReported() ? -1 : info.priceCents(),
+            GroupView.followersOf(active, members), GroupView.noticeOf(actives), info == null || !info.isReported() ? -1 : info.priceCents(),
             info == null ? 0 : info.bids());
     }
 }

@@ -4,8 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.Beliefs;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /**
@@ -31,7 +35,7 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param power          which nodes are switched off or starting
  * @param accounts       the leader, the voters and the state of each group
  */
-public record ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, LeaderView leaders, String viewId,
+public record ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, Beliefs leaders, String viewId,
                           int alive, List<List<Uid>> sides, List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs,
                           double eventsPerS, long eventsDropped, Market market, PowerView power, Accounts accounts) {
     /** What is heard. */
@@ -44,7 +48,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
         LOST
     }
 
-    public static final ClusterView EMPTY = new ClusterView(0, Connection.SEARCHING, List.of(), List.of(), new LeaderView(List.of()), "", 0,
+    public static final ClusterView EMPTY = new ClusterView(0, Connection.SEARCHING, List.of(), List.of(), Beliefs.NONE, "", 0,
         List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE, PowerView.NONE);
 
     public ClusterView {
@@ -56,7 +60,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     }
 
     /** Creates a view whose accounts are read from these nodes. */
-    public ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, LeaderView leaders, String viewId, int alive, List<List<Uid>> sides,
+    public ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, Beliefs leaders, String viewId, int alive, List<List<Uid>> sides,
         List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs, double eventsPerS, long eventsDropped,
         Market market, PowerView power) {
         this(nowMs, connection, nodes, groups, leaders, viewId, alive, sides, banners, tokens, elections, lastEvent, lastSentence, feedAgeMs, eventsPerS, eventsDropped,
@@ -84,7 +88,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
 
     /** Returns whether every screen shows the node as responding. One that others suspect does while its heartbeats arrive. */
     public boolean responds(NodeView node) {
-        return NodePresence.of(node, power) == NodePresence.RESPONDING && !node.uid().equals(elections.scene().suspect());
+        return node.presence(power) == NodePresence.RESPONDING && !node.uid().equals(elections.scene().suspect());
     }
 
     public int responding() {
@@ -94,6 +98,12 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     /** Returns whether some nodes may be silent only because the app itself is cut off, or was a moment ago. */
     public boolean isCutOff() {
         return nodes.stream().anyMatch(NodeView::isOutOfReach);
+    }
+
+    /** Returns whether the auction may be taking bids that the app does not learn of. */
+    public boolean isOutOfReach(AuctionInfo info) {
+        return !info.status().isOver() && accounts.auction(info).map(account -> account.state() == GroupState.UNKNOWN)
+                .orElse(info.standsStill() || isStale() && power.equals(PowerView.NONE));
     }
 
     public boolean isStale() {

@@ -3,7 +3,11 @@ package org.gavel.desktop.model;
 import java.util.Optional;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupReport;
+import org.gavel.protocol.monitor.StatusReports;
 
 /**
  * The countdown of one auction. It runs only while the nodes' own auction time does, which is while an auctioneer can
@@ -64,7 +68,9 @@ public final class Countdown {
     }
 
     private static Optional<NodeView> reportingAuctioneer(AuctionInfo info, ClusterView view) {
-        return AuctionReach.auctioneer(info, view)
+        Uid leader = view.accounts().auction(info).map(GroupAccount::leader).orElse(Uid.NOBODY);
+return NodeView.perAuction(view.node(leader).stream().toList()).stream().filter(node -> Served.by(node.status()).isThatOf(info)).findFirst()
+.filter(node -> StatusReports.ofAuction(node.status()).filter(GroupReport::isPaused).isEmpty())
                 .filter(node -> node.status().details() != null
                         && node.status().details().auctionLog() != null
                         && node.status().details().auctionLog().endsInMs() != null);
@@ -119,16 +125,16 @@ public final class Countdown {
     public static boolean standsStill(AuctionInfo info, ClusterView view) {
         if (view.accounts()
                 .auction(info)
-                .filter(account -> account.isCounted() && account.state() != GroupAccount.State.SERVING)
+                .filter(account -> account.isCounted() && account.state() != GroupState.SERVING)
                 .isPresent()) {
             return true;
         }
         if (reportingAuctioneer(info, view)
-                .filter(node -> isServing(node) || AuctionReach.isVouchedFor(node, view.nodes()))
+                .filter(node -> isServing(node) || view.nodes().stream().anyMatch(other -> other.isHeard() && other.role() == Role.FOLLOWER && other.vouchesFor(node)))
                 .isPresent()) {
             return false;
         }
-        if (info.standsStill() || view.isStale() || AuctionReach.isOutOfReach(info, view)) {
+        if (info.standsStill() || view.isStale() || view.isOutOfReach(info)) {
             return true;
         }
         boolean anyMember = false;

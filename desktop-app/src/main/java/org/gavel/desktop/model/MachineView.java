@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -17,6 +18,8 @@ import org.gavel.protocol.text.PlainText;
  * @param nodes its nodes, by name
  */
 public record MachineView(String address, String tag, List<NodeView> nodes) {
+private static final Pattern ADDRESS = Pattern.compile("[1-9][0-9.]{6,14}:[0-9]+");
+
     /** A longer name would crowd the ring. Its end is kept, where a lab's names differ. */
     private static final int NAME_CHARS_MAX = 12;
 
@@ -58,7 +61,7 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
     /** Returns the node's IP address, or an empty string if it is not known. */
     static String host(NodeView node) {
         String address = node.status().address();
-        return address == null || !address.matches("[1-9][0-9.]{6,14}:[0-9]+")
+        return address == null || !ADDRESS.matcher(address).matches()
                 ? ""
                 : address.substring(0, address.indexOf(':'));
     }

@@ -1,8 +1,14 @@
 package org.gavel.desktop.model;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupReport;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.wire.InjectedFault;
 
 /**
@@ -36,7 +42,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
 
     /** Returns whether it leads its auction. A node that is also the manager has that role, and only its log shows the other. */
     public boolean leadsAuction() {
-        return role == Role.ACTIVE || role == Role.INM && status.auction() != null && "serving".equals(status.auction().role());
+        return role == Role.ACTIVE || role == Role.INM && StatusReports.ofAuction(status).filter(GroupReport::leads).isPresent();
     }
 
     /** Returns the nodes with one entry for each auction that they serve, since those of an event serve several. */
@@ -62,23 +68,40 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     }
 
     /** Returns whether its last report has an injected fault of this kind that has not expired. */
-    boolean has(InjectedFault.Kind kind) {
+    public boolean has(InjectedFault.Kind kind) {
         return status.faultsAfter(seenMsAgo).stream().anyMatch(fault -> fault.kind() == kind);
     }
 
-    /** Returns whether it enforces an injected partition against that node, in one direction or in both. */
-    boolean blocks(NodeView other) {
-        return (isHeard() || has(InjectedFault.Kind.PAUSE)) && status.faultsAfter(seenMsAgo).stream().anyMatch(fault -> fault.kind().separates() && fault.peers().contains(other.uid));
+    /** Returns its presence towards the app, which is never CUT_OFF. */
+    public NodePresence presence(PowerView power) {
+        boolean isMissed = health() == NodeHealth.LATE
+                || health() == NodeHealth.SUSPECTED && ClusterModel.isOverdue(status(), seenMsAgo());
+        boolean heard = isHeard() && !isMissed;
+        NodePower switched = power.of(uid());
+        if (!heard && switched == NodePower.STARTING) {
+            return power.slow().contains(uid()) ? NodePresence.SILENT : NodePresence.STARTING;
+        }
+        if (switched == NodePower.OFF
+                || has(InjectedFault.Kind.KEEP_DOWN)
+                || !heard && Failure.of(why()) != Failure.SILENT) {
+            return NodePresence.DOWN;
+        }
+        if (has(InjectedFault.Kind.ISOLATE)) {
+            return NodePresence.ISOLATED;
+        }
+        return has(InjectedFault.Kind.PAUSE) ? NodePresence.FROZEN : heard ? NodePresence.RESPONDING : NodePresence.SILENT;
+    }
+
+    /** Returns the nodes against which it enforces an injected partition, in one direction or in both. */
+    Set<Uid> blocked() {
+        return !isHeard() && !has(InjectedFault.Kind.PAUSE) ? Set.of() : status.faultsAfter(seenMsAgo).stream().filter(fault -> fault.kind().separates())
+                .flatMap(fault -> fault.peers().stream()).collect(Collectors.toSet());
     }
 
     /** Returns whether it has heard a later heartbeat of that node than the app has, and still hears it. */
     boolean vouchesFor(NodeView other) {
         return status.lastHeardMs() != null && status.lastHeardMs().stream().anyMatch(heard -> heard.uid().equals(other.status.uid()) && heard.ageMs() >= 0
             && !ClusterModel.isOverdue(other.status, heard.ageMs()) && heard.ageMs() + seenMsAgo < other.seenMsAgo - ClusterModel.heartbeatMs(other.status) / 2);
-    }
-
-    boolean isSeparatedFrom(NodeView other) {
-        return blocks(other) || other.blocks(this);
     }
 
     public String shortUid() {

@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodePower;
-import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.NodePresence;
 
 /** Two sides of a partition, a side without majority, and trouble with the feed: said in a line across the screen. */
 final class Sides {
@@ -35,7 +37,7 @@ final class Sides {
         boolean managed = living.stream().anyMatch(node -> node.role() == Role.INM);
         boolean starting = power.isStarting() && power.slow().isEmpty() && !managed;
         boolean allOff = power.isCut() && living.isEmpty()
-            && all.stream().map(node -> NodePresence.of(node, power)).allMatch(presence -> presence == NodePresence.DOWN || presence == NodePresence.STARTING);
+            && all.stream().map(node -> node.presence(power)).allMatch(presence -> presence == NodePresence.DOWN || presence == NodePresence.STARTING);
         if (power.isCut()) {
             banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, allOff, all.size())));
         } else if (starting) {
@@ -56,21 +58,21 @@ final class Sides {
         lasting = disagreeSinceMs >= 0 && now - disagreeSinceMs >= LASTING_MS;
         observeContacts(living, now);
         String told = frame.market().list() == null || frame.market().list().notice() == null || !frame.market().trouble().isEmpty() ? "" : frame.market().list().notice();
-        String cut = lasting ? sentence(sides, names) : "";
-        String details = told + (told.isEmpty() || cut.isEmpty() ? "" : "\n") + cut;
+        boolean toldOfNoQuorum = !told.isEmpty() && frame.market().list().doubt() != null;
+        String details = lasting ? sentence(sides, names) : "";
         boolean readOnly = living.stream().anyMatch(NodeView::readOnly) && !managed;
         readOnlySinceMs = !readOnly ? -1 : readOnlySinceMs < 0 ? now : readOnlySinceMs;
         int machines = frame.market().machines(all.size());
         // A new manager is read-only until its promises arrive. With a majority running, only a lasting state is news.
         GroupAccount ring = accounts.ring();
-        boolean tooFew = !ring.isCounted() && !Quorum.isMajority(living.size(), machines);
-        boolean leaderless = tooFew ? readOnly || told.startsWith("read-only") : readOnly && now - readOnlySinceMs >= LASTING_MS && ring.state() == GroupAccount.State.ELECTING;
+        boolean tooFew = !ring.isCounted() && ring.lacksQuorum();
+        boolean leaderless = tooFew ? readOnly || toldOfNoQuorum : readOnly && now - readOnlySinceMs >= LASTING_MS && ring.state() == GroupState.ELECTING;
         banners.addAll(quorums.update(accounts, now, details));
         if (leaderless) {
             banners.add(new Banner(Banner.Kind.NO_QUORUM, withoutManager(living.size(), machines, tooFew), details));
         } else if (lasting && !ring.lacksQuorum()) {
             banners.add(new Banner(Banner.Kind.SPLIT, "The network is split. An auction takes bids only on the side that has a majority of its replicas.", details));
-        } else if (!told.isEmpty() && !told.startsWith("read-only") && !power.isStarting()) {
+        } else if (!told.isEmpty() && !toldOfNoQuorum && !power.isStarting()) {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
         banners.addAll(CatalogueBanner.of(frame.market()));
@@ -125,7 +127,7 @@ final class Sides {
     private static String sentence(Map<String, List<NodeView>> sides, Map<Uid, String> names) {
         StringBuilder text = new StringBuilder("The nodes name different managers: ");
         sides.forEach((inm, members) -> {
-            String leader = inm.isEmpty() ? "without a manager, read-only" : "with manager " + names.getOrDefault(Uid.parseHex(inm), inm.substring(0, 4));
+            String leader = inm.isEmpty() ? "without a manager" : "with manager " + names.getOrDefault(Uid.parseHex(inm), inm.substring(0, 4));
             text.append(text.charAt(text.length() - 2) == ':' ? "" : "; ").append(String.join(", ", members.stream().map(NodeView::name).toList()))
                 .append(" (").append(leader).append(')');
         });

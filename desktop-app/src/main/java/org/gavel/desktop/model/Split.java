@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.GroupAccount;
 
 /**
  * The sides of a partition, and what each can do by its own nodes' reports.
@@ -40,7 +43,7 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
             String what;
             if (group.servesAmong(nodes)) {
                 what = group.isOfRing() ? "starts auctions" : "takes bids";
-            } else if (group.state() == GroupAccount.State.UNKNOWN) {
+            } else if (group.state() == GroupState.UNKNOWN) {
                 what = "state unknown";
             } else if (hasQuorum(group)) {
                 what = group.isOfRing() ? "needs a manager" : "needs an auctioneer";
@@ -147,7 +150,7 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         long running = groups.stream().mapToLong(group -> served(group, view)).sum();
         if (all == 0
                 || view.isCutOff()
-                || auctions.stream().anyMatch(one -> one.state() == GroupAccount.State.UNKNOWN)) {
+                || auctions.stream().anyMatch(one -> one.state() == GroupState.UNKNOWN)) {
             return "";
         } else if (running == 0) {
             return "No auction is taking bids.";

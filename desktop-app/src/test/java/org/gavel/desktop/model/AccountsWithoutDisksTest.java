@@ -6,6 +6,9 @@ import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.Remedy;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that keep their logs in memory cannot be brought back. */
@@ -37,7 +40,7 @@ class AccountsWithoutDisksTest {
         world.startNodes(3);
 
         GroupAccount ring = later().ring();
-        assertThat(ring.state()).isEqualTo(GroupAccount.State.SERVING);
+        assertThat(ring.state()).isEqualTo(GroupState.SERVING);
         assertThat(ring.voters()).hasSize(3);
     }
 }

@@ -18,6 +18,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
@@ -290,12 +291,12 @@ class ClusterModelTest {
 
     @Test
     void shouldSayWhoNamesWhomManager() {
-        assertThat(view().leaders().sentence()).isEqualTo("Manager: birch (all nodes agree)");
+        assertThat(view().leaders().claims()).containsExactly(new Beliefs.Claim(Statuses.uid(0), RING));
         feed.say(Statuses.with(Statuses.member(4, RING), "inm", Statuses.uid(4).toString(), List.of(), false));
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", Statuses.uid(4).toString(), List.of(), false));
-        LeaderView split = view().leaders();
+        Beliefs split = view().leaders();
         assertThat(split.agreed()).isFalse();
-        assertThat(split.sentence()).isEqualTo("birch (4) · ember (2)");
+        assertThat(split.claims()).containsExactly(new Beliefs.Claim(Statuses.uid(0), 4), new Beliefs.Claim(Statuses.uid(4), 2));
     }
 
     @Test

@@ -49,7 +49,7 @@ public final class WatchedWorld {
 
     /** Creates a world with other settings, such as those of an event. */
     public WatchedWorld(long seed, String machine, WorldSettings settings) {
-        world = new World(seed, settings);
+        this(new World(seed, settings), machine);
         world.network().withoutDetours(); // The app's own simulation has none either.
         world.traces(event -> {
             if (!unheard.contains(event.node())) {
@@ -57,6 +57,11 @@ public final class WatchedWorld {
             }
         });
         world.traceMessages();
+}
+
+/** Opens a further app, which gets no events. The caller lets time pass, and calls {@link #tick}. */
+public WatchedWorld(World world, String machine) {
+this.world = world;
         host = world.network().newHost("window", machine);
         ClusterWatcher watcher = new ClusterWatcher(
                 host,
@@ -127,11 +132,15 @@ public final class WatchedWorld {
     public void run(long ms, Consumer<Tick> ticks) {
         for (long done = 0; done < ms; done += TICK_MS) {
             world.run(TICK_MS);
-            FeedFrame frame = buffer.take(host.wallClockMs());
-            view = model.absorb(frame);
-            ticks.accept(new Tick(view, frame.events(), frame.remembered(), false));
-        }
-    }
+            ticks.accept(tick());
+}
+}
+
+public Tick tick() {
+FeedFrame frame = buffer.take(host.wallClockMs());
+view = model.absorb(frame);
+return new Tick(view, frame.events(), frame.remembered(), false);
+}
 
     private final class Listener implements WatchListener {
         @Override

@@ -118,7 +118,8 @@ final class MessageDispatcher {
         on(Message.LookupReply.class, (from, reply) -> auctions.onActiveNamed(reply));
         on(Message.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
         on(Message.Fault.class, (from, fault) -> api.faults().onFault(from.node(), fault));
-        on(Message.FaultSurvey.class, (from, survey) -> api.faults().onSurvey(from.node(), survey));
+        on(Message.KeptDown.class, (from, news) -> health.keptDown().onKeptDown(news));
+on(Message.FaultSurvey.class, (from, survey) -> api.faults().onSurvey(from.node(), survey));
         on(Message.Subscribe.class, (from, subscribe) -> api.status().onSubscribe(from.node(), subscribe));
         on(Message.Recall.class, (from, recall) -> api.watchers().recall(from.node(), recall));
         on(Message.CopyReport.class, (from, report) -> api.replicas().onReport(from.node(), report));

@@ -109,7 +109,7 @@ public final class NodeInspection {
         if (!isMember()) {
             return "this node is searching for its ring";
         }
-        return inm() != null && !isRingPaused() ? "" : node.api().health().notice();
+        return inm() != null && !isRingPaused() && (isManager() || !node.api().health().account().lacksQuorum()) ? "" : node.api().health().notice();
     }
 
     // ---------------------------------------------------------------- its auctions

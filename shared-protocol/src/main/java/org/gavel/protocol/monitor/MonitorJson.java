@@ -54,6 +54,18 @@ public final class MonitorJson {
         return events;
     }
 
+    public static String write(GroupReport report) {
+        return GSON.toJson(report);
+    }
+
+    public static GroupReport readReport(String json) throws MalformedException {
+        GroupReport report = read(() -> GSON.fromJson(json, GroupReport.class));
+        if (!ReportFields.areValid(report)) {
+            throw new MalformedException("an incomplete report of a group");
+        }
+        return report;
+    }
+
     private interface Reading<T> {
         T read();
     }

@@ -134,12 +134,13 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param holders       what each peer holds, leader only
      * @param endsInMs the time left by an auctioneer's own clock, while its auction runs; otherwise null
      * @param replicas null on a follower that has a leader, because the leader's table says more
+     * @param state the node's part in the group; null in a recording from before version 0.7
      */
-    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs, Replicas replicas) {
+    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs, Replicas replicas, GroupReport.State state) {
 
         /** Describes a log without its table of replicas. */
         public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs) {
-            this(promisedEpoch, firstIndex, leader, holders, endsInMs, null);
+            this(promisedEpoch, firstIndex, leader, holders, endsInMs, null, null);
         }
         /** Describes a log without a clock. */
         public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders) {

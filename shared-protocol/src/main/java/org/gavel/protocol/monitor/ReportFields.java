@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.monitor.NodeStatus.Details;
 import org.gavel.protocol.monitor.NodeStatus.ElectionReport;
 import org.gavel.protocol.monitor.NodeStatus.LogReport;
@@ -36,7 +37,19 @@ final class ReportFields {
                                 .allMatch(nodes -> each(nodes, node -> true)));
     }
 
-    private static boolean areValid(Details details) {
+    static boolean areValid(GroupReport report) {
+return report.state() != null && report.leader() != null && (report.replicas() == null || areValid(report.replicas())) && report.rows().allMatch(row -> row.owner() != null);
+}
+
+private static boolean areValid(Replicas.Owner owner) {
+try {
+return owner.name() != null && owner.address() != null && Address.parse(owner.address()) != null;
+} catch (IllegalArgumentException e) {
+return false;
+}
+}
+
+private static boolean areValid(Details details) {
         return details.elections() != null
                 && each(details.elections(), ReportFields::areValid)
                 && areValid(details.ringLog())
@@ -69,7 +82,7 @@ final class ReportFields {
 
     private static boolean areValid(Replicas table) {
         return table.rows() != null
-                && each(table.rows(), row -> isId(row.uid()) && row.state() != null)
+                && each(table.rows(), row -> isId(row.uid()) && row.state() != null && (row.owner() == null || areValid(row.owner())))
                 && !table.voters().isEmpty()
                 && each(table.voters(), voters -> each(voters, ReportFields::isId));
     }

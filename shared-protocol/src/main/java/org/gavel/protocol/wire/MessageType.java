@@ -75,6 +75,7 @@ public enum MessageType {
     RECOVER(73, Message.Recover.class),
     LOSS_QUERY(74, Message.LossQuery.class),
     LOSS_REPLY(75, Message.LossReply.class),
+    KEPT_DOWN(76, Message.KeptDown.class),
     PROCESS_CHECK(120, Message.ProcessCheck.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];

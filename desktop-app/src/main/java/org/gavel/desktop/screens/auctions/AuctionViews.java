@@ -1,9 +1,9 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
-import org.gavel.desktop.model.AccountWords;
+import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -224,7 +224,7 @@ final class AuctionViews {
             return "The auction is about to start.";
         }
         return state == AuctionRow.State.PAUSED
-                        || account.isEmpty() && view.alive() * 2 <= view.nodes().size()
+                        || account.isEmpty() && view.accounts().ring().lacksQuorum()
                 ? "The auction is paused because too few of its computers are responding."
                 : "Another computer is taking over the auction.";
     }

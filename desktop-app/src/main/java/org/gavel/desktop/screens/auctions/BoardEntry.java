@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.gavel.desktop.model.AuctionReach;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.SampleItems;
@@ -89,7 +88,7 @@ final class BoardEntry {
     AuctionRow updateRow(ItemInfo item, ClusterView view, Consumer<SaleNotification> notifications) {
         AuctionRow before = row;
         listed = item;
-        if (AuctionReach.isOutOfReach(info, view)) {
+        if (view.isOutOfReach(info)) {
             outOfReachMs = view.nowMs();
         }
         // Nodes respond again a moment before the app has learnt what it missed.

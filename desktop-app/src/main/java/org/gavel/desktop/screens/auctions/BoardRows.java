@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
-import org.gavel.desktop.model.GroupAccount;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;

@@ -5,7 +5,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.desktop.model.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.Tick;
 
 /** Records when auctions pause and resume, for the Activity list. */
@@ -25,11 +26,11 @@ final class AuctionPauses {
         long nowMs = tick.view().nowMs();
         paused.keySet().retainAll(auctions.stream().map(GroupAccount::group).toList());
         for (GroupAccount auction : auctions) {
-            if (auction.state() == GroupAccount.State.PAUSED
+            if (auction.state() == GroupState.PAUSED
                     && announced.contains(auction)
                     && paused.put(auction.group(), nowMs) == null) {
                 add(tick, ActivityEntry.Kind.PAUSED, "Auction paused", auction);
-            } else if (auction.state() != GroupAccount.State.SERVING) {
+            } else if (auction.state() != GroupState.SERVING) {
                 paused.replace(auction.group(), nowMs);
             } else if (paused.containsKey(auction.group())
                     && isConfirmed(auction, nowMs - paused.get(auction.group()))) {
@@ -41,7 +42,7 @@ final class AuctionPauses {
 
     /** A line stays, so it waits until a quorum has reported again. One of the voters may have just fallen silent. */
     private static boolean isConfirmed(GroupAccount auction, long servingMs) {
-        return auction.tally().present().stream()
+        return auction.present().stream()
                         .filter(voter -> voter.seenMsAgo() < servingMs)
                         .count()
                 >= auction.needed();

@@ -156,8 +156,8 @@ final class InspectorModel {
 
     private void replicas(Replicas table) {
         row("votes", table.present() + ", needs " + table.needed(), "The acceptors that could vote now, and how many make a quorum.");
-        table.rows().stream().filter(replica -> replica.forgotten() || !replica.state().equals("trusted")).forEach(replica ->
-            row("log of " + name(replica.uid()), replica.forgotten() ? "forgotten" : replica.state(), "The group cannot rely on this replica."));
+        table.rows().stream().filter(replica -> replica.forgotten() || replica.state() != Replicas.Log.TRUSTED).forEach(replica ->
+            row("log of " + name(replica.uid()), replica.forgotten() ? "forgotten" : replica.state().name().toLowerCase(Locale.ROOT), "The group cannot rely on this replica."));
     }
 
     private void log(String of, NodeStatus.LogStatus log, NodeStatus.LogReport report) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupMember;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 

@@ -14,7 +14,8 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
@@ -114,7 +115,7 @@ final class NewsCard extends HBox {
         pseudoClassStateChanged(CALM, calm);
         pseudoClassStateChanged(
                 PAUSED,
-                News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupAccount.State.PAUSED));
+                News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupState.PAUSED));
         Optional<NodeView> voter = restartable();
         voter.ifPresent(node -> restart.setText("Restart " + node.name()));
         offer(voter.isPresent(), restart);

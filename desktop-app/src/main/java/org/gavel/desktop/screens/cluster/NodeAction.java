@@ -9,6 +9,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.wire.InjectedFault;
 
 /** What may be done to a node, and, if it may not, why. Knows no control. */
 enum NodeAction {
@@ -58,6 +59,9 @@ enum NodeAction {
     Optional<String> whyNot(NodeView node, NodePower power) {
         if (power == NodePower.STARTING && (this == RESTART || this == FORGET)) {
             return Optional.of(node.name() + " is starting");
+        }
+        if (power == NodePower.ABSENT && node.has(InjectedFault.Kind.KEEP_DOWN)) {
+            return this == DISMISS ? Optional.of(node.name() + " is kept down. Restart it.") : Optional.empty();
         }
         if (power == NodePower.ABSENT && (this == RESTART || this == DISMISS)) {
             return Optional.of(node.name() + " was off before this app opened. Switch its machine on, or forget it.");

@@ -1,10 +1,8 @@
 package org.gavel.desktop.screens.cluster;
 
 import java.util.Locale;
-import org.gavel.desktop.model.AccountWords;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupMember;
-import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.GroupAccount;
 
 /**
  * Puts a group's tally into words, for its tab and for the head of the panel.
@@ -30,16 +28,15 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
         if (!account.isCounted()) {
             return NONE;
         }
-        Quorum.Tally<GroupMember> tally = account.tally();
-        int present = tally.present().size();
+        int present = account.present().size();
         int voters = account.voters().size();
         String brief = present + "/" + voters;
         String share = present + " of " + ClusterPhrases.count(voters, "voter");
         String headline = share + (present == 1 ? " responds" : " respond");
-        String needed = tally.needed() + (tally.needed() == 1 ? " is needed" : " are needed");
-        String margin = needed + ", so " + (tally.margin() == 0 ? "no other" : tally.margin() + " more") + " may fail.";
+        String needed = account.needed() + (account.needed() == 1 ? " is needed" : " are needed");
+        String margin = needed + ", so " + (account.margin() == 0 ? "no other" : account.margin() + " more") + " may fail.";
         String work = account.isOfRing() ? "commits changes" : "takes bids";
-        Tone tone = tally.margin() == 0 ? Tone.AT_RISK : Tone.SAFE;
+        Tone tone = account.margin() == 0 ? Tone.AT_RISK : Tone.SAFE;
         return switch (account.state()) {
             case SERVING -> new VoteCount(brief, headline, margin + "\nThe group " + work + ".", tone);
             case ELECTING ->

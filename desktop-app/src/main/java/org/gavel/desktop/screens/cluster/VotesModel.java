@@ -12,12 +12,13 @@ import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupMember;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.LogCells;
 import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.desktop.model.NodePresence;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.RoleMark.Kind;
@@ -90,7 +91,7 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     /** Returns the leader, or else a voter with which the others can be compared. */
     private static GroupMember reference(GroupAccount account) {
         return account.member(account.leader())
-                .or(() -> account.tally().present().stream().findFirst())
+                .or(() -> account.present().stream().findFirst())
                 .orElse(account.members().get(0));
     }
 
@@ -177,7 +178,7 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
         } else if (member.counts()) {
             return VoteCount.Tone.SAFE;
         }
-        return account.state() == GroupAccount.State.UNKNOWN ? VoteCount.Tone.UNKNOWN : VoteCount.Tone.PAUSED;
+        return account.state() == GroupState.UNKNOWN ? VoteCount.Tone.UNKNOWN : VoteCount.Tone.PAUSED;
     }
 
     private static String standing(GroupMember member, GroupAccount account, ClusterView view) {
@@ -209,7 +210,7 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
                         other.log().filter(log -> log.commitIndex() > last).isPresent())
                 .map(GroupMember::seenMsAgo)
                 .max(Long::compare)
-                .filter(any -> account.state() == GroupAccount.State.SERVING && (leads || member.counts()))
+                .filter(any -> account.state() == GroupState.SERVING && (leads || member.counts()))
                 .map(ageMs -> ageMs > member.seenMsAgo() && !leads ? "catching up" : "older report");
     }
 
@@ -250,12 +251,12 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     }
 
     private static String whyPaused(GroupAccount account) {
-        List<GroupMember> present = account.tally().present();
+        List<GroupMember> present = account.present();
         if (present.isEmpty()) {
             return "Nothing can be committed until enough voters are back.";
         }
         return names(present, " voters") + " cannot continue alone, because "
-                + names(account.tally().missing(), " others") + " may have "
+                + names(account.missing(), " others") + " may have "
                 + (account.isOfRing() ? "committed a change" : "accepted a bid")
                 + (present.size() == 1 ? " that it does not have." : " that they do not have.");
     }

@@ -3,8 +3,9 @@ package org.gavel.desktop.screens.election;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.NodePresence;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount;
@@ -30,7 +31,7 @@ record Overtaken(ElectionScript script, ClusterView present) {
         long reportedMs = present.nowMs() - now.seenMsAgo();
         return now.status().faultsAfter(0).size() > then.status().faultsAfter(0).size()
                 || !present.responds(now) && reportedMs > script.endedMs()
-                || NodePresence.of(now, present.power()) == NodePresence.DOWN
+                || now.presence(present.power()) == NodePresence.DOWN
                         && present.nowMs() - now.downMs() > script.endedMs() + SAME_MOMENT_MS;
     }
 
@@ -59,7 +60,7 @@ record Overtaken(ElectionScript script, ClusterView present) {
                                 && other.cause() == ElectionAccount.Cause.YIELDED)
                 && account()
                         .filter(group -> group.needsRestart()
-                                || group.state() == GroupAccount.State.SERVING
+                                || group.state() == GroupState.SERVING
                                         && !List.of(expected, script.leader()).contains(group.leader()))
                         .isPresent();
     }

@@ -13,7 +13,7 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.ElectionsView;
 import org.gavel.desktop.model.GroupView;
-import org.gavel.desktop.model.LeaderView;
+import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -288,7 +288,7 @@ final class Projection {
                 group.bids());
     }
 
-    private LeaderView leaders(List<NodeView> nodes) {
+    private Beliefs leaders(List<NodeView> nodes) {
         if (!script.isOfRing()) {
             return view.leaders();
         }
@@ -302,7 +302,7 @@ final class Projection {
                         .map(NodeView::uid)
                         .findFirst()
                         .orElse(Uid.NOBODY);
-        return view.leaders().replacing(changing, shown, view.nameOf(shown));
+        return view.leaders().replacing(changing, shown);
     }
 
     private boolean namesWinner(Banner banner) {

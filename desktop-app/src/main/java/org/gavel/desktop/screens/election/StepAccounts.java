@@ -8,14 +8,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupAccount.State;
-import org.gavel.desktop.model.GroupMember;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.LogCells;
-import org.gavel.desktop.model.NodePresence;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.Remedy;
+import org.gavel.protocol.monitor.Remedy;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
@@ -63,7 +63,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 now.auctionId(),
                 now.group(),
                 now.title(),
-                isDecided ? State.SERVING : State.ELECTING,
+                isDecided ? GroupState.SERVING : GroupState.ELECTING,
                 isDecided ? script.leader() : Uid.NOBODY,
                 before.members().stream().map(member -> member(member, now)).toList(),
                 before.needed(),
@@ -75,7 +75,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
         Optional<GroupMember> current = now.member(before.uid());
         Optional<NodeView> node = view.node(before.uid());
         NodePresence presence = current.map(GroupMember::presence)
-                .or(() -> node.map(one -> NodePresence.of(one, view.power()))
+                .or(() -> node.map(one -> one.presence(view.power()))
                         .filter(own -> own != NodePresence.RESPONDING))
                 .orElse(before.presence());
         boolean hasCrashed = before.uid().equals(script.former())

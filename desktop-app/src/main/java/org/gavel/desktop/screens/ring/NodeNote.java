@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.Optional;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Failure;
@@ -10,7 +11,8 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.Spares;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.GroupReport;
+import org.gavel.protocol.monitor.StatusReports;
 
 /**
  * The words below a node's name.
@@ -53,13 +55,12 @@ record NodeNote(String state, String detail) {
 
     /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */
     static boolean lacksQuorum(NodeView node, Kind kind) {
-        NodeStatus.LogStatus log =
-                switch (kind) {
-                    case MANAGER -> node.status().ringLog();
-                    case AUCTIONEER -> node.status().auction();
-                    default -> null;
-                };
-        return log != null && log.notice() != null && log.notice().startsWith("paused");
+        Optional<GroupReport> report = switch (kind) {
+case MANAGER -> StatusReports.ofRing(node.status());
+case AUCTIONEER -> StatusReports.ofAuction(node.status());
+default -> Optional.empty();
+};
+return report.filter(GroupReport::isPaused).isPresent();
     }
 
     private static String state(NodeView node, Kind kind, ClusterView view) {

@@ -7,7 +7,8 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
-import org.gavel.desktop.model.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.Split;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Labels;
@@ -16,7 +17,7 @@ import org.gavel.desktop.ui.Labels;
 final class PartitionLayer extends Group {
     private record Heading(String title, String ability, String style) {
         static Heading of(Split.Side side, GroupAccount group) {
-            String otherwise = group.state() == GroupAccount.State.UNKNOWN ? "unknown" : "minority";
+            String otherwise = group.state() == GroupState.UNKNOWN ? "unknown" : "minority";
             return new Heading(side.title(), side.ability(group), side.hasQuorum(group) ? "majority" : otherwise);
         }
     }

@@ -43,13 +43,11 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.SimulationDialog;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.seal.Phrase;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
-import picocli.CommandLine.TypeConversionException;
 
 /** Lists the events and clusters on this computer and its network, and opens the one that the user chooses. */
 public final class StartScreen {
@@ -337,7 +335,7 @@ public final class StartScreen {
                 "Search",
                 "Cancel");
         Dialogs.askForText(desk, question, field, StartScreen::complaint, typed -> false, typed -> {
-            typedPeers.add(SharedOptions.peer(typed.strip()));
+            typedPeers.add(peer(typed.strip()));
         });
     }
 
@@ -345,14 +343,19 @@ public final class StartScreen {
     private static String complaint(String typed) {
         try {
             if (typed.strip().matches("\\d{1,3}(\\.\\d{1,3}){3}(:\\d+)?")) {
-                SharedOptions.peer(typed.strip());
+                peer(typed.strip());
                 return "";
             }
             return "Enter four numbers with dots between them.";
-        } catch (TypeConversionException e) {
-            return e.getMessage();
-        }
-    }
+        } catch (IllegalArgumentException e) {
+return "Each number must be at most 255, and a port at most 65535.";
+}
+}
+
+/** Port 0 stands for the one on which the nodes are discovered. */
+private static Address peer(String text) {
+return Address.parse(text.contains(":") ? text : text + ":0");
+}
 
     @FXML
     private void startDemo() {

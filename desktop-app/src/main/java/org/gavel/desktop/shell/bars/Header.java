@@ -8,11 +8,12 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.LeaderView;
+import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
 
 /**
  * What the header and the window's title say about a cluster. A text is empty if there is nothing to say.
@@ -142,9 +143,9 @@ public record Header(
                 || view.accounts().all().allMatch(group -> group.isCounted() && !group.lacksQuorum())) {
             return State.LIVE;
         }
-        List<GroupAccount.State> states =
+        List<GroupState> states =
                 view.accounts().all().map(GroupAccount::state).toList();
-        return states.contains(GroupAccount.State.UNKNOWN) && !states.contains(GroupAccount.State.PAUSED)
+        return states.contains(GroupState.UNKNOWN) && !states.contains(GroupState.PAUSED)
                 ? State.OUT_OF_REACH
                 : State.NO_QUORUM;
     }
@@ -166,30 +167,30 @@ public record Header(
 
     /** Describes the manager that the nodes name. */
     public static Manager manager(ClusterView view) {
-        List<LeaderView.Claim> claims = view.leaders().claims();
-        if (claims.stream().allMatch(claim -> claim.inm().isNobody())) {
-            return view.isCutOff() || view.accounts().ring().state() == GroupAccount.State.UNKNOWN
+        List<Beliefs.Claim> claims = view.leaders().claims();
+        if (claims.stream().allMatch(claim -> claim.leader().isNobody())) {
+            return view.isCutOff() || view.accounts().ring().state() == GroupState.UNKNOWN
                     ? new Manager(Agreement.STALE, "Manager unknown", "")
                     : new Manager(Agreement.NONE, "No manager", "");
         }
-        List<LeaderView.Claim> named =
-                claims.stream().filter(claim -> !claim.inm().isNobody()).toList();
+        List<Beliefs.Claim> named =
+                claims.stream().filter(claim -> !claim.leader().isNobody()).toList();
         GroupAccount ring = view.accounts().ring();
-        LeaderView.Claim first = named.stream()
-                .filter(claim -> ring.isCounted() && claim.inm().equals(ring.leader()))
+        Beliefs.Claim first = named.stream()
+                .filter(claim -> ring.isCounted() && claim.leader().equals(ring.leader()))
                 .findFirst()
                 .orElse(named.get(0));
-        String text = "Manager: " + first.name();
+        String text = "Manager: " + view.nameOf(first.leader());
         if (view.isStale() || view.isCutOff()) {
             return new Manager(Agreement.STALE, text, "(last known)");
-        } else if (view.node(first.inm())
+        } else if (view.node(first.leader())
                 .filter(node -> !node.health().isLiving() || !view.responds(node))
                 .isPresent()) {
             return new Manager(Agreement.STALE, text, "(not responding)");
-        } else if (ring.isCounted() && ring.state() == GroupAccount.State.PAUSED) {
+        } else if (ring.isCounted() && ring.state() == GroupState.PAUSED) {
             return new Manager(Agreement.STALE, text, "(no quorum)");
         }
-        int all = claims.stream().mapToInt(LeaderView.Claim::by).sum();
+        int all = claims.stream().mapToInt(Beliefs.Claim::by).sum();
         return view.leaders().agreed()
                 ? new Manager(Agreement.AGREED, text, "(all agree)")
                 : new Manager(Agreement.DISPUTED, text, "(" + first.by() + " of " + all + " agree)");

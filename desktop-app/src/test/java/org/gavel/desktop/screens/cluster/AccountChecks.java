@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupAccount.State;
-import org.gavel.desktop.model.GroupMember;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.desktop.model.NodePresence;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Split;
@@ -26,8 +26,8 @@ record AccountChecks(FaultyCluster cluster, ClusterView view) {
     Set<String> falseFacts() {
         Set<String> found = new HashSet<>();
         for (NodeView node : view.nodes()) {
-            if (!isTrue(NodePresence.of(node, view.power()), cluster.node(node.uid()))) {
-                found.add(node.name() + " is shown as " + NodePresence.of(node, view.power()));
+            if (!isTrue(node.presence(view.power()), cluster.node(node.uid()))) {
+                found.add(node.name() + " is shown as " + node.presence(view.power()));
             }
         }
         cluster.auctions.stream()
@@ -61,8 +61,7 @@ record AccountChecks(FaultyCluster cluster, ClusterView view) {
         };
     }
 
-    private static Optional<String> falseVotes(GroupAccount account, Quorum.Tally<Acceptor> votes) {
-        Quorum.Tally<GroupMember> shown = account.tally();
+    private static Optional<String> falseVotes(GroupAccount shown, Quorum.Tally<Acceptor> votes) {
         return areSame(shown.present(), votes.present())
                         && areSame(shown.missing(), votes.missing())
                         && shown.needed() == votes.needed()
@@ -94,23 +93,23 @@ record AccountChecks(FaultyCluster cluster, ClusterView view) {
         }
         Header.Manager manager = Header.manager(view);
         if (manager.agreement() == Header.Agreement.AGREED
-                && view.accounts().ring().state() == State.SERVING) {
+                && view.accounts().ring().state() == GroupState.SERVING) {
             assertThat(manager.text())
                     .isEqualTo("Manager: " + view.nameOf(view.accounts().ring().leader()));
         }
     }
 
     private void requireAgreement(GroupAccount account, String news) {
-        assertThat(account.tally().present())
+        assertThat(account.present())
                 .as("the votes that count")
                 .allMatch(voter -> view.responds(view.node(voter.uid()).orElseThrow()));
         if (news.contains(account.isOfRing() ? "No auction can start" : account.title() + " is paused")) {
-            assertThat(account.state()).as(news).isEqualTo(State.PAUSED);
+            assertThat(account.state()).as(news).isEqualTo(GroupState.PAUSED);
             assertThat(Header.quorumState(view)).isEqualTo(Header.State.NO_QUORUM);
         }
         Split.of(view, Partition.NONE).ifPresent(split -> assertThat(split.sides())
                 .filteredOn(side -> side.ability(account).matches(".*: (takes bids|starts auctions)"))
-                .hasSizeLessThanOrEqualTo(account.state() == State.SERVING ? 1 : 0)
+                .hasSizeLessThanOrEqualTo(account.state() == GroupState.SERVING ? 1 : 0)
                 .allMatch(side -> side.hasQuorum(account)));
     }
 }

@@ -21,7 +21,9 @@ import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
 import org.gavel.node.client.event.PhotoHandover;
+import org.gavel.node.server.api.DownedNode;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -29,7 +31,9 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.InjectedFault;
@@ -70,7 +74,9 @@ final class FaultyCluster {
     /** The machine whose cable is pulled, or an empty string. No node reports this fault. */
     private String unplugged = "";
 
-    private long changedMs;
+    private final Map<SimulatedNode, SimulatedHost> supervisors = new HashMap<>();
+private boolean hasDamage;
+private long changedMs;
 
     FaultyCluster(Shape shape, long seed) {
         WorldSettings settings = WorldSettings.DEFAULTS.withLasting(true).withRecentEvents(0);
@@ -136,7 +142,16 @@ final class FaultyCluster {
                 restart(world.nodes().stream()
                         .filter(node -> random.nextInt(4) > 0)
                         .toList());
-            case 1, 2, 3 -> stop("kill", victims, SimulatedNode::kill);
+            case 1 -> stop("kill", victims, SimulatedNode::kill);
+case 2 -> keepDown(victims);
+case 3 -> {
+stop("kill", victims, SimulatedNode::kill);
+// One damaged disk always leaves a remedy that loses nothing. OneAccountTest damages more.
+if (!hasDamage) {
+damage(victims.get(0), random.nextBoolean());
+restart(victims.subList(0, 1));
+}
+}
             case 4 -> stop("shut down", victims, SimulatedNode::terminate);
             case 5 -> stop("power off", victims, SimulatedNode::powerOff);
             case 6 -> cutPower();
@@ -183,7 +198,29 @@ final class FaultyCluster {
         note(what + " " + SimulatedNode.names(victims));
     }
 
-    void cutPower() {
+    void keepDown(List<SimulatedNode> victims) {
+victims.forEach(node -> node.inject(InjectedFault.of(Kind.KEEP_DOWN, FOR_MS)));
+world.run(100);
+stop("keep down", victims, node -> {
+SimulatedHost host = world.network().newHost("supervisor", node.machine());
+DownedNode standIn = new DownedNode(host, world.settings().cluster(), node.uid(), node.name(), FOR_MS, () -> {});
+host.start(standIn.receiver());
+host.execute(standIn::announce);
+supervisors.put(node, host);
+});
+}
+
+/** Makes the folder of a stopped node doubtful, as its next start would. The auctions' logs may be unreadable too. */
+void damage(SimulatedNode node, boolean losesAuctions) {
+hasDamage = true;
+if (losesAuctions) {
+List.copyOf(node.host().storedGroups()).stream().filter(group -> group != Links.RING_GROUP).forEach(node.host()::loseLog);
+}
+StoredDoubt.raise(node.host().diskContents(), false, () -> {});
+note((losesAuctions ? "destroy the auctions' logs of " : "damage ") + node.name());
+}
+
+void cutPower() {
         watched.cutPower();
         note("power cut");
     }
@@ -235,7 +272,8 @@ final class FaultyCluster {
     /** The app starts the nodes that it can reach. Somebody else starts the others. */
     void restart(List<SimulatedNode> nodes) {
         stop("restart", nodes.stream().filter(node -> !node.isAlive()).toList(), node -> {
-            if (isHidden(node) && watched.view().power().of(node.uid()) != NodePower.OFF) {
+            Optional.ofNullable(supervisors.remove(node)).ifPresent(SimulatedHost::crash);
+if (isHidden(node) && watched.view().power().of(node.uid()) != NodePower.OFF) {
                 world.restart(node, false, true);
             } else {
                 watched.restart(node);
@@ -261,7 +299,12 @@ final class FaultyCluster {
         return world.node(world.nameOf(uid));
     }
 
-    boolean hasPulledCable() {
+    /** Finds a node by the name in a piece of advice, which may add its machine, or be that of its computer. */
+SimulatedNode named(String name) {
+return name.startsWith("Desk ") ? world.nodes().get(Integer.parseInt(name.substring("Desk ".length())) - 1) : world.node(name.replaceAll(" \\(.*", ""));
+}
+
+boolean hasPulledCable() {
         return !unplugged.isEmpty();
     }
 

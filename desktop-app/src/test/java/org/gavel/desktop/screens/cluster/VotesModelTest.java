@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupAccount.State;
-import org.gavel.desktop.model.GroupMember;
-import org.gavel.desktop.model.GroupMember.Vote;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.monitor.GroupMember.Vote;
 import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.desktop.model.NodePresence;
-import org.gavel.desktop.model.Remedy;
+import org.gavel.protocol.monitor.NodePresence;
+import org.gavel.protocol.monitor.Remedy;
 import org.gavel.desktop.screens.cluster.EntryCell.Look;
 import org.gavel.desktop.screens.cluster.VoteCount.Tone;
 import org.gavel.desktop.screens.cluster.VotesModel.Row;
@@ -40,17 +40,17 @@ class VotesModelTest {
         return member(name, Vote.VOTES, presence, 1, BID);
     }
 
-    private static VotesModel model(State state, boolean isCounted, GroupMember... members) {
+    private static VotesModel model(GroupState state, boolean isCounted, GroupMember... members) {
         List<GroupMember> down = Stream.of(members)
                 .filter(member -> member.presence() == NodePresence.DOWN)
                 .toList();
-        Uid leader = state == State.SERVING ? members[0].uid() : Uid.NOBODY;
+        Uid leader = state == GroupState.SERVING ? members[0].uid() : Uid.NOBODY;
         Remedy remedy = new Remedy(false, List.of(), Math.min(1, down.size()), down, false, false);
         var account = new GroupAccount("lamp-1", 2, "Lamp", state, leader, List.of(members), 2, isCounted, remedy);
         return VotesModel.of(account, ClusterView.EMPTY, new MoneyFormat("€"));
     }
 
-    private static VotesModel withTwoVoters(NodePresence presence, State state) {
+    private static VotesModel withTwoVoters(NodePresence presence, GroupState state) {
         return model(
                 state,
                 true,
@@ -62,7 +62,7 @@ class VotesModelTest {
     @Test
     void shouldSayWhoVotesAndAlignTheLogs() {
         VotesModel model = model(
-                State.SERVING,
+                GroupState.SERVING,
                 true,
                 member("arbor", Vote.NONE, NodePresence.RESPONDING, 2, BID, EntrySummary.REJECTED, BID),
                 voter("fig", NodePresence.RESPONDING),
@@ -96,20 +96,20 @@ class VotesModelTest {
     void shouldCallOnlyTheFirstNoOpEntryAnEpoch() {
         EntrySummary noOp = new EntrySummary("empty", null);
         VotesModel model =
-                model(State.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 3, noOp, BID, noOp));
+                model(GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 3, noOp, BID, noOp));
         assertThat(model.rows().get(0).cells()).extracting(EntryCell::text).containsExactly("epoch", "€45", "no-op");
     }
 
     @Test
     void shouldSayHowManyMoreMayFail() {
-        VoteCount count = withTwoVoters(NodePresence.RESPONDING, State.SERVING).count();
+        VoteCount count = withTwoVoters(NodePresence.RESPONDING, GroupState.SERVING).count();
         assertThat(count.tone()).isEqualTo(Tone.SAFE);
         assertThat(count.detail()).contains("1 more may fail");
     }
 
     @Test
     void shouldSayWhyAnAuctionIsPausedAndWhatToRestart() {
-        VotesModel model = withTwoVoters(NodePresence.DOWN, State.PAUSED);
+        VotesModel model = withTwoVoters(NodePresence.DOWN, GroupState.PAUSED);
         assertThat(model.count().tone()).isEqualTo(Tone.PAUSED);
         assertThat(model.count().detail()).contains("paused", "Restart delta or fjord.");
         assertThat(model.reason()).startsWith("haven cannot continue alone, because delta and fjord may have");
@@ -117,7 +117,7 @@ class VotesModelTest {
 
     @Test
     void shouldNotCallAnUnknownStatePausedOrCrashed() {
-        VotesModel model = withTwoVoters(NodePresence.SILENT, State.UNKNOWN);
+        VotesModel model = withTwoVoters(NodePresence.SILENT, GroupState.UNKNOWN);
         assertThat(model.count().brief()).isEqualTo("?/3");
         assertThat(model.toString()).doesNotContainIgnoringCase("paused", "crashed", "restart");
     }
@@ -125,7 +125,7 @@ class VotesModelTest {
     @Test
     void shouldCountNothingInAnOldRecording() {
         VotesModel model =
-                model(State.SERVING, false, voter("haven", NodePresence.RESPONDING), voter("delta", NodePresence.DOWN));
+                model(GroupState.SERVING, false, voter("haven", NodePresence.RESPONDING), voter("delta", NodePresence.DOWN));
         assertThat(model.count()).isEqualTo(VoteCount.NONE);
         assertThat(model.rows()).extracting(Row::standing).containsExactly("Leads", "Down");
     }
@@ -135,7 +135,7 @@ class VotesModelTest {
         GroupMember[] members = IntStream.range(0, 30)
                 .mapToObj(i -> voter("n" + i, i < 25 ? NodePresence.RESPONDING : NodePresence.SILENT))
                 .toArray(GroupMember[]::new);
-        VotesModel model = model(State.SERVING, true, members);
+        VotesModel model = model(GroupState.SERVING, true, members);
         assertThat(model.rows()).extracting(Row::name).containsExactly("n0", "n25", "n26", "n27");
         assertThat(model.others()).isEqualTo("2 more not responding\n24 more with the same log as n0");
     }
@@ -144,7 +144,7 @@ class VotesModelTest {
     void shouldSayThatAVoterIsCatchingUpOnlyIfItsReportIsTheNewerOne() {
         GroupMember fig = voter("fig", NodePresence.RESPONDING);
         VotesModel model = model(
-                State.SERVING,
+                GroupState.SERVING,
                 true,
                 member("arbor", Vote.VOTES, NodePresence.RESPONDING, 2, BID, BID),
                 member("adder", Vote.VOTES, NodePresence.RESPONDING, 2, BID, BID),

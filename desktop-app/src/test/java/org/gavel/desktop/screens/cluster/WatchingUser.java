@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,13 +14,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.desktop.model.AccountWords;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
 import org.gavel.desktop.screens.auctions.BidPanelChecks;
+import org.gavel.desktop.screens.cluster.Latecomers.Statement;
+import org.gavel.desktop.screens.cluster.Latecomers.Witness;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.GroupAccount;
 
 /** Reads the Cluster screen's models in every frame, has them checked, and does what their words advise. */
 final class WatchingUser {
@@ -29,8 +33,11 @@ final class WatchingUser {
     /** This covers the longest freeze, and an election after it. */
     private static final long RECOVERY_MS = 45_000;
 
-    private static final long STEP_MS = 250;
-    private static final Pattern RESTART = Pattern.compile("(?i)restart (?:(\\d+) of )?(.*?)(?:, and wait|\\.)");
+    /** A lossy network may cause an election at any time, so a disagreement counts if it lasts this many readings. */
+private static final int READINGS = 3;
+
+private static final long STEP_MS = 250;
+    private static final Pattern RESTART = Pattern.compile("(?i)(?:restart|switch on) (?:(\\d+) of )?(.*?)(?:, and wait|, and resume|\\.$)");
 
     private final FaultyCluster cluster;
     private final Random random;
@@ -115,20 +122,52 @@ final class WatchingUser {
     }
 
     private void readAndObey(String auctionId) {
-        settle();
-        GroupAccount account = view().accounts().inFocus(auctionId);
+        List<Statement> statements = askEverybody(auctionId);
+GroupAccount account = view().accounts().inFocus(auctionId);
         String advice = AccountWords.advice(account);
         cluster.history.add("'" + auctionId + "' is " + account.state() + ": " + advice);
         if (news().contains("The power is off.")) {
             cluster.restart(cluster.world.nodes());
         } else if (!advice.isEmpty()) {
             assertThat(news()).contains(advice);
-            obey(advice);
-        }
-    }
+List<Statement> remedies = statements.stream().filter(one -> !one.advice().isEmpty()).toList();
+obey(remedies.get(random.nextInt(remedies.size())));
+}
+}
 
-    private void obey(String advice) {
-        if (advice.startsWith("Heal the network")) {
+Latecomers askLatecomers(String auctionId) {
+Latecomers others = new Latecomers(cluster.world, auctionId);
+for (long ms = 0; ms < Latecomers.ANSWER_MS; ms += STEP_MS) {
+watch(STEP_MS);
+others.tick();
+}
+others.leave();
+return others;
+}
+
+private List<Statement> askEverybody(String auctionId) {
+for (int reading = 1; ; reading++) {
+settle();
+long changedMs = cluster.changedMs();
+List<Statement> all = auctionId.equals(cluster.auctions.get(0)) ? askLatecomers(auctionId).statements() : new ArrayList<>();
+all.add(Statement.of(Witness.APP, view().accounts().inFocus(auctionId)));
+if (all.size() == 1 || changedMs == cluster.changedMs() && areTrue(all, cluster.leader(auctionId).isPresent())) {
+return all;
+}
+assertThat(reading).as("the readings of %s, with the leader %s", all, cluster.leader(auctionId)).isLessThan(READINGS);
+}
+}
+
+/** Whoever claims to know the state must be right. A settled group does not elect. */
+private static boolean areTrue(List<Statement> all, boolean commits) {
+return all.stream().allMatch(one -> one.state() == GroupState.UNKNOWN || one.state() == (commits ? GroupState.SERVING : GroupState.PAUSED));
+}
+
+    void obey(Statement statement) {
+cluster.history.add("obey " + statement);
+String advice = statement.advice();
+assertThat(advice).as("the advice, when nothing need be lost").doesNotStartWith("Too many");
+if (advice.startsWith("Heal the network") || advice.startsWith("Check the network")) {
             cluster.heal();
         }
         Matcher restart = RESTART.matcher(advice);
@@ -139,7 +178,7 @@ final class WatchingUser {
                     : restart.group(2).contains(" or ") ? 1 : names.size();
             Collections.shuffle(names, random);
             List<SimulatedNode> chosen =
-                    names.stream().limit(count).map(cluster.world::node).toList();
+                    names.stream().limit(count).map(cluster::named).toList();
             if (advice.contains("econnect")) {
                 cluster.reconnect(chosen);
             }

@@ -150,7 +150,7 @@ class ElectionOrderTest {
             Set<Uid> leaders = new HashSet<>();
             view.nodes().stream().filter(node -> node.role().leads()).forEach(node -> leaders.add(node.uid()));
             view.groups().forEach(group -> leaders.add(group.active()));
-            view.leaders().claims().forEach(claim -> leaders.add(claim.inm()));
+            view.leaders().claims().forEach(claim -> leaders.add(claim.leader()));
             return leaders;
         }
 

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.GroupAccount;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -74,7 +75,7 @@ class OvertakenTest {
         world.active(LAMP).kill();
         run(2_000);
 
-        assertThat(shown.accounts().inFocus(LAMP).state()).isEqualTo(GroupAccount.State.PAUSED);
+        assertThat(shown.accounts().inFocus(LAMP).state()).isEqualTo(GroupState.PAUSED);
         assertThat(player.current()).isEmpty();
     }
 

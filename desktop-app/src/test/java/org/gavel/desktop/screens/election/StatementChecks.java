@@ -36,7 +36,7 @@ final class StatementChecks {
     private void checkManager(ClusterView view) {
         Header.Manager manager = Header.manager(view);
         if (manager.agreement() == Header.Agreement.AGREED
-                && view.node(view.leaders().claims().get(0).inm())
+                && view.node(view.leaders().claims().get(0).leader())
                         .filter(node -> !node.health().isLiving())
                         .isPresent()) {
             complain.accept("all agree on a manager that is crossed out");

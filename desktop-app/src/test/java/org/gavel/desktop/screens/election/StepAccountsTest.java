@@ -3,8 +3,9 @@ package org.gavel.desktop.screens.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gavel.desktop.model.GroupAccount;
-import org.gavel.desktop.model.GroupMember;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.election.Stage;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class StepAccountsTest {
 
             for (Stage stage : List.of(Stage.CRASH, Stage.TOKENS, Stage.NOMINATED, Stage.PROMISES)) {
                 GroupAccount step = at(stage, cluster, id);
-                assertThat(step.state()).as(stage.name()).isEqualTo(GroupAccount.State.ELECTING);
+                assertThat(step.state()).as(stage.name()).isEqualTo(GroupState.ELECTING);
                 assertThat(step.voters().stream().map(GroupMember::name))
                         .containsExactlyElementsOf(
                                 before.voters().stream().map(GroupMember::name).toList());
@@ -32,7 +33,7 @@ class StepAccountsTest {
                         .allMatch(one -> one.log().orElseThrow().lastIndex() <= lastIndex);
             }
             GroupAccount last = at(Stage.LEADER, cluster, id);
-            assertThat(last.state()).isEqualTo(GroupAccount.State.SERVING);
+            assertThat(last.state()).isEqualTo(GroupState.SERVING);
             assertThat(last.member(last.leader())
                             .flatMap(GroupMember::log)
                             .orElseThrow()

@@ -53,6 +53,6 @@ public final class AnswerWaiter {
                         notice -> lines.err(
                                 Tables.plain(
                                         notice
-                                                + "; your bid waits for an answer until --timeout expires; 'status' shows which nodes are back")));
+                                                + "; your bid waits for an answer until --timeout expires. " + status.quorums().group(auction).advice())));
     }
 }

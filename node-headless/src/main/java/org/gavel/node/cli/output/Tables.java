@@ -14,6 +14,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.Quorums;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
@@ -36,13 +37,7 @@ public final class Tables {
         if (status.notice() != null) {
             lines.add(plain(status.notice()));
         }
-        if (status.notice() != null && status.nodes().stream().anyMatch(NodeInfo::isMissing)) {
-            lines.add("If they never come back, 'forget NODE' for each of them lets the others continue; all stay listed until enough are forgotten. It shows what may be lost and asks first.");
-        }
-        if (status.notice() != null && status.notice().startsWith("read-only")) {
-            lines.add("Running auctions continue if they have their own quorum. "
-                    + "No auction or sale can start, and no result is recorded, until the ring has a quorum again.");
-        }
+        lines.addAll(RemedyLines.ofRing(status));
         lines.addAll(MachineRisk.sentences(status.machineRisks()));
         lines.addAll(CatalogueLines.status(status.catalogue()));
         lines.addAll(web);
@@ -55,7 +50,7 @@ public final class Tables {
         }
         lines.addAll(TerminalColumns.aligned(rows));
         lines.add("");
-        lines.addAll(auctions(status.auctions(), names, Map.of()));
+        lines.addAll(auctions(status.auctions(), names, Map.of(), status.quorums()));
         lines.addAll(words(status.words()));
         return lines;
     }
@@ -90,13 +85,13 @@ public final class Tables {
      * @param maxima the reader's own maxima, by auction ID
      */
     public static List<String> auctions(List<AuctionInfo> auctions, List<NodeInfo> nodes, Map<String, Long> maxima) {
-        return auctions(auctions, names(nodes), maxima);
+        return auctions(auctions, names(nodes), maxima, Quorums.UNKNOWN);
     }
 
-    private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima) {
+    private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima, Quorums quorums) {
         List<AuctionInfo> over = auctions.stream().filter(a -> a.status().isOver()).toList();
         List<AuctionInfo> underWay = auctions.stream().filter(a -> !over.contains(a)).toList();
-        List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima));
+        List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima, quorums));
         if (!over.isEmpty()) {
             lines.add("");
             lines.addAll(results(over));
@@ -104,7 +99,7 @@ public final class Tables {
         return lines;
     }
 
-    private static List<String> running(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima) {
+    private static List<String> running(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima, Quorums quorums) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("AUCTION", "ITEM", "STATE", "ACTIVE", "FOLLOWERS", "PRICE", "LEADER", "BIDS", "ENDS IN", "BUY NOW", "YOUR MAX"));
         for (AuctionInfo auction : auctions) {
@@ -115,28 +110,12 @@ public final class Tables {
                     TerminalColumns.amount(auction.buyNowCents()), TerminalColumns.amount(maxima.get(auction.auctionId()))));
         }
         List<String> lines = new ArrayList<>(TerminalColumns.aligned(rows, 9));
-        auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(noticed(a)));
+        auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(RemedyLines.ofAuction(a, quorums)));
         return lines;
     }
 
     private static String state(AuctionInfo auction) {
         return auction.mayRunElsewhere() ? "unknown" : auction.standsStill() ? "no quorum" : auction.state();
-    }
-
-    private static String remedy(AuctionInfo auction) {
-        String release = "'release " + plain(auction.itemId()) + "' abandons ";
-        return auction.copies().here() == 0 && !auction.isReported() ? release + "the auction. It shows what may be lost and asks first."
-                : "'recover " + plain(auction.auctionId()) + "' continues the auction from a surviving replica, and " + release + "it. Both show what may be lost and ask first.";
-    }
-
-    private static List<String> noticed(AuctionInfo auction) {
-        if (auction.mayRunElsewhere()) {
-            return List.of(plain(auction.notice()), "Reconnect their machines or switch them on, or end an injected fault with 'heal'.",
-                    "If you have made sure that they are permanently off, " + remedy(auction));
-        }
-        return auction.standsStill()
-                ? List.of(plain(auction.notice()), "If they never come back, " + remedy(auction))
-                : List.of(plain(auction.auctionId() + ": " + auction.notice()));
     }
 
     /** What was sold, to whom, for how much. */

@@ -11,8 +11,8 @@ import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.Census;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.Uid;
@@ -44,9 +44,7 @@ record Presence(ClusterStatus status, Census census) {
     /** Returns true if the ring is writable, or has enough reachable members to elect a manager. */
     boolean hasMajority() {
         return isWritable()
-                || !status.quorums().blocked()
-                        && Quorum.majority(status.nodes(), node -> !node.isMissing())
-                                .isReached();
+                || status.quorums().ring().state() == GroupState.ELECTING;
     }
 
     /** Returns true if the ring or a sale has been paused for long, with the same nodes running. */

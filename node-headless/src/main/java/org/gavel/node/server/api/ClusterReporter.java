@@ -7,7 +7,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.auction.ReachableReplicas;
+import java.util.Optional;
+import org.gavel.node.server.auction.MachineRisks;
 import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.MembershipPolicy;
 import org.gavel.node.server.context.NodeContext;
@@ -21,14 +22,17 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.GroupVerdict;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quorums;
-import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.MalformedException;
@@ -124,25 +128,18 @@ final class ClusterReporter {
     }
 
     private Quorums quorums() {
-        if (!health.isManagerWithQuorum()) {
-            return new Quorums(
-                    false,
-                    false,
-                    Map.of(),
-                    false,
-                    context.policy().keepsSilentVoters()
-                            && !current.ring().group().isQuorumReachable());
-        }
+        List<GroupVerdict> groups = new ArrayList<>();
+current.ring().state().auctionsRunning().stream().filter(auction -> !replicas.withReportedResult(auction).stage().isOver()).map(this::verdict).forEach(groups::add);
+if (!health.isManagerWithQuorum()) {
+GroupAccount ring = health.account();
+groups.add(0, verdict(ring));
+return new Quorums(false, false, Map.of(), false, context.policy().keepsSilentVoters() && ring.lacksQuorum(), groups, health.keptDown().all());
+}
+groups.add(0, new GroupVerdict("", GroupState.SERVING, ""));
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
-            if (report != null
-                    && isCurrent(auction)
-                    && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
-                    && auctioneerOf(auction) != null
-                    && Quorum.isMajority(
-                            reachableAcceptors(report).size(),
-                            Math.max(report.acceptors().size(), report.voters().size()))) {
+            if (isServing(auction) && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()
@@ -154,9 +151,27 @@ final class ClusterReporter {
                 true,
                 current.manager().otherRings().splitNotice() != null,
                 acceptors,
-                current.desk().staffing().isSettled(),
-                false);
-    }
+                current.desk().staffing().isSettled(), false, groups, health.keptDown().all());
+}
+
+private GroupVerdict verdict(DirectoryEntry auction) {
+return pauseOf(auction).map(pause -> verdict(pause.account())).orElseGet(() -> new GroupVerdict(auction.auctionId(), isServing(auction) ? GroupState.SERVING : GroupState.ELECTING, ""));
+}
+
+private GroupVerdict verdict(GroupAccount account) {
+return new GroupVerdict(account.auctionId(), account.state(), health.observer().advice(account));
+}
+
+/** Returns true if a reachable auctioneer has just reported that it has its quorum. */
+private boolean isServing(DirectoryEntry auction) {
+Message.ActiveReport report = replicas.auctioneerReport(auction);
+return report != null && auctioneerOf(auction) != null && isCurrent(auction) && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
+}
+
+/** An outdated report from another replica may still be stored, so the auctioneer's report wins. */
+private Optional<ReplicaReports.Pause> pauseOf(DirectoryEntry auction) {
+return isServing(auction) ? Optional.empty() : replicas.pauseOf(auction);
+}
 
     private List<NodeRef> reachableAcceptors(Message.ActiveReport report) {
         return current.view().nodes().stream()
@@ -281,16 +296,11 @@ final class ClusterReporter {
         }
         NodeRef auctioneer = auctioneerOf(auction);
         List<String> followers = followers(auction, auctioneer);
-        Message.CopyReport paused = replicas.pauseReport(auction);
-        Message.ActiveReport report = replicas.auctioneerReport(auction);
-        // An outdated pause report from another replica may still be stored, so the auctioneer's report wins.
-        boolean running = auctioneer != null
-                && report != null
-                && isCurrent(auction)
-                && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
-        if (paused != null && !running) {
-            return pausedInfo(auction, auctioneer, followers, paused);
-        }
+        Optional<ReplicaReports.Pause> pause = pauseOf(auction);
+if (pause.isPresent()) {
+return pausedInfo(auction, auctioneer, followers, pause.get());
+}
+Message.ActiveReport report = replicas.auctioneerReport(auction);
         String state = auctioneer == null
                 ? AuctionStatus.ELECTING.word()
                 : report == null ? AuctionStatus.RUNNING.word() : report.state();
@@ -321,12 +331,10 @@ final class ClusterReporter {
 
     /** Describes a paused auction as its reachable replicas report it. */
     private AuctionInfo pausedInfo(
-            DirectoryEntry auction, NodeRef auctioneer, List<String> followers, Message.CopyReport report) {
-        AuctionInfo.Copies copies = new AuctionInfo.Copies(
-                Math.max(0, report.copies() - report.missing().size()),
-                report.copies(),
-                names(report.missing()),
-                ReachableReplicas.mayRunElsewhere(report, context));
+            DirectoryEntry auction, NodeRef auctioneer, List<String> followers, ReplicaReports.Pause pause) {
+GroupAccount account = pause.account();
+Message.CopyReport report = pause.best();
+AuctionInfo.Copies copies = new AuctionInfo.Copies(account.present().size(), account.voters().size(), names(pause.missing()), account.state() == GroupState.UNKNOWN);
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),
@@ -339,7 +347,7 @@ final class ClusterReporter {
                 report.leaderName().isEmpty() ? null : report.leaderName(),
                 report.bids(),
                 report.leftMs(),
-                ReachableReplicas.describe(report, current.ring().state(), context),
+                AccountWords.notice(account),
                 copies);
     }
 

@@ -20,13 +20,19 @@ import org.gavel.protocol.wire.Message;
  * fault consoles only. The node's supervisor runs it on a port of its own, so the node's port stays closed.
  */
 public final class DownedNode implements LinkListener {
-    /** The restart waits this long, so that the acknowledgement leaves first. */
+    /** The stand-in tells the cluster of itself this often. */
+static final long ANNOUNCE_MS = 1_000;
+
+/** The restart waits this long, so that the acknowledgement leaves first. */
     private static final long RESTART_DELAY_MS = 60;
 
     private final Host host;
     private final NodeRef self;
     private final LinkLayer links;
-    private final long untilMs;
+    /** This has another ID, because the nodes would take a datagram under the node's own for its next incarnation. */
+private final LinkLayer herald;
+
+private long untilMs;
     private final Runnable restart;
 
     /** Creates the stand-in, which calls {@code restart} if a console asks for it. */
@@ -37,7 +43,16 @@ public final class DownedNode implements LinkListener {
         untilMs = host.nowMs() + forMs;
         links = new LinkLayer(host, self, cluster, this);
         links.impair(List.of(InjectedFault.of(Kind.ISOLATE, forMs)));
-    }
+herald = new LinkLayer(host, new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), "supervisor", ProcessIdentity.UNKNOWN), cluster, this);
+}
+
+/** Announces the node until it is restarted. Call it once, on the host's thread. */
+public void announce() {
+if (host.nowMs() < untilMs) {
+herald.broadcast(Links.NODE_GROUP, new Message.KeptDown(links.current(self), untilMs - host.nowMs()));
+host.schedule(ANNOUNCE_MS, this::announce);
+}
+}
 
     public DatagramReceiver receiver() {
         return links;
@@ -57,6 +72,8 @@ public final class DownedNode implements LinkListener {
             String refusal = heals ? "" : self.name() + " is down; restart it first";
             links.send(console, Links.NODE_GROUP, new Message.FaultReply(command.requestId(), heals, refusal));
             if (heals) {
+untilMs = host.nowMs();
+herald.broadcast(Links.NODE_GROUP, new Message.KeptDown(links.current(self), 0));
                 links.impair(List.of()); // The other nodes must hear which operator has asked.
                 host.atEndOfPass(() -> host.schedule(RESTART_DELAY_MS, restart));
             }

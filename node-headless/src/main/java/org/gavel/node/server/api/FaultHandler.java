@@ -125,7 +125,7 @@ public final class FaultHandler {
             return;
         }
         host.schedule(fault.forMs(), () -> end(added));
-        links.impair(faults());
+        enforce();
         switch (fault.kind()) {
             case KILL -> control.kill();
             case KEEP_DOWN -> control.killAndKeepDown(fault.forMs());
@@ -143,14 +143,20 @@ public final class FaultHandler {
             return;
         }
         running.remove(kind);
-        links.impair(faults());
+        enforce();
         if (kind == Kind.ISOLATE) {
             control.onIsolated(false);
         }
         trace(TraceKind.FAULT_ENDED, "is rid of the fault '" + kind.word() + "'");
     }
 
-    private void trace(TraceKind kind, String sentence) {
+    private void enforce() {
+links.impair(faults());
+context.partition().clear();
+faults().forEach(fault -> context.partition().addAll(fault.peers()));
+}
+
+private void trace(TraceKind kind, String sentence) {
         context.trace("fault", kind, Links.NODE_GROUP, context.self().uid(), sentence);
         onChange.run();
     }

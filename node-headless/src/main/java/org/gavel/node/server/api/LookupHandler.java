@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.auction.ReachableReplicas;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.host.BoundedCollections;
@@ -119,15 +118,8 @@ public final class LookupHandler {
                     .hint(listed.peer(), FailureCause.CLIENT_WAITING); // The lookup may not reach its followers.
             return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);
         }
-        Message.CopyReport paused = replicas.pauseReport(auction);
-        if (paused != null) {
-            return new Location(
-                    State.STANDSTILL,
-                    group,
-                    null,
-                    ReachableReplicas.describe(paused, current.ring().state(), context));
-        }
-        return new Location(over ? State.FINISHED : State.ELECTING, group, null, null);
+        return replicas.pauseOf(auction).map(pause -> new Location(State.STANDSTILL, group, null, health.observer().refusal(pause.account())))
+.orElse(new Location(over ? State.FINISHED : State.ELECTING, group, null, null));
     }
 
     /**
@@ -326,6 +318,6 @@ public final class LookupHandler {
         return auction != null
                 && auction.isOver()
                 && !auction.isAuctioneer()
-                && auction.awaitedNodes(health::isReachable).isPresent();
+                && auction.reporter().lacksQuorum(health::isReachable);
     }
 }

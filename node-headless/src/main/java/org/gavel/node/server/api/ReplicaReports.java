@@ -2,6 +2,7 @@ package org.gavel.node.server.api;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,15 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.Accounting;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupReport;
+import org.gavel.protocol.monitor.MonitorJson;
+import org.gavel.protocol.monitor.Replicas;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -29,7 +39,15 @@ public final class ReplicaReports {
 
     private record Replica(PeerId node, String auctionId) {}
 
-    private record Received(NodeRef from, Message.CopyReport content, long atMs) {}
+    private record Received(NodeRef from, Message.CopyReport content, GroupReport group, long atMs) {}
+
+/**
+ * An auction that lacks a quorum.
+ *
+ * @param best the report of the replica with the most bids
+ * @param missing the nodes of the voters that do not count
+ */
+record Pause(GroupAccount account, Message.CopyReport best, List<NodeRef> missing) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -60,11 +78,18 @@ public final class ReplicaReports {
 
     public void onReport(NodeRef from, Message.CopyReport report) {
         if (current.isKnownServer(from.peer())) {
-            reports.put(
-                    new Replica(from.peer(), report.auctionId()),
-                    new Received(from, report, context.host().nowMs()));
-        }
-    }
+            read(from, report).ifPresent(received -> reports.put(new Replica(from.peer(), report.auctionId()), received));
+}
+}
+
+private Optional<Received> read(NodeRef from, Message.CopyReport report) {
+try {
+return Optional.of(new Received(from, report, MonitorJson.readReport(report.group()), context.host().nowMs()));
+} catch (MalformedException e) {
+context.trace("monitor", TraceKind.UNREADABLE, Links.NODE_GROUP, from.uid(), e.getMessage());
+return Optional.empty();
+}
+}
 
     private Optional<Message.CopyReport> ownReport(AuctionGroup auction) {
         boolean unknownToManager = auction != null
@@ -73,8 +98,7 @@ public final class ReplicaReports {
                         ? !isSettled(auction)
                         : auction.isAuctioneer() && current.ring().leader() == null);
         return Optional.ofNullable(auction)
-                .flatMap(a -> a.pauseReport(health::isReachable))
-                .or(() -> unknownToManager ? Optional.of(auction.committedReport()) : Optional.empty());
+                .filter(own -> unknownToManager || !own.isOver() && own.reporter().isWaiting()).map(own -> own.reporter().message(health::isReachable));
     }
 
     private boolean isSettled(AuctionGroup auction) {
@@ -88,8 +112,7 @@ public final class ReplicaReports {
     private Stream<Received> reports(DirectoryEntry auction) {
         return Stream.concat(
                         ownReport(auctions.byAuctionId(auction.auctionId()))
-                                .map(report -> new Received(
-                                        context.self(), report, context.host().nowMs()))
+                                .flatMap(report -> read(context.self(), report))
                                 .stream(),
                         reports.values().stream())
                 .filter(report -> report.content.auctionId().equals(auction.auctionId()));
@@ -114,7 +137,7 @@ public final class ReplicaReports {
             return current.desk().report(auction.auctionId());
         }
         return reports(auction)
-                .filter(report -> report.content.missing().isEmpty()
+                .filter(report -> report.group.state() == GroupReport.State.SERVING
                         && report.content.result().isEmpty())
                 .max(Comparator.comparingLong(Received::atMs))
                 .map(report -> new Message.ActiveReport(
@@ -132,32 +155,30 @@ public final class ReplicaReports {
                 .orElse(null);
     }
 
-    /**
-     * Returns the report of a paused auction, or null if the auction is not known to be paused. The report comes from
-     * the replica with the most bids, or from the ring's log if none of the auction's nodes is reachable.
-     */
-    Message.CopyReport pauseReport(DirectoryEntry auction) {
-        if (auction.stage().isOver()) {
-            return null;
-        }
-        return reports(auction)
-                .map(Received::content)
-                .filter(report -> !report.missing().isEmpty())
-                .max(Comparator.comparingLong(Message.CopyReport::bids))
-                .orElseGet(() -> isUnreachable(auction)
-                        ? new Message.CopyReport(
-                                auction.auctionId(),
-                                context.policy().keepsSilentVoters()
-                                        ? auction.group().members().size()
-                                        : auction.group().acceptors().size(),
-                                auction.group().members(),
-                                0,
-                                "",
-                                0,
-                                0,
-                                "")
-                        : null);
-    }
+    /** Returns nothing unless the auction is known to lack a quorum. */
+Optional<Pause> pauseOf(DirectoryEntry auction) {
+if (auction.stage().isOver()) {
+return Optional.empty();
+}
+List<Received> heard = reports(auction).filter(report -> report.group.replicas() != null && report.content.result().isEmpty()).toList();
+if (heard.isEmpty() && !isUnreachable(auction)) {
+return Optional.empty();
+}
+List<Received> known = heard.isEmpty() ? List.of(fromDirectory(auction)) : heard;
+Map<NodeRef, GroupReport> groups = new LinkedHashMap<>();
+known.forEach(report -> groups.put(report.from, report.group));
+GroupAccount account = health.observer().account(new Accounting.Group(auction.auctionId(), auction.assignment().group(), auction.auctionId()), groups);
+List<NodeRef> missing = account.missing().stream()
+  .flatMap(voter -> groups.values().stream().flatMap(GroupReport::rows).filter(row -> row.id().equals(voter.uid())).limit(1)).map(Replicas.Row::node).toList();
+return known.stream().map(Received::content).max(Comparator.comparingLong(Message.CopyReport::bids)).filter(best -> account.lacksQuorum()).map(best -> new Pause(account, best, missing));
+}
+
+/** Stands in for the reports if there are none. A reachable voter would have sent one if it had a log. */
+private Received fromDirectory(DirectoryEntry auction) {
+List<NodeRef> voters = context.policy().keepsSilentVoters() ? auction.group().members() : auction.group().acceptors().stream().map(Acceptor::node).toList();
+Replicas replicas = Replicas.unheard(voters, node -> health.isReachable(node) && current.ring().isMember(node.peer()));
+return new Received(context.self(), new Message.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""), new GroupReport(GroupReport.State.LEADERLESS, Uid.NOBODY, 0, 0, replicas), context.host().nowMs());
+}
 
     private boolean isUnreachable(DirectoryEntry auction) {
         AuctionGroup own = auctions.byAuctionId(auction.auctionId());

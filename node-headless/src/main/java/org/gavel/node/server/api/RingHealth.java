@@ -2,12 +2,18 @@ package org.gavel.node.server.api;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.server.context.MembershipPolicy;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.MissingNodes;
-import org.gavel.protocol.election.Quorum;
+import org.gavel.node.server.membership.NodeObserver;
 import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.Accounting;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.monitor.GroupReport;
+import org.gavel.protocol.monitor.Remedy;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.ClusterListing;
@@ -19,7 +25,8 @@ public final class RingHealth {
     private final CurrentRing current;
     private final LeftoverNodes leftovers;
     private final OutdatedViews views;
-    private final long startedMs;
+    private final KeptDownNodes keptDown;
+private final long startedMs;
 
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
@@ -29,10 +36,29 @@ public final class RingHealth {
         this.current = current;
         this.leftovers = leftovers;
         views = new OutdatedViews(context, current);
-        startedMs = context.host().nowMs();
+        keptDown = new KeptDownNodes(context.host());
+startedMs = context.host().nowMs();
     }
 
-    public OutdatedViews views() {
+    public KeptDownNodes keptDown() {
+return keptDown;
+}
+
+NodeObserver observer() {
+return new NodeObserver(context, current.ring().state(), this::isReachable, keptDown::contains);
+}
+
+/** Says what this node believes about its ring. */
+GroupReport report() {
+return current.ring().group().report(current.leader(), node -> current.leader() != null || isReachable(node), context.health()::hasCrashed);
+}
+
+/** Accounts for the ring from this node's own report. The node must have a view. */
+public GroupAccount account() {
+return observer().account(Accounting.Group.RING, Map.of(context.self(), report()));
+}
+
+public OutdatedViews views() {
         return views;
     }
 
@@ -153,11 +179,12 @@ public final class RingHealth {
         if (missing.isEmpty()) {
             return current.ring().isPaused() ? notice + " (" + current.ring().pausedSentence() + ")" : notice;
         }
-        if (current.ring().group().hasDoubtfulAcceptor()) {
+        GroupAccount account = account();
+if (account.missing().stream().anyMatch(voter -> voter.vote() == GroupMember.Vote.DOUBTFUL && voter.presence().isHeard())) {
             return notice + "; moved or damaged data has no vote yet, so switch on "
                     + MissingNodes.all(missing, current.ring().state());
         }
-        String needed = nodesToSwitchOn();
+        String needed = nodesToSwitchOn(account.remedy());
         return notice
                 + (needed == null
                         ? "; waiting for "
@@ -170,26 +197,17 @@ public final class RingHealth {
      * count again as soon as they run. Returns null if none are needed or if they would not be enough.
      */
     String nodesToSwitchOn() {
-        RingView view = current.view();
-        if (view == null || isManagerWithQuorum()) {
-            return null;
-        }
-        Quorum.Tally<Member> tally = tally(view);
-        int needed = tally.shortfall();
-        List<NodeRef> durable = tally.missing().stream()
-                .filter(member -> !current.ring().isLost(member))
-                .map(Member::node)
+        return current.view() == null || isManagerWithQuorum() ? null : nodesToSwitchOn(account().remedy());
+}
+
+private String nodesToSwitchOn(Remedy remedy) {
+int needed = remedy.count();
+List<NodeRef> durable = current.view().nodes().stream().filter(node -> remedy.candidates().stream().anyMatch(one -> one.uid().equals(node.uid())))
                 .filter(node -> node.process().isLasting())
                 .toList();
         return needed > 0 && durable.size() >= needed
                 ? MissingNodes.some(needed, durable, current.ring().state())
                 : null;
-    }
-
-    private Quorum.Tally<Member> tally(RingView view) {
-        return Quorum.majority(
-                view.members(),
-                member -> isReachable(member.node()) && !current.ring().isLost(member));
     }
 
     /** Describes another ring of this cluster's name that the manager has heard of, or returns null. */
@@ -222,11 +240,10 @@ public final class RingHealth {
                         + " nodes running, so what was entered last may be missing.";
     }
 
-    /** Returns true if the ring has no working manager although a majority of its members is reachable. */
+    /** Returns true if the ring has no working manager although a quorum is reachable. */
     boolean isElecting() {
         return !isManagerWithQuorum()
-                && current.ring().group().isQuorumReachable()
-                && Quorum.majority(current.view().nodes(), this::isReachable).isReached();
+                && !account().lacksQuorum();
     }
 
     boolean isManagerWithQuorum() {

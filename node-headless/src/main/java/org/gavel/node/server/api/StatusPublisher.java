@@ -126,7 +126,7 @@ public final class StatusPublisher {
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(context, current, auction, otherAuctions(auction), links.counters(), faults));
+                StatusDetails.of(context, current, health, auction, otherAuctions(auction), links.counters(), faults));
     }
 
     private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first) {

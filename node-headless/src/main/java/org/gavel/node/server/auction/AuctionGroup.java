@@ -45,7 +45,7 @@ public final class AuctionGroup {
     private final DirectoryView directory;
     private final AuctioneerElection election;
     private final LostReplicas lostReplicas;
-    private final ReachableReplicas reachable;
+    private final ReplicaReporter reporter;
     private final HeartbeatSender heartbeats;
     private final ResultReporter results;
     private final Retirement retirement;
@@ -82,7 +82,7 @@ public final class AuctionGroup {
         directory = new DirectoryView(() -> node.entry(terms.auctionId()));
         election = new AuctioneerElection(context, number, log, roster, node::isReplaced, this::onAuctioneerLost);
         lostReplicas = new LostReplicas(log, roster);
-        reachable = new ReachableReplicas(
+        reporter = new ReplicaReporter(
                 context,
                 replica,
                 roster,
@@ -98,7 +98,7 @@ public final class AuctionGroup {
                     case EVENT -> new SaleVoters(context, node, replica, roster, directory, election);
                 };
         auctioneer = new Auctioneer(
-                context, node, replica, roster, directory, staffing, heartbeats, results, reachable, lookups);
+                context, node, replica, roster, directory, staffing, heartbeats, results, reporter, lookups);
     }
 
     /**
@@ -226,20 +226,9 @@ public final class AuctionGroup {
         return roster.contains(peer);
     }
 
-    /** See {@link ReachableReplicas#pauseReport}. */
-    public Optional<Message.CopyReport> pauseReport(Predicate<NodeRef> isReachable) {
-        return reachable.pauseReport(isReachable);
-    }
-
-    /** See {@link ReachableReplicas#awaitedNodes}. */
-    public Optional<List<NodeRef>> awaitedNodes(Predicate<NodeRef> isReachable) {
-        return reachable.awaitedNodes(isReachable);
-    }
-
-    /** Reports the committed state of an auction that is running or has ended. */
-    public Message.CopyReport committedReport() {
-        return reachable.committedReport();
-    }
+    public ReplicaReporter reporter() {
+return reporter;
+}
 
     /** Describes this replica to an operator who considers a recovery, unless it has received nothing yet. */
     public Optional<ReplicaSummary> summary(Predicate<NodeRef> isReachable) {
@@ -252,7 +241,7 @@ public final class AuctionGroup {
         ReplicaSummary.Quorum unlessLost =
                 isAuctioneer() ? ReplicaSummary.Quorum.PRESENT : ReplicaSummary.Quorum.UNKNOWN;
         return Optional.of(ReplicaSummaries.of(
-                replica, awaitedNodes(isReachable).isPresent() ? ReplicaSummary.Quorum.LOST : unlessLost));
+                replica, reporter.lacksQuorum(isReachable) ? ReplicaSummary.Quorum.LOST : unlessLost));
     }
 
     // ---------------------------------------------------------------- the ring's decisions

@@ -59,7 +59,7 @@ public final class Auctioneer {
     private final Staffing replacement;
     private final HeartbeatSender heartbeats;
     private final ResultReporter results;
-    private final ReachableReplicas reachable;
+    private final ReplicaReporter reporter;
     private final PendingLookups lookups;
     private final Timers<Timer> timers;
     private final BidTrace trace;
@@ -101,7 +101,7 @@ public final class Auctioneer {
             Staffing replacement,
             HeartbeatSender heartbeats,
             ResultReporter results,
-            ReachableReplicas reachable,
+            ReplicaReporter reporter,
             PendingLookups lookups) {
         this.context = context;
         this.node = node;
@@ -111,7 +111,7 @@ public final class Auctioneer {
         this.replacement = replacement;
         this.heartbeats = heartbeats;
         this.results = results;
-        this.reachable = reachable;
+        this.reporter = reporter;
         this.lookups = lookups;
         log = replica.log();
         clock = replica.clock();
@@ -501,10 +501,7 @@ public final class Auctioneer {
     private Message.Notice pausedNotice() {
         return new Message.Notice(
                 "paused",
-                reachable
-                        .pauseReport(member -> true)
-                        .map(report -> ReachableReplicas.describe(report, node.lastKnownRingState(), context))
-                        .orElseGet(replica::pauseReason));
+                reporter.pauseNotice(node.lastKnownRingState()));
     }
 
     void onFollowerLost(NodeRef follower) {

@@ -11,7 +11,7 @@
  *   <li>{@link org.gavel.node.server.auction.Auctioneer} takes bids, closes the auction and reports to the manager.
  *   <li>{@code AuctioneerElection} elects the auctioneer and knows who it is.
  *   <li>{@code FollowerReplacement} keeps the group at three followers.
- *   <li>{@code LostReplicas} and {@code ReachableReplicas} track which replicas are gone and why an auction is paused.
+ *   <li>{@code LostReplicas} and {@code ReplicaReporter} track which replicas are gone and why an auction is paused.
  *   <li>{@code Retirement} decides when a node that was left behind may discard its replica.
  *   <li>{@code HeartbeatSender} sends heartbeats, and {@code ResultReporter} sends the result to the manager.
  * </ul>

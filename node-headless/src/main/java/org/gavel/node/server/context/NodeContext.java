@@ -1,5 +1,7 @@
 package org.gavel.node.server.context;
 
+import java.util.HashSet;
+import java.util.Set;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.PeerTable;
@@ -15,12 +17,13 @@ import org.gavel.protocol.monitor.TraceKind;
  * What all parts of one node share.
  *
  * @param database the way to the external catalogue, or null if the node has none
+ * @param partition the nodes on the other sides of an injected partition. Only advice may depend on it.
  */
 public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, StoredDoubt doubt,
-                          NodeRestarts restarts) {
+                          NodeRestarts restarts, Set<Uid> partition) {
 
     public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, NodeControl control) {
-        this(settings, self, host, links, detector, database, new StoredDoubt(host.store()), new NodeRestarts(host, control));
+        this(settings, self, host, links, detector, database, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
     }
     public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {

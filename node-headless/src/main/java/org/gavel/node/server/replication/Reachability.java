@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Trust;
@@ -62,26 +63,20 @@ final class Reachability {
      * Returns true if the reachable replicas form a quorum in every configuration, when these log IDs are not counted.
      */
     boolean isQuorumReachable(Set<Long> excluded) {
-        return tallies(excluded).allMatch(Quorum.Tally::isReached);
+        return tallies(quorumWithout(excluded), replicas::isReachable).allMatch(Quorum.Tally::isReached);
     }
 
     /** Counts the acceptors that could vote now, in the configuration that has the fewest to spare. */
-    Optional<Quorum.Tally<Acceptor>> weakestTally() {
-        return tallies(Set.of()).min(Comparator.comparingInt(tally -> tally.margin() - tally.shortfall()));
+    Optional<Quorum.Tally<Acceptor>> weakestTally(Quorum quorum, Predicate<NodeRef> mayBeUp) {
+return tallies(quorum, one -> replicas.isReachable(one) && mayBeUp.test(one.node())).min(Comparator.comparingInt(tally -> tally.margin() - tally.shortfall()));
     }
 
-    private Stream<Quorum.Tally<Acceptor>> tallies(Set<Long> excluded) {
-        Quorum quorum = quorumWithout(excluded);
+    private Stream<Quorum.Tally<Acceptor>> tallies(Quorum quorum, Predicate<Acceptor> isPresent) {
         boolean countsDoubtful = configurations.all().stream()
-                .allMatch(one -> quorum.countsDoubtful(one.acceptors(), replicas::isReachable, replicas::trust));
+                .allMatch(one -> quorum.countsDoubtful(one.acceptors(), isPresent, replicas::trust));
         Predicate<Acceptor> canVote =
-                one -> replicas.isReachable(one) && (countsDoubtful || replicas.trust(one) == Trust.TRUSTED);
+                one -> isPresent.test(one) && (countsDoubtful || replicas.trust(one) == Trust.TRUSTED);
         return configurations.all().stream().map(one -> quorum.tally(one.acceptors(), canVote));
-    }
-
-    /** Returns true if an acceptor that is running is known to be doubtful. */
-    boolean hasDoubtfulAcceptor() {
-        return replicas.acceptors().anyMatch(one -> replicas.trust(one) != Trust.TRUSTED && replicas.isReachable(one));
     }
 
     /**

@@ -1,15 +1,14 @@
 package org.gavel.node.server.replication;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.multicast.EntrySource;
 import org.gavel.protocol.wire.Acceptor;
@@ -332,10 +331,15 @@ public final class ReplicatedGroup implements EntrySource {
         return roles.replicas();
     }
 
-    /** Counts the acceptors that could vote now. The result is empty while this node knows no configuration. */
-    public Optional<Quorum.Tally<Acceptor>> tally() {
-        return roles.reachability().weakestTally();
-    }
+    /**
+ * Says what this node believes about the group.
+ *
+ * @param leader the leader that the election knows, or null
+ * @param mayBeUp false for a node that the caller knows to be absent, although there is no verdict on it
+ */
+public GroupReport report(NodeRef leader, Predicate<NodeRef> mayBeUp, Predicate<NodeRef> hasCrashed) {
+return GroupReporter.report(roles, leader, mayBeUp, hasCrashed);
+}
 
     /** Returns true if the replicas that are neither lost nor presumed dead are a quorum in every configuration. */
     public boolean isQuorumReachable() {
@@ -354,11 +358,6 @@ public final class ReplicatedGroup implements EntrySource {
                 && roles.leadership()
                         .quorum()
                         .isReached(committedConfiguration().acceptors(), isAmong);
-    }
-
-    /** Returns true if an acceptor that is running is known to be doubtful. */
-    public boolean hasDoubtfulAcceptor() {
-        return roles.reachability().hasDoubtfulAcceptor();
     }
 
     // ---------------------------------------------------------------- this node's replica

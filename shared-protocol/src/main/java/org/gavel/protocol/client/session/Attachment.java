@@ -421,7 +421,7 @@ public final class Attachment {
 
     private String noActive() {
         return standstill.isEmpty() ? "no auctioneer of '" + auctionId + "' answered within " + context.settings().timeoutMs() + " ms"
-                : standstill + "; nothing was sent. Try again when those machines are switched on";
+                : standstill + ". Nothing was sent, so try again afterwards";
     }
 
     private void onBeatDue() {

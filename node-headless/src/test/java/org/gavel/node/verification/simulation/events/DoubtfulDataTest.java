@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.link.Links;
@@ -27,6 +30,7 @@ import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Constructs the situations in which a computer's data cannot be trusted, or an event has no majority left. */
@@ -119,7 +123,25 @@ class DoubtfulDataTest {
         evening.assertWorks(evening.desks.get(1), RESUME_MS);
     }
 
-    @Test
+    @ParameterizedTest
+@CsvSource({"0, 3", "1, 3", "1, -1"})
+void shouldTellTheClerkWhatTheOverviewSaysOfTwoDamagedLogs(int file, int readableEntries) {
+Evening evening = Evening.on(3, 1);
+SimulatedComputer intact = evening.desks.get(2);
+evening.desks.forEach(SimulatedComputer::cutPower);
+evening.desks.subList(0, 2).forEach(desk -> evening.faults.damage(desk, file, readableEntries));
+evening.desks.forEach(SimulatedComputer::switchOn);
+evening.await(intact, Protection.Kind.STRANDED);
+
+CompletableFuture<BidResult> answer = intact.open("clerk").say(Evening.SALE, SaleWord.clerk());
+evening.await(answer::isDone);
+
+assertThatThrownBy(answer::join).hasMessageContainingAll("is paused", "Desk 1 and Desk 2 have no trusted logs", "'event continue'");
+evening.organiser.continueEvent(intact);
+evening.assertWorks(intact, Evening.PATIENCE_MS);
+}
+
+@Test
     void shouldOfferToContinueWhenTwoOfThreeLogsAreCutShort() {
         Evening evening = Evening.on(3, 1);
         List<Number> contents = evening.contents();

@@ -1,4 +1,4 @@
-package org.gavel.desktop.model;
+package org.gavel.protocol.monitor;
 
 import java.util.List;
 import java.util.function.Predicate;
@@ -21,7 +21,7 @@ public record Remedy(
         boolean giveUp,
         boolean reconnect) {
     public static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false, false);
-    static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true, false);
+    public static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true, false);
 
     /** Returns the remedy that makes this many of these voters available. */
     static Remedy of(List<GroupMember> voters, int needed, boolean heal, Predicate<GroupMember> mayBeUnplugged) {

@@ -1,7 +1,9 @@
-package org.gavel.desktop.model;
+package org.gavel.protocol.monitor;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.Uid;
 
@@ -20,22 +22,23 @@ public record GroupAccount(
         String auctionId,
         long group,
         String title,
-        State state,
+        GroupState state,
         Uid leader,
         List<GroupMember> members,
         int needed,
         boolean isCounted,
         Remedy remedy) {
-    /** Whether the group commits entries, which for an auction means that it takes bids. */
-    public enum State {
-        SERVING,
-        /** A quorum responds, but no leader serves yet. */
-        ELECTING,
-        /** No quorum can exist, not even among the nodes that the app does not hear. */
-        PAUSED,
-        /** It may be paused, or serving where the app cannot see it. */
-        UNKNOWN
-    }
+    /** Forecasts the ring as it would be with these voters alone. */
+public static GroupAccount assuming(List<GroupMember> voters) {
+Quorum.Tally<GroupMember> tally = Quorum.majority(voters, GroupMember::counts);
+return new GroupAccount("", 0, "", tally.isReached() ? GroupState.ELECTING : GroupState.PAUSED, Uid.NOBODY, voters, tally.needed(), true, Remedy.NONE);
+}
+
+/** Adds the ends of the members' logs, which the count does not need. */
+public GroupAccount withLogs(Map<Uid, NodeStatus.LogStatus> logs) {
+List<GroupMember> shown = members.stream().map(one -> new GroupMember(one.uid(), one.name(), one.vote(), one.presence(), Optional.ofNullable(logs.get(one.uid())), one.seenMsAgo())).toList();
+return new GroupAccount(auctionId, group, title, state, leader, shown, needed, isCounted, remedy);
+}
 
     public boolean isOfRing() {
         return auctionId.isEmpty();
@@ -49,20 +52,28 @@ public record GroupAccount(
         return members.stream().filter(member -> member.uid().equals(node)).findFirst();
     }
 
-    /** Divides the voters into those that count now and the others. */
-    public Quorum.Tally<GroupMember> tally() {
-        Quorum.Tally<GroupMember> all = Quorum.majority(voters(), GroupMember::counts);
-        return new Quorum.Tally<>(all.present(), all.missing(), needed);
-    }
+    /** Returns the voters that count now. */
+public List<GroupMember> present() {
+return members.stream().filter(GroupMember::counts).toList();
+}
 
-    /** Returns whether the app sees too few voters for a quorum. */
+public List<GroupMember> missing() {
+return members.stream().filter(one -> one.isVoter() && !one.counts()).toList();
+}
+
+/** Returns how many more voters may fail. */
+public int margin() {
+return Math.max(0, present().size() - needed);
+}
+
+    /** Returns whether the observer sees too few voters for a quorum. */
     public boolean lacksQuorum() {
-        return !tally().isReached();
+        return present().size() < needed;
     }
 
     /** Returns whether it is paused until somebody starts a node. */
     public boolean needsRestart() {
-        return isCounted && state == State.PAUSED && remedy.count() > 0;
+        return isCounted && state == GroupState.PAUSED && remedy.count() > 0;
     }
 
     /** Counts the votes that would remain if this node failed. */
@@ -73,7 +84,7 @@ public record GroupAccount(
     }
 
     /** Counts the responding voters on one side of a partition. */
-    long votesAmong(List<Uid> side) {
+    public long votesAmong(List<Uid> side) {
         return members.stream()
                 .filter(member -> member.vote() == GroupMember.Vote.VOTES
                         && member.presence().isHeard())
@@ -82,7 +93,7 @@ public record GroupAccount(
     }
 
     /** The votes matter too, because a leader takes a few heartbeats to notice a cut that no node reports. */
-    boolean servesAmong(List<Uid> side) {
-        return state == State.SERVING && side.contains(leader) && (!isCounted || votesAmong(side) >= needed);
+    public boolean servesAmong(List<Uid> side) {
+        return state == GroupState.SERVING && side.contains(leader) && (!isCounted || votesAmong(side) >= needed);
     }
 }

@@ -1,8 +1,7 @@
-package org.gavel.desktop.model;
+package org.gavel.protocol.monitor;
 
 import java.util.Optional;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.NodeStatus;
 
 /**
  * One replica in a {@link GroupAccount}.

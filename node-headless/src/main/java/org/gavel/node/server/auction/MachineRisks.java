@@ -1,4 +1,4 @@
-package org.gavel.node.server.api;
+package org.gavel.node.server.auction;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.MachineRisk;
 import org.gavel.protocol.election.Quorum;
@@ -20,7 +18,7 @@ import org.gavel.protocol.identity.NodeRef;
  * Finds the machines whose loss would stop the ring or an auction. A cluster on a single machine has no findings,
  * because its user does not expect it to survive that machine.
  */
-final class MachineRisks {
+public final class MachineRisks {
     /**
      * A running auction.
      *
@@ -28,7 +26,7 @@ final class MachineRisks {
      * @param acceptors its reachable acceptors
      * @param size the number of its acceptors, reachable or not
      */
-    record Auction(String id, List<NodeRef> members, List<NodeRef> acceptors, int size) {}
+    public record Auction(String id, List<NodeRef> members, List<NodeRef> acceptors, int size) {}
 
     private final Function<NodeRef, MachineId> machineOf;
     private final boolean inEvent;
@@ -45,7 +43,7 @@ final class MachineRisks {
      * @param idle the reachable members that the manager could assign
      * @param lost the machines that are known to have run members, and run none at present
      */
-    MachineRisks(
+public MachineRisks(
             Function<NodeRef, MachineId> machineOf,
             boolean inEvent,
             int ringSize,
@@ -63,7 +61,7 @@ final class MachineRisks {
                 .add(node));
     }
 
-    List<MachineRisk> find(List<Auction> auctions) {
+    public List<MachineRisk> find(List<Auction> auctions) {
         List<MachineRisk> risks = new ArrayList<>();
         for (MachineId machine : byMachine.keySet()) {
             boolean stopsRing = losesQuorum(reachable, ringSize, machine);

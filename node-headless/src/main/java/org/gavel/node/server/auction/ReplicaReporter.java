@@ -1,0 +1,70 @@
+package org.gavel.node.server.auction;
+
+import java.util.Map;
+import java.util.function.Predicate;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.NodeObserver;
+import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.Accounting;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupReport;
+import org.gavel.protocol.monitor.MonitorJson;
+import org.gavel.protocol.wire.Message;
+
+/** Reports what this node's replica of an auction believes, and how the auction stands in it. */
+public final class ReplicaReporter {
+    private final NodeContext context;
+    private final AuctionReplica replica;
+    private final Roster roster;
+    private final AuctioneerElection election;
+    private final Predicate<NodeRef> isInRing;
+
+    ReplicaReporter(NodeContext context, AuctionReplica replica, Roster roster, AuctioneerElection election, Predicate<NodeRef> isInRing) {
+        this.context = context;
+        this.replica = replica;
+        this.roster = roster;
+        this.election = election;
+        this.isInRing = isInRing;
+    }
+
+    /**
+     * The roster does not know an acceptor that only an uncommitted configuration names.
+     *
+     * @param isReachable what the caller knows about the nodes. A serving auctioneer knows better.
+     */
+    public GroupReport group(Predicate<NodeRef> isReachable) {
+        boolean takesBids = replica.log().isServing() && !replica.log().isPausedLeader();
+        return replica.log().report(election.leader(),
+                node -> takesBids || context.isSelf(node) || (roster.contains(node.peer()) || isInRing.test(node)) && isReachable.test(node),
+                context.health()::hasCrashed);
+    }
+
+    /** Returns true if the auction should have a working auctioneer, and this node knows of none. */
+    public boolean isWaiting() {
+        return election.isAllowed() && (replica.log().isServing() ? replica.isPaused() : election.leader() == null);
+    }
+
+    public boolean lacksQuorum(Predicate<NodeRef> isReachable) {
+        return isWaiting() && group(isReachable).lacksQuorum();
+    }
+
+    /** A waiting replica includes its uncommitted bids, because they may have been accepted. */
+    public Message.CopyReport message(Predicate<NodeRef> isReachable) {
+        AuctionState state = isWaiting() && !replica.isOver() ? replica.stateWithUncommitted() : replica.state();
+        Standing standing = state.standing();
+        long timeMs = Math.max(replica.clock().nowMs(), replica.log().lastTimeMs());
+        return new Message.CopyReport(replica.auctionId(), MonitorJson.write(group(isReachable)), standing.priceCents(), standing.leaderName(), standing.bids(),
+                Math.max(0, standing.endsAtMs() - timeMs), replica.isOver() ? SaleRecord.without(state.resultJson()) : "");
+    }
+
+    /** Tells the clients of a paused auctioneer why it waits, and what helps. */
+    String pauseNotice(RingState ring) {
+        NodeObserver observer = new NodeObserver(context, ring, node -> !context.health().isDead(node), node -> false);
+        GroupAccount account = observer.account(new Accounting.Group(replica.auctionId(), replica.number(), replica.auctionId()), Map.of(context.self(), group(node -> true)));
+        return account.lacksQuorum() && !replica.isOver() ? observer.refusal(account) : replica.pauseReason();
+    }
+}
