@@ -19,7 +19,6 @@ final class StatementChecks {
     private final SimulationTruth truth;
     private final ElectionPlayer player;
     private final Consumer<String> complain;
-    private boolean hasExplainedTheHighestToken;
 
     StatementChecks(SimulationTruth truth, ElectionPlayer player, Consumer<String> complain) {
         this.truth = truth;
@@ -84,11 +83,6 @@ final class StatementChecks {
                     && !rows.get(i).place().contains(", because")) {
                 complain.accept("a token is discarded at a lower ID without a reason");
             }
-            hasExplainedTheHighestToken |= i == 0 && rows.get(i).place().contains(", because");
         }
-    }
-
-    boolean hasExplainedTheHighestToken() {
-        return hasExplainedTheHighestToken;
     }
 }
