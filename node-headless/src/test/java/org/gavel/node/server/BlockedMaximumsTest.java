@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.SalePaddle;
 import org.gavel.node.client.StandingBids;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.web.view.BidAnswer;
@@ -18,6 +19,7 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +131,22 @@ class BlockedMaximumsTest {
                 .map(StandingBids.Bid::lot)
                 .containsExactly("2");
         assertThat(evening.await(StandingBids.of(house, idle.paddle())).bids()).isEmpty();
+    }
+
+    @Test
+    void shouldNotNameAPaddleThatTheGuestSharesWithABidderInTheRoom() {
+        begin(1);
+        evening.say(SaleWord.bid("1", 20_00, anna.paddle() + 1));
+        GuestView late = evening.checkIn(node, "Late");
+        maximum(late, SALE, "1", MILLION);
+        cluster.run(3_000);
+        AuctionHouse house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
+        SaleInfo sale = evening.await(house.sale(SALE));
+
+        Throwable refusal =
+                evening.await(SalePaddle.find(house, sale, late.paddle()).handle((paddle, failure) -> failure));
+
+        assertThat(refusal).hasMessageContaining("two bidders have paddle");
     }
 
     @Test

@@ -81,7 +81,7 @@ final class BlockedGuestDialog {
         Map<Integer, String> guests = RoomPaddles.names(ledger);
         for (SaleRemoval sale : all) {
             section(sales, sale.title() + ": open lots", sale.changes(guests));
-            section(sales, sale.title() + ": to correct by hand", sale.corrections(paddle));
+            section(sales, sale.title() + ": to correct by hand", sale.corrections());
             if (!sale.trouble().isEmpty()) {
                 section(sales, sale.title() + " could not be checked", List.of(LedgerModel.sentence(sale.trouble())));
             }
@@ -114,7 +114,7 @@ final class BlockedGuestDialog {
         String title = PlainText.line(sale.title());
         Notice done = Notice.of("Bids removed in " + title, guest + " has no bids on its open lots any more.");
         desk.notifyFailure(
-                sale.apply(desk.house(), paddle).thenRunAsync(() -> desk.notify(done), desk.ui()),
+                sale.apply(desk.house()).thenRunAsync(() -> desk.notify(done), desk.ui()),
                 "The removal of bids in " + title + " was not confirmed");
     }
 }

@@ -9,6 +9,7 @@ import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.SalePaddle;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleWord;
@@ -21,19 +22,20 @@ import org.gavel.protocol.client.SaleInfo;
  * What removing a guest's bids would do to one sale.
  *
  * @param sale null if the sale could not be checked
+ * @param paddle the guest's paddle in this sale, or 0
  * @param trouble why it could not be checked, or an empty string
  */
-record SaleRemoval(String title, SaleInfo sale, RemovalPreview preview, String trouble) {
+record SaleRemoval(String title, SaleInfo sale, int paddle, RemovalPreview preview, String trouble) {
     private static final RemovalPreview NOTHING = new RemovalPreview(List.of(), List.of());
 
     /** Asks all sales, because those that have ended may have lots to correct. */
     static CompletableFuture<List<SaleRemoval>> ofAllSales(
-            AuctionHouse house, int paddle, Predicate<String> isCancelled) {
+            AuctionHouse house, int eventPaddle, Predicate<String> isCancelled) {
         return house.status().thenCompose(status -> {
             List<CompletableFuture<SaleRemoval>> each = status.auctions().stream()
                     .filter(info -> info.isSale() && !isCancelled.test(info.auctionId()))
                     .filter(info -> !info.status().isOver() || info.status() == AuctionStatus.FINISHED)
-                    .map(info -> of(house, info, paddle))
+                    .map(info -> of(house, info, eventPaddle))
                     .toList();
             return CompletableFuture.allOf(each.toArray(CompletableFuture<?>[]::new))
                     .thenApply(
@@ -41,12 +43,18 @@ record SaleRemoval(String title, SaleInfo sale, RemovalPreview preview, String t
         });
     }
 
-    private static CompletableFuture<SaleRemoval> of(AuctionHouse house, AuctionInfo info, int paddle) {
+    private static CompletableFuture<SaleRemoval> of(AuctionHouse house, AuctionInfo info, int eventPaddle) {
         return house.sale(info.auctionId())
-                .thenCombine(
-                        house.histories().previewRemoval(info.auctionId(), paddle),
-                        (sale, preview) -> new SaleRemoval(sale.title(), sale, preview, ""))
-                .exceptionally(failure -> new SaleRemoval(info.title(), null, NOTHING, Failures.message(failure)));
+                .thenCompose(sale -> SalePaddle.find(house, sale, eventPaddle)
+                        .thenCompose(found -> previewed(house, sale, found.orElse(0))))
+                .exceptionally(failure -> new SaleRemoval(info.title(), null, 0, NOTHING, Failures.message(failure)));
+    }
+
+    private static CompletableFuture<SaleRemoval> previewed(AuctionHouse house, SaleInfo sale, int paddle) {
+        CompletableFuture<RemovalPreview> answer = paddle == 0
+                ? CompletableFuture.completedFuture(NOTHING)
+                : house.histories().previewRemoval(sale.saleId(), paddle);
+        return answer.thenApply(preview -> new SaleRemoval(sale.title(), sale, paddle, preview, ""));
     }
 
     int bids() {
@@ -54,12 +62,8 @@ record SaleRemoval(String title, SaleInfo sale, RemovalPreview preview, String t
     }
 
     /** Removes the bids, after making the user a clerk of the sale if necessary. */
-    CompletableFuture<Void> apply(AuctionHouse house, int paddle) {
-        CompletableFuture<Void> asClerk = sale.clerks().contains(sale.you())
-                ? CompletableFuture.completedFuture(null)
-                : ClerkCommands.require(house, sale.saleId(), SaleWord.clerk());
-        return asClerk.thenCompose(
-                done -> ClerkCommands.require(house, sale.saleId(), SaleWord.removeBids(paddle, "")));
+    CompletableFuture<Void> apply(AuctionHouse house) {
+        return ClerkCommands.send(house, sale, SaleWord.removeBids(paddle, ""));
     }
 
     /** Describes the effect on each open lot. */
@@ -71,14 +75,14 @@ record SaleRemoval(String title, SaleInfo sale, RemovalPreview preview, String t
     }
 
     /** Says what to do about each lot that the removal cannot change. */
-    List<String> corrections(int paddle) {
+    List<String> corrections() {
         return preview.closedLots().stream()
-                .map(number -> name(number) + ": "
-                        + lot(number).map(lot -> advice(lot, paddle)).orElse("check it in the sale's Results."))
+                .map(number ->
+                        name(number) + ": " + lot(number).map(this::advice).orElse("check it in the sale's Results."))
                 .toList();
     }
 
-    private static String advice(LotInfo lot, int paddle) {
+    private String advice(LotInfo lot) {
         if (lot.hasFixedPrice()) {
             return "the guest's purchase stands. Void it in the sale's Results.";
         }

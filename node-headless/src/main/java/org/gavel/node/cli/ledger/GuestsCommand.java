@@ -5,6 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.cli.command.Question;
@@ -12,6 +14,7 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.SalePaddle;
 import org.gavel.node.client.StandingBids;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
@@ -258,7 +261,10 @@ public final class GuestsCommand extends EntryCommand {
         }
         out(StandingBidsReport.addTo(json, bids), done);
         if (!json()) {
-            StandingBidsReport.lines(bids, paddle).forEach(this::out);
+            Function<String, Optional<Integer>> paddleIn = id -> await(house.sale(id)
+                    .thenCompose(sale -> SalePaddle.find(house, sale, paddle))
+                    .exceptionally(failure -> Optional.empty()));
+            StandingBidsReport.lines(bids, paddleIn).forEach(this::out);
         }
     }
 

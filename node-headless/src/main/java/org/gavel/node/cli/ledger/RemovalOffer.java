@@ -6,17 +6,15 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.SalePaddle;
 import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
-import org.gavel.protocol.web.WebGuest;
 
 /** Offers the person who has blocked a guest to remove that guest's bids, sale by sale. */
 final class RemovalOffer {
@@ -39,14 +37,8 @@ final class RemovalOffer {
     }
 
     private static void offer(CommandContext context, AuctionHouse house, SaleResult sale, int paddle) {
-        // Somebody else may have this paddle in a sale, so the guest is found by ID.
-        Uid guest = await(house.webDirectory()).guest(paddle).map(WebGuest::uid).orElse(Uid.NOBODY);
         SaleInfo info = await(house.sale(sale.saleId()));
-        int inSale = info.bidders().stream()
-                .filter(one -> one.uid().equals(guest.toString()))
-                .mapToInt(BidderInfo::paddle)
-                .findFirst()
-                .orElse(0);
+        int inSale = await(SalePaddle.find(house, info, paddle)).orElse(0);
         if (inSale == 0) {
             return;
         }

@@ -5,6 +5,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.node.client.StandingBids;
 import org.gavel.node.client.StandingBids.Bid;
@@ -16,7 +18,8 @@ import org.gavel.protocol.wire.Json;
 final class StandingBidsReport {
     private StandingBidsReport() {}
 
-    static List<String> lines(StandingBids standing, int paddle) {
+    /** @param paddleIn returns the guest's paddle in the sale with the given ID, if it is known */
+    static List<String> lines(StandingBids standing, Function<String, Optional<Integer>> paddleIn) {
         List<String> lines = new ArrayList<>(List.of(standing.summary()));
         for (Bid bid : standing.bids()) {
             lines.add(PlainText.line(bid.clause()));
@@ -26,8 +29,9 @@ final class StandingBidsReport {
                 .filter(bid -> !bid.isSingle() && bid.role() != Role.BUYER)
                 .map(Bid::auctionId)
                 .distinct()
-                .forEach(id -> lines.add("'clerk " + id + " remove-bids " + paddle
-                        + "' removes all of the guest's bids from the running lots"));
+                .forEach(id -> paddleIn.apply(id)
+                        .ifPresent(paddle -> lines.add("'clerk " + id + " remove-bids " + paddle
+                                + "' removes all of the guest's bids from the running lots")));
         return lines;
     }
 
