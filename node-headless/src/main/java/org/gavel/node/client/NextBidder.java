@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryPage;
@@ -18,7 +19,7 @@ import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.ResultRow;
 
 /**
- * The best bidder on a lot who is not blocked, and whose bill has not had the lot since its hammer fell.
+ * A bidder who is not blocked, and to whom a lot can go in place of its winner.
  *
  * @param cents that bidder's highest bid
  */
@@ -27,10 +28,28 @@ public record NextBidder(Bidder bidder, String label, long cents) {
     public static final String NONE_LEFT =
             "every bidder on record has had the lot or is blocked; give a paddle and a price, or void the sale";
 
-    /** Reads the history only if the runner-up whom the ledger knows is ruled out. */
+    /** Finds the best bidder whose bill has not had the lot since its hammer fell. */
     public static CompletableFuture<Optional<NextBidder>> find(AuctionHouse house, Ledger ledger, ResultRow row) {
-        Guest second = ledger.unmerged().row(row.saleId(), row.lot()).runnerUp();
-        if (second != null && isEligible(ledger, row, second.reference())) {
+        return best(house, ledger, row, bidder -> hasHad(ledger, row, bidder));
+    }
+
+    /** Finds the best bidder after the winner. Corrections do not change who that is. */
+    public static CompletableFuture<Optional<NextBidder>> runnerUp(AuctionHouse house, Ledger ledger, ResultRow row) {
+        Ledger people = ledger.unmerged();
+        Guest winner = people.row(row.saleId(), row.lot()).hammerBuyer();
+        return best(house, ledger, row, bidder -> people.guest(bidder)
+                .filter(guest -> guest.equals(winner))
+                .isPresent());
+    }
+
+    /** Reads the history only if the runner-up whom the ledger knows is ruled out. */
+    private static CompletableFuture<Optional<NextBidder>> best(
+            AuctionHouse house, Ledger ledger, ResultRow row, Predicate<Bidder> isSkipped) {
+        Ledger people = ledger.unmerged();
+        Predicate<Bidder> isEligible =
+                bidder -> people.guest(bidder).filter(people::isBlocked).isEmpty() && !isSkipped.test(bidder);
+        Guest second = people.row(row.saleId(), row.lot()).runnerUp();
+        if (second != null && isEligible.test(second.reference())) {
             return CompletableFuture.completedFuture(
                     Optional.of(new NextBidder(second.reference(), second.label(), row.runnerUpCents())));
         }
@@ -39,7 +58,7 @@ public record NextBidder(Bidder bidder, String label, long cents) {
                 .thenApply(NextBidder::requireCurrent)
                 .thenApply(page -> page.ranking().stream()
                         .map(bid -> of(ledger, row, bid))
-                        .filter(next -> isEligible(ledger, row, next.bidder))
+                        .filter(next -> isEligible.test(next.bidder))
                         .findFirst());
     }
 
@@ -62,12 +81,9 @@ public record NextBidder(Bidder bidder, String label, long cents) {
                 bid.amountCents());
     }
 
-    private static boolean isEligible(Ledger ledger, ResultRow row, Bidder bidder) {
-        Ledger people = ledger.unmerged();
-        return people.guest(bidder).filter(people::isBlocked).isEmpty()
-                && ledger.guest(bidder)
-                        .filter(buyersSoFar(ledger, row)::contains)
-                        .isEmpty();
+    /** Returns true if the lot has been on the bidder's bill since its hammer fell. */
+    public static boolean hasHad(Ledger ledger, ResultRow row, Bidder bidder) {
+        return ledger.guest(bidder).filter(buyersSoFar(ledger, row)::contains).isPresent();
     }
 
     private static List<Guest> buyersSoFar(Ledger ledger, ResultRow row) {

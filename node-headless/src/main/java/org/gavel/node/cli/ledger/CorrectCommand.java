@@ -68,10 +68,13 @@ public final class CorrectCommand extends EntryCommand {
     @Option(names = "--void", description = "take the lot off its buyer's bill")
     boolean voided;
 
-    @Option(
-            names = "--runner-up",
-            description = "sell the lot to the next bidder who is not blocked, at that bidder's bid")
+    @Option(names = "--runner-up", description = "sell the lot to the runner-up, at the runner-up's bid")
     boolean runnerUp;
+
+    @Option(
+            names = "--next-bidder",
+            description = "sell the lot to the best bidder who has not had it yet, at that bidder's bid")
+    boolean nextBidder;
 
     @Option(names = "--again", description = "void the lot and put it up again in its running sale")
     boolean again;
@@ -101,12 +104,12 @@ public final class CorrectCommand extends EntryCommand {
 
     private void requireOneAction() {
         boolean edited = paddle != null || guest != null || priceCents != null;
-        if (Stream.of(edited, runnerUp, voided || again, paper != null)
+        if (Stream.of(edited, runnerUp, nextBidder, voided || again, paper != null)
                         .filter(chosen -> chosen)
                         .count()
                 != 1) {
-            throw CliException.usage(
-                    "choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up, --again or --paper FILE");
+            throw CliException.usage("choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up,"
+                    + " --next-bidder, --again or --paper FILE");
         }
     }
 
@@ -151,7 +154,7 @@ public final class CorrectCommand extends EntryCommand {
     }
 
     private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
-        if (runnerUp) {
+        if (runnerUp || nextBidder) {
             Change sale = toNextBidder(house, ledger, row);
             LotInfo lot = await(house.sale(row.saleId())
                     .thenApply(info -> info.lot(row.lot()))
@@ -166,11 +169,15 @@ public final class CorrectCommand extends EntryCommand {
         return correction;
     }
 
-    private static Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
-        Optional<NextBidder> next = await(NextBidder.find(house, ledger, row));
+    private Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
+        Optional<NextBidder> next =
+                await(nextBidder ? NextBidder.find(house, ledger, row) : NextBidder.runnerUp(house, ledger, row));
         if (next.isEmpty() && row.runnerUp() != null) {
             throw new CliException(ExitCode.REFUSED, NextBidder.NONE_LEFT);
         }
+        next.filter(one -> NextBidder.hasHad(ledger, row, one.bidder()))
+                .ifPresent(one -> notice(row.address() + " was sold to " + one.label()
+                        + " before; --next-bidder goes further down the list of bidders"));
         // The ledger says why a lot has no runner-up at all.
         return next.map(bidder -> bidder.sale(ledger, row))
                 .orElseGet(() -> ledger.changes().sellToRunnerUp(row.saleId(), row.lot()));

@@ -3,17 +3,28 @@ package org.gavel.node.cli.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipFile;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.client.AuctionHistories;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the commands that read the history, against a simulated cluster. */
 class HistoryCommandsTest {
@@ -108,8 +119,70 @@ class HistoryCommandsTest {
 
         assertThat(run("correct", "sale-1/1", "--runner-up")).contains("Guest3", "300.00");
         run("correct", "sale-1/1", "--void");
-        assertThat(run("correct", "sale-1/1", "--runner-up")).contains("Guest1", "100.00");
-        assertThat(run("correct", "sale-1/1", "--runner-up")).contains(NextBidder.NONE_LEFT);
+        assertThat(run("correct", "sale-1/1", "--next-bidder")).contains("Guest1", "100.00");
+        assertThat(run("correct", "sale-1/1", "--next-bidder")).contains(NextBidder.NONE_LEFT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,Guest3", "3,Guest2"})
+    void shouldSellToTheSameRunnerUpWhenTheCommandIsRepeated(String blocked, String buyer) {
+        clerk("sold");
+        run("guests", "--block", blocked);
+
+        assertThat(run("correct", "sale-1/1", "--runner-up")).contains(buyer).doesNotContain("--next-bidder");
+        assertThat(program.run("correct", "sale-1/1", "--runner-up")).isZero();
+        assertThat(program.out).hasSize(2).allMatch(entry -> entry.contains(buyer));
+        assertThat(program.err).anyMatch(line -> line.contains("--next-bidder"));
+    }
+
+    @Test
+    void shouldNotChooseTheNextBidderFromAProvisionalHistory() {
+        clerk("sold");
+        run("correct", "sale-1/1", "--runner-up");
+        answerWithEmptyHistory(HistoryPage.Status.PROVISIONAL, 0);
+
+        assertThat(run("correct", "sale-1/1", "--next-bidder")).contains("the list of bidders may be incomplete");
+        assertThat(program.out).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OVER,0,has no bids", "OVER,3,has no bids on record", "PROVISIONAL,0,has no bids on record"})
+    void shouldSayThatThereAreNoBidsOnlyIfTheHistoryIsComplete(
+            HistoryPage.Status status, int unrecorded, String words) {
+        answerWithEmptyHistory(status, unrecorded);
+
+        run("bids", "sale-1");
+
+        assertThat(program.out).containsExactly("sale-1 " + words);
+    }
+
+    private void answerWithEmptyHistory(HistoryPage.Status status, int unrecorded) {
+        AuctionHistories histories = proxy(
+                AuctionHistories.class,
+                (self, method, arguments) -> CompletableFuture.completedFuture(
+                        new HistoryPage((HistoryQuery) arguments[0], List.of(), false, 0, 0, 0, unrecorded, status)));
+        CommandContext.Opener cluster = program.opener;
+        program.opener = options -> {
+            AuctionHouse house = cluster.open(options);
+            return proxy(
+                    AuctionHouse.class,
+                    (self, method, arguments) ->
+                            method.getName().equals("histories") ? histories : method.invoke(house, arguments));
+        };
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    @Test
+    void shouldUseTheSparePaddleOfAGuestWhoseOwnIsTakenInTheSale() {
+        clerk("501 500");
+        run("bid", "sale-1/1", "900", "--as", "Joker");
+        world.run(5_000); // The manager hears that the sale has opened.
+
+        assertThat(answering("yes", "guests", "--block", "501"))
+                .contains("'clerk sale-1 remove-bids 9001'", "from 900.00", "to 500.00", "were removed");
     }
 
     @Test
