@@ -70,7 +70,7 @@ public record Comparison(List<String> missing, Set<String> seen) {
             Difference difference = new Difference(unusedLogs(folder), Waiting.on(client.eventSnapshot()));
             Map<String, String> sentences = describe(difference, Waiting.on(client.ledger()), notation);
             seen.addAll(sentences.keySet());
-            sentences.keySet().removeAll(dealtWith(folder));
+            sentences.keySet().removeAll(dismissedKeys(folder, difference));
             Comparison comparison = new Comparison(List.copyOf(sentences.values()), seen);
             if (sentences.isEmpty()) {
                 comparison.dismiss(folder);
@@ -105,6 +105,18 @@ public record Comparison(List<String> missing, Set<String> seen) {
         } catch (IOException e) {
             throw folder.unwritable(e);
         }
+    }
+
+    /** Returns the keys of the sentences that the user has dealt with, in this release or an earlier one. */
+    static Set<String> dismissedKeys(EventFolder folder, Difference difference) throws IOException {
+        Set<String> keys = new HashSet<>(dealtWith(folder));
+        List<Difference.Command> commands = difference.commands();
+        for (Difference.Command command : commands) {
+            if (EarlierBidKeys.texts(command, commands).map(Comparison::key).anyMatch(keys::contains)) {
+                keys.add(key(command));
+            }
+        }
+        return keys;
     }
 
     private static List<String> dealtWith(EventFolder folder) throws IOException {
@@ -149,9 +161,8 @@ public record Comparison(List<String> missing, Set<String> seen) {
                 .forEach(guest -> sentences.put(key(guest.toString()), PlainText.line(guest.label() + " checked in.")));
         difference
                 .commands()
-                .forEach(command -> sentences.put(
-                        key(command.auctionId() + command.line()),
-                        PlainText.line(MissingChanges.describe(command, notation))));
+                .forEach(command ->
+                        sentences.put(key(command), PlainText.line(MissingChanges.describe(command, notation))));
         difference.requests().forEach((id, request) -> MissingChanges.describe(request)
                 .ifPresent(text -> sentences.put(key(id), PlainText.line(text))));
         Set<LedgerEntry> matched = new HashSet<>();
@@ -173,6 +184,10 @@ public record Comparison(List<String> missing, Set<String> seen) {
                 .otherHolders()
                 .forEach(other -> sentences.put(key(other.toString()), PlainText.line(MissingChanges.describe(other))));
         return sentences;
+    }
+
+    private static String key(Difference.Command command) {
+        return key(command.auctionId() + command.line());
     }
 
     private static String key(String text) {

@@ -3,13 +3,26 @@ package org.gavel.node.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ClerkCommands;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.recovery.Difference;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.EventSnapshot;
+import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.wire.MalformedException;
@@ -61,6 +74,48 @@ class ComparisonTest {
                             cake -> assertThat(cake).contains("Cake").doesNotContain(Comparison.REPEATED),
                             raffle -> assertThat(raffle).contains("Raffle").endsWith(Comparison.REPEATED),
                             second -> assertThat(second).contains("Raffle").doesNotContain(Comparison.REPEATED));
+        }
+    }
+
+    /** Release 0.6 stored the hash of this record's text. */
+    private record Bid(
+            String auctionId, String title, String lot, String bidder, String kind, long cents, String currency) {
+        static String key(String bidder, String kind, long cents) {
+            String text = new Bid("fair-1", "Fair", "1", bidder, kind, cents, "€").toString();
+            return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
+        }
+    }
+
+    @Test
+    void shouldNotListBidsAgainThatWereDismissedBeforeAnUpgrade() throws IOException, MalformedException {
+        try (EventOnFolders event = new EventOnFolders(home)) {
+            EventOnFolders.Desk desk = event.add();
+            AuctionHouse house = event.client("robin");
+            Consumer<SaleWord> say = command -> event.answer(ClerkCommands.require(house, "fair-1", command));
+            SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
+            event.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)));
+            say.accept(SaleWord.lots(List.of(new SaleLot("1", "Quilt", "", 30_00, 5_00, 0, "", ""))));
+            say.accept(SaleWord.paddle(4, "Noa"));
+            say.accept(SaleWord.begin());
+            EventSnapshot before = event.answer(house.eventSnapshot());
+            say.accept(SaleWord.bid("1", 40_00, 4));
+            say.accept(SaleWord.bid("1", 50_00, 5));
+            say.accept(SaleWord.maximum("1", 90_00, 6));
+            say.accept(SaleWord.bid("1", 70_00, 4));
+            desk.stop();
+            desk.folder.write(desk.folder.read().withRole(ComputerRole.DESK));
+            Files.write(
+                    desk.folder.comparedFile(),
+                    List.of(
+                            Bid.key("Noa", "BID", 40_00),
+                            Bid.key("paddle 5", "BID", 50_00),
+                            Bid.key("", "MAXIMUM", 90_00)));
+
+            Difference difference = new Difference(Comparison.unusedLogs(desk.folder), before);
+            Map<String, String> listed = Comparison.describe(difference, Ledger.EMPTY, AmountNotation.TERMINAL);
+            listed.keySet().removeAll(Comparison.dismissedKeys(desk.folder, difference));
+
+            assertThat(listed.values()).singleElement().asString().contains("Noa (4) bid", "70");
         }
     }
 

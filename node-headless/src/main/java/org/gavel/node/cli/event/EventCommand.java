@@ -80,7 +80,7 @@ abstract class EventCommand implements Callable<Integer> {
         } else if (folder.notices().contains(LocalChecks.OLD_COPIES)) {
             context.lines()
                     .err("In a minute, 'gavel-node event status " + event.name()
-                            + "' lists any bid or payment that only this computer has.");
+                            + "' lists any change that only this computer has.");
         }
         if (event.runsNodes()) {
             LocalChecks.beforeQuitting(Computer.Platform.current()).ifPresent(context.lines()::err);

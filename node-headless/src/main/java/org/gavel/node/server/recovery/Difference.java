@@ -2,6 +2,7 @@ package org.gavel.node.server.recovery;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,6 +17,7 @@ import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.WebChange;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.HistoryLine;
@@ -30,6 +32,7 @@ import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -61,6 +64,7 @@ public final class Difference {
     private final Map<List<Object>, Command> commands = new LinkedHashMap<>();
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final Map<String, RingCommand> requests = new LinkedHashMap<>();
+    private final Map<String, RingCommand> inferred = new LinkedHashMap<>();
     private final Map<Integer, Person> formerHolders = new HashMap<>();
     private final Map<Integer, Person> presentHolders;
     private final Map<Uid, Person> checkIns = new LinkedHashMap<>();
@@ -80,6 +84,17 @@ public final class Difference {
                 continue; // Not even the beginning of this log is readable.
             }
         }
+        inferred.forEach((id, request) -> {
+            if (requests.values().stream().noneMatch(known -> hasSameEffect(known, request))) {
+                requests.put(id, request);
+            }
+        });
+    }
+
+    private static boolean hasSameEffect(RingCommand one, RingCommand other) {
+        return one instanceof RingCommand.Web first && other instanceof RingCommand.Web second
+                ? first.change().equals(second.change())
+                : one instanceof RingCommand.Erase && other instanceof RingCommand.Erase;
     }
 
     /** Returns the missing bids and clerks' commands, under the names that the copy's guest list has. */
@@ -210,7 +225,33 @@ public final class Difference {
                     auction.assignment().item(),
                     ring.histories().of(auction));
         }
-        compareRequests(applied, ring.requestsMissingIn(event.ring()));
+        Set<String> missing = ring.requestsMissingIn(event.ring());
+        compareRequests(applied, missing);
+        missing.stream()
+                .filter(id -> !requests.containsKey(id))
+                .min(Comparator.naturalOrder())
+                .ifPresent(id -> inferRequests(ring, id));
+    }
+
+    /**
+     * A snapshot has only the IDs of missing requests, so blocks and erasures are recognised by their effects.
+     *
+     * @param missingId one of those IDs, which tells this loss from a later one
+     */
+    private void inferRequests(RingState copy, String missingId) {
+        if (!copy.erasure().isEmpty() && !copy.erasure().equals(event.ring().erasure())) {
+            inferred.put(copy.erasure(), new RingCommand.Erase(copy.erasure(), copy.erasure()));
+        }
+        checkedIn(copy)
+                .filter(guest -> isBlocked(copy, guest) && !isBlocked(event.ring(), guest))
+                .forEach(guest -> {
+                    String id = missingId + "/" + guest.paddle();
+                    inferred.put(id, new RingCommand.Web(id, new WebChange.Block(guest.paddle(), true), false));
+                });
+    }
+
+    private static boolean isBlocked(RingState ring, Person guest) {
+        return ring.web().guest(guest.id()).filter(WebGuest::blocked).isPresent();
     }
 
     private void compareRequests(List<LogEntry> applied, Set<String> missing) throws MalformedException {

@@ -2,6 +2,7 @@ package org.gavel.node.server.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.server.replication.ReplayedLog;
+import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.WebChange;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
@@ -25,6 +30,7 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.DiskImage;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -151,6 +157,63 @@ class DifferenceTest {
         assertThat(new Difference(copy, await(clerk.eventSnapshot())).requests().values())
                 .singleElement()
                 .isInstanceOf(RingCommand.Web.class);
+    }
+
+    private List<Store.KeptLog> ringAsSnapshot() throws MalformedException {
+        Store.Recovered log = copy.stream()
+                .filter(kept -> kept.group() == Links.RING_GROUP)
+                .findFirst()
+                .orElseThrow()
+                .log();
+        SnapshotImage end = ReplayedLog.replay(log, new RingState(), (entry, outcome) -> {})
+                .orElseThrow()
+                .end();
+        return List.of(new Store.KeptLog(
+                Links.RING_GROUP,
+                new Store.Recovered(
+                        log.promisedEpoch(),
+                        log.logId(),
+                        end.index(),
+                        end.index(),
+                        end.encode(),
+                        end.index() + 1,
+                        List.of())));
+    }
+
+    private Collection<RingCommand> missingRequests(List<Store.KeptLog> logs) throws MalformedException {
+        return new Difference(logs, await(clerk.eventSnapshot())).requests().values();
+    }
+
+    @Test
+    void shouldListABlockInASnapshotOnce() throws MalformedException {
+        await(clerk.block(47, true));
+        loseWhatFollowed();
+
+        assertThat(missingRequests(ringAsSnapshot()))
+                .map(request -> ((RingCommand.Web) request).change())
+                .containsExactly(new WebChange.Block(47, true));
+        assertThat(missingRequests(
+                        Stream.concat(ringAsSnapshot().stream(), copy.stream()).toList()))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldNotListABlockThatTheEventHasLifted() throws MalformedException {
+        await(clerk.block(47, true));
+        copy = StoredLogs.of(world.nodes().get(0).host());
+        await(clerk.block(47, false));
+
+        assertThat(missingRequests(ringAsSnapshot())).isEmpty();
+    }
+
+    @Test
+    void shouldListAnErasureInASnapshot() throws MalformedException {
+        say(clerk, SaleWord.closeLots(""));
+        world.run(40_000);
+        await(clerk.eraseNames());
+        loseWhatFollowed();
+
+        assertThat(missingRequests(ringAsSnapshot())).singleElement().isInstanceOf(RingCommand.Erase.class);
     }
 
     @Test
