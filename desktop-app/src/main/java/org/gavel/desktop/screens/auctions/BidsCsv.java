@@ -101,13 +101,14 @@ final class BidsCsv {
     }
 
     private static Set<HistoryLine> winners(List<HistoryLine> lines) {
-        Map<String, HistoryLine> highBids = new HashMap<>();
+        Map<List<Object>, HistoryLine> highBids = new HashMap<>();
         Set<HistoryLine> winners = new HashSet<>();
         for (HistoryLine line : lines) {
+            List<Object> lotAndBidder = List.of(line.lot(), line.bidder().id());
             if (line.isStandingBid()) {
-                highBids.put(line.lot(), line);
-            } else if (line.kind() == HistoryLine.Kind.SOLD && !line.struck() && highBids.containsKey(line.lot())) {
-                winners.add(highBids.get(line.lot()));
+                highBids.put(lotAndBidder, line);
+            } else if (line.kind() == HistoryLine.Kind.SOLD && !line.struck() && highBids.containsKey(lotAndBidder)) {
+                winners.add(highBids.get(lotAndBidder));
             }
         }
         return winners;

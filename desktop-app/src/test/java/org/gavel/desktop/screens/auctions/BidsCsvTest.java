@@ -63,6 +63,16 @@ class BidsCsvTest {
     }
 
     @Test
+    void shouldNotMarkABidAsWonIfSomebodyElseHasBoughtTheLot() {
+        List<HistoryLine> lines = List.of(
+                bid(3, 0, "noa", 5_000, ""), FakeHistories.line(HistoryLine.Kind.SOLD, 6, 3_000, "mika", 5_500, ""));
+
+        assertThat(csv(Locale.US, new BidsCsv.Auction("Lamp", "lamp-1", lines, List.of())))
+                .contains("accepted")
+                .doesNotContain("won");
+    }
+
+    @Test
     void shouldWriteTheSwissFormat() {
         assertThat(csv(
                         Locale.forLanguageTag("de-CH"),
