@@ -8,10 +8,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.web.NewTokens;
+import org.gavel.node.server.state.RingState;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.WebCalls;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.IdentityKey;
@@ -20,7 +25,10 @@ import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests who may change the web directory in a secured cluster with an operator. */
 class SecuredWebGuestsTest {
@@ -87,6 +95,37 @@ class SecuredWebGuestsTest {
         assertThat(answer(operator.contacts()).of(501).email()).isEqualTo("sela@example.org");
         answer(operator.block(501, true));
         assertThat(answer(operator.addTokens(List.of(501), new NewTokens()))).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGiveAnotherBiddersViewOnlyToTheStaffAndToWebNodes(boolean isOver) throws MalformedException {
+        useKey(NODES);
+        world.startNodes(5);
+        assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
+        answer(client("sela", SELLER).start("lamp", 60_000));
+        IdentityKey webKey = IdentityKey.make();
+        AuctionClient web = client("web", webKey).client();
+        world.startNodes(1);
+        answer(web.web().announce(world.nodes().get(5).uid(), "http://web:80"));
+        useKey(IdentityKey.make());
+        Uid annasId = new Uid(77);
+        AuctionClient anna = world.newClient("anna", annasId).client();
+        assertThat(answer(anna.bid("lamp-1", 1, null)).accepted()).isFalse();
+        world.run(isOver ? 90_000 : 3_000);
+        HistoryQuery annasView = HistoryQuery.of("lamp-1", "").seenBy(annasId);
+
+        for (AuctionClient allowed : List.of(anna, web, client("olga", OPERATOR).client())) {
+            assertThat(answer(allowed.histories().page(annasView)).lines())
+                    .anyMatch(line -> line.kind().isRefusal());
+        }
+        AuctionHistories rival = client("ben", IdentityKey.make()).client().histories();
+        assertThatThrownBy(() -> answer(rival.page(annasView))).hasMessageContaining("only the staff and web nodes");
+        assertThat(answer(rival.page(annasView.seenBy(Uid.NOBODY))).lines())
+                .noneMatch(line -> line.kind().isRefusal());
+        RingState restored = new RingState();
+        restored.restore(world.manager().inside().ringState().snapshot());
+        assertThat(restored.web().isWebNode(webKey.open())).isTrue();
     }
 
     @Test

@@ -127,6 +127,7 @@ final class HistoryRequests {
         BidHistory history = current.ring().state().histories().of(auction);
         return answer(
                 question,
+                client,
                 asker,
                 new Found(
                         history,
@@ -159,6 +160,7 @@ final class HistoryRequests {
         boolean isStaff = state.isClerk(asker) || state.history().wasStaff(asker) || isStaffEverywhere(client, asker);
         return Optional.of(answer(
                 question,
+                client,
                 asker,
                 new Found(
                         state.history(),
@@ -183,7 +185,16 @@ final class HistoryRequests {
                 : ring != null && ring.web().event().isEvent();
     }
 
-    private static JsonObject answer(JsonFields question, Uid asker, Found found) throws MalformedException {
+    /** Outside the ring, a node cannot tell who serves phones. It then answers, just as it takes relayed bids. */
+    private boolean mayActForGuests(NodeRef client) {
+        String key = context.links().keyOf(client.peer());
+        return !context.host().isSealed()
+                || key.equals(context.host().operators().ownKey())
+                || current.ring() == null
+                || current.ring().state().web().isWebNode(key);
+    }
+
+    private JsonObject answer(JsonFields question, NodeRef client, Uid asker, Found found) throws MalformedException {
         if (question.has(HistoryCalls.PADDLE)) {
             return preview((int) question.number(HistoryCalls.PADDLE), found);
         }
@@ -193,13 +204,13 @@ final class HistoryRequests {
                 : new HistoryQuery(
                         asked.auctionId(), "", asked.afterSeq(), asked.beforeSeq(), asked.limit(), asked.reader());
         boolean isOwnView = query.reader() == null;
+        Uid reader = isOwnView ? asker : query.reader();
+        if (!reader.isNobody() && !reader.equals(asker) && !found.isStaff && !mayActForGuests(client)) {
+            throw new IllegalArgumentException(
+                    "only the staff and web nodes may read another bidder's history; ask for your own");
+        }
         return found.history
-                .page(
-                        query,
-                        isOwnView ? asker : query.reader(),
-                        isOwnView && found.isStaff,
-                        found.status,
-                        found.lineage)
+                .page(query, reader, isOwnView && found.isStaff, found.status, found.lineage)
                 .toJson();
     }
 

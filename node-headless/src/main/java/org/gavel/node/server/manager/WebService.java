@@ -120,7 +120,10 @@ public final class WebService {
         if (!nodeKey.equals(access.keyOf(client))) {
             throw new IllegalArgumentException("only a client with the key of " + node + " may announce its address");
         }
-        propose(client, request, new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), address.url())));
+        propose(
+                client,
+                request,
+                new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), address.url()), nodeKey));
     }
 
     /** Removes the address of the member that sends the request. */

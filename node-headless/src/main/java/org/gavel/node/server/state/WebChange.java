@@ -129,10 +129,15 @@ public sealed interface WebChange {
     }
 
     /** Publishes the address of a member of the view. */
-    record Announce(WebAddress address) implements WebChange {
+    record Announce(WebAddress address, String nodeKey) implements WebChange {
+        /** Announces a node of an open cluster, which has no key. */
+        public Announce(WebAddress address) {
+            this(address, "");
+        }
+
         @Override
         public JsonObject toJson() {
-            return Json.add(address.toJson(), "kind", "web-address");
+            return Json.add(address.toJson(), "kind", "web-address", "nodeKey", nodeKey.isEmpty() ? null : nodeKey);
         }
 
         @Override
@@ -191,7 +196,7 @@ public sealed interface WebChange {
                         one -> new PaddleToken(WebGuest.paddleIn(one), tokenHash(one))));
             case "block" -> new Block(WebGuest.paddleIn(in), in.flagOr("blocked", true));
             case "sign-out" -> new SignOut(WebGuest.paddleIn(in));
-            case "web-address" -> new Announce(WebAddress.fromJson(in));
+            case "web-address" -> new Announce(WebAddress.fromJson(in), WebNodeKeys.keyIn(in));
             case "no-web-address" -> new Withdraw(in.uid("node"));
             case "pictures" ->
                 new Pictures(in.list("pictures", WebLimits.PICTURES_PER_REQUEST_MAX, LotPicture::fromJson));

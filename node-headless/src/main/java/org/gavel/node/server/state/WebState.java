@@ -34,6 +34,7 @@ public final class WebState {
     private final PictureRegister pictures = new PictureRegister(this::nextVersion);
     private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
 
+    private final WebNodeKeys nodeKeys = new WebNodeKeys();
     private List<String> earlierUrls = List.of();
     private EventProfile event = EventProfile.NONE;
     private long version;
@@ -72,6 +73,11 @@ public final class WebState {
         return addresses.containsKey(node);
     }
 
+    /** Returns true if a member with this key has announced an address. */
+    public boolean isWebNode(String key) {
+        return nodeKeys.contains(key);
+    }
+
     public Optional<WebGuest> guest(Uid uid) {
         return guests.guest(uid);
     }
@@ -108,7 +114,7 @@ public final class WebState {
             dropAddresses(node -> node.uid().equals(withdrawal.node()));
             return Optional.empty();
         }
-        return announce(((WebChange.Announce) change).address(), view);
+        return announce((WebChange.Announce) change, view);
     }
 
     /** A repeat changes nothing, even if check-in has closed since. */
@@ -158,10 +164,12 @@ public final class WebState {
         nextVersion();
     }
 
-    private Optional<String> announce(WebAddress address, RingView view) {
+    private Optional<String> announce(WebChange.Announce change, RingView view) {
+        WebAddress address = change.address();
         if (!view.contains(peer(address))) {
             return Optional.of("the node is not a member of the ring; announce its address once it has joined");
         }
+        nodeKeys.add(change.nodeKey());
         List<WebAddress> before = List.copyOf(addresses.values());
         if (!address.equals(addresses.put(peer(address), address))) {
             onAddressesChanged(before);
@@ -256,6 +264,8 @@ public final class WebState {
                         pictures.toJson(),
                         "addresses",
                         Json.array(addresses.values(), WebAddress::toJson),
+                        "nodeKeys",
+                        nodeKeys.toJson(),
                         "earlierUrls",
                         earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
                         "event",
@@ -271,6 +281,7 @@ public final class WebState {
         for (WebAddress address : in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson)) {
             restored.addresses.put(peer(address), address);
         }
+        restored.nodeKeys.restore(in);
         restored.earlierUrls = WebAddress.earlierUrls(in);
         restored.event = EventProfile.within(in);
         return restored;
