@@ -136,7 +136,15 @@ class HistoryScreensTest {
         say(SaleWord.closeLots(""));
         studio.pass(20_000);
         studio.press("history-details");
-        expect("table", "#history-table", "Bid refused", "Ben", "Bidding closed", "clerk ", "struck out", "maximum");
+        expect(
+                "table",
+                "#history-table",
+                "Bid refused",
+                "Ben",
+                "Bidding closed",
+                "clerk " + Studio.BIDDER,
+                "struck out",
+                "maximum");
     }
 
     @Test

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.node.text.ClerkInput;
+import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
@@ -33,6 +36,7 @@ final class ClerkController {
     private static final List<String> NO = List.of("n", "no");
 
     private final BiFunction<String, SaleWord, CompletableFuture<BidResult>> house;
+    private final BiFunction<String, Integer, CompletableFuture<RemovalPreview>> removals;
     private final Executor ui;
     private final LongSupplier clockMs;
     private final Runnable changed;
@@ -41,7 +45,7 @@ final class ClerkController {
     private SaleWord last = SaleWord.clerk();
     /** The command that waits for the answer to its question, or null. */
     private SaleWord held;
-    /** Says how the line of that command was read if it was ambiguous, and is otherwise empty. */
+    /** Says how the line of that command was read if it was ambiguous, or what a removal would do. */
     private String doubt = "";
 
     /** The purchases of the same line that follow the held one. */
@@ -63,14 +67,17 @@ final class ClerkController {
 
     /**
      * @param house sends a command to the sale with the given ID
+     * @param removals previews the removal of a paddle's bids from the sale with the given ID
      * @param changed called when the screen must be refreshed
      */
     ClerkController(
             BiFunction<String, SaleWord, CompletableFuture<BidResult>> house,
+            BiFunction<String, Integer, CompletableFuture<RemovalPreview>> removals,
             Executor ui,
             LongSupplier clockMs,
             Runnable changed) {
         this.house = house;
+        this.removals = removals;
         this.ui = ui;
         this.clockMs = clockMs;
         this.changed = changed;
@@ -222,9 +229,27 @@ final class ClerkController {
                 SaleWord command = held;
                 held = null;
                 send(command);
+            } else if (held.action() == SaleAction.REMOVE_BIDS) {
+                previewRemoval();
             }
         }
         changed.run();
+    }
+
+    private void previewRemoval() {
+        Replies line = replies;
+        doubt = "Looking up the bids…";
+        removals.apply(sale.info().saleId(), held.paddle())
+                .whenCompleteAsync(
+                        (preview, failure) -> {
+                            if (line == replies) {
+                                doubt = failure == null
+                                        ? RemovalSentences.summary(preview, sale.money()::format)
+                                        : "The bids could not be looked up: " + Failures.message(failure) + ".";
+                                changed.run();
+                            }
+                        },
+                        ui);
     }
 
     private void send(SaleWord command) {

@@ -90,7 +90,11 @@ final class ClerkPane extends HBox implements SaleTab {
         this.onStep = onStep;
         this.desk = desk;
         controller = new ClerkController(
-                this::say, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
+                this::say,
+                (saleId, paddle) -> desk.house().histories().previewRemoval(saleId, paddle),
+                desk.ui(),
+                () -> desk.view().get().nowMs(),
+                this::refresh);
         question = new ClerkQuestionBox(yes -> {
             controller.reply(yes);
             line.clear();

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.gavel.desktop.testing.SampleSale;
+import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
@@ -18,11 +21,13 @@ class ClerkControllerTest {
     private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
     private final List<SaleWord> sent = new ArrayList<>();
     private final CompletableFuture<BidResult> answer = new CompletableFuture<>();
+    private final CompletableFuture<RemovalPreview> preview = new CompletableFuture<>();
     private final ClerkController clerk = new ClerkController(
             (id, command) -> {
                 sent.add(command);
                 return answer;
             },
+            (id, paddle) -> preview,
             Runnable::run,
             () -> 0,
             () -> {});
@@ -46,6 +51,34 @@ class ClerkControllerTest {
         clerk.type("Y");
         assertThat(sent).containsExactly(SaleWord.bid("1", 90_000, 17));
         assertThat(clerk.question()).isEmpty();
+    }
+
+    @Test
+    void shouldPreviewARemovalInItsQuestion() {
+        clerk.type("remove-bids 17");
+        preview.complete(new RemovalPreview(
+                Stream.of("1", "2", "3", "4")
+                        .map(lot -> new RemovalPreview.Change(lot, 2, null, null))
+                        .toList(),
+                List.of()));
+
+        assertThat(clerk.question().orElseThrow().text())
+                .contains("Lot 1 loses 2 bids", "4 lots change", "cannot be undone")
+                .doesNotContain("Lot 4");
+        assertThat(sent).isEmpty();
+        clerk.type("y");
+        assertThat(sent).containsExactly(SaleWord.removeBids(17, ""));
+    }
+
+    @Test
+    void shouldKeepALatePreviewOutOfTheNextQuestion() {
+        clerk.type("remove-bids 17");
+        clerk.type("17 900");
+        ClerkQuestion asked = clerk.question().orElseThrow();
+
+        preview.complete(new RemovalPreview(List.of(), List.of()));
+
+        assertThat(clerk.question()).contains(asked);
     }
 
     @Test

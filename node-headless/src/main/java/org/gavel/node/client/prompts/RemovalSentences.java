@@ -2,6 +2,8 @@ package org.gavel.node.client.prompts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RemovalPreview;
@@ -11,6 +13,9 @@ import org.gavel.protocol.text.PlainText;
 
 /** Tells a clerk what removing a guest's bids would do. */
 public final class RemovalSentences {
+    /** More would not fit below the line in which a clerk types. */
+    private static final int SUMMARY_LOTS_MAX = 3;
+
     private RemovalSentences() {}
 
     public static String question(int paddle) {
@@ -21,8 +26,7 @@ public final class RemovalSentences {
     public static List<String> preview(RemovalPreview preview) {
         List<String> lines = new ArrayList<>();
         for (RemovalPreview.Change change : preview.changes()) {
-            lines.add("Lot " + change.lot() + " loses " + change.bids() + (change.bids() == 1 ? " bid" : " bids")
-                    + ", and goes from " + highBid(change.before()) + " to " + highBid(change.after()) + ".");
+            lines.add(describe(change, Money::format));
         }
         if (!preview.closedLots().isEmpty()) {
             lines.add("These lots stay as they are until you change them with 'correct': "
@@ -31,10 +35,28 @@ public final class RemovalSentences {
         return lines.stream().map(PlainText::line).toList();
     }
 
-    private static String highBid(PlacedBid bid) {
+    /** Returns one short paragraph, which describes the first lots and counts the others. */
+    public static String summary(RemovalPreview preview, LongFunction<String> money) {
+        if (preview.changes().isEmpty()) {
+            return "This paddle has no bids on running lots.";
+        }
+        int lots = preview.changes().size();
+        String first = preview.changes().stream()
+                .limit(SUMMARY_LOTS_MAX)
+                .map(change -> PlainText.line(describe(change, money)))
+                .collect(Collectors.joining(" "));
+        return lots > SUMMARY_LOTS_MAX ? first + " In all, " + lots + " lots change." : first;
+    }
+
+    private static String describe(RemovalPreview.Change change, LongFunction<String> money) {
+        return "Lot " + change.lot() + " loses " + change.bids() + (change.bids() == 1 ? " bid" : " bids")
+                + ", and goes from " + highBid(change.before(), money) + " to " + highBid(change.after(), money) + ".";
+    }
+
+    private static String highBid(PlacedBid bid, LongFunction<String> money) {
         return bid == null
                 ? "no bid"
-                : Money.format(bid.amountCents()) + " by "
+                : money.apply(bid.amountCents()) + " by "
                         + new Person(Uid.parseHex(bid.bidder()), bid.name(), bid.paddle()).label();
     }
 }
