@@ -24,6 +24,7 @@ import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
@@ -473,6 +474,29 @@ class WebModelInClusterTest {
                 .containsExactly("accepted", first.seq(), true);
         assertRefused(
                 GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1), "b"));
+    }
+
+    /** The auctioneer may not have heard of the block, or may have heard that it was lifted. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRecordABlockedGuestsFirstAttemptAndNeverPlaceIt(boolean isBlockedInTheRing) {
+        beginSale(1);
+        evening.await(evening.clerk.client.web().block(anna.paddle(), isBlockedInTheRing));
+        GuestView blocked = new GuestView(anna.uid(), anna.paddle(), anna.name(), true);
+
+        for (String key : List.of("a", "b")) {
+            assertRefused(
+                    GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1), key));
+        }
+        evening.bid(web, ben, "1", 10_00, "c");
+
+        assertThat(evening.await(evening.clerk.client.histories().all(HistoryQuery.of(SALE, "1")))
+                        .lines())
+                .extracting(HistoryLine::kind, HistoryLine::amountCents, line -> line.reason()
+                        .code())
+                .containsExactly(
+                        tuple(HistoryLine.Kind.REFUSED_BID, 20_00L, "guest-blocked"),
+                        tuple(HistoryLine.Kind.BID, 10_00L, ""));
     }
 
     /** Phones repeat their requests for as long as the sale's nodes are missing, and none may pile up. */

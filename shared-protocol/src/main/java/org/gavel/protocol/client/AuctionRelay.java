@@ -63,6 +63,11 @@ public final class AuctionRelay {
         return bids.bid(bid);
     }
 
+    /** Adds a blocked guest's first attempt on a lot to the history. It never places the bid. */
+    public CompletableFuture<Void> reportBlocked(RelayedBid bid) {
+        return bids.reportBlocked(bid);
+    }
+
     /** Returns true if {@link #bid} would answer this bid without submitting it again. */
     public boolean isRepeat(RelayedBid bid) {
         return bids.isRepeat(bid);

@@ -101,6 +101,10 @@ final class FollowedSale implements RelayListener {
         return relay.bid(bid);
     }
 
+    void reportBlocked(RelayedBid bid) {
+        relay.reportBlocked(bid).thenRun(() -> history().onAttempt(bid.guest()));
+    }
+
     boolean isRepeat(RelayedBid bid) {
         return relay.isRepeat(bid);
     }

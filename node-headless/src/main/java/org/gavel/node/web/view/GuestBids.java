@@ -33,6 +33,7 @@ final class GuestBids {
             throw notArrived(sale.view());
         }
         if (guest.blocked() && !sale.isRepeat(bid)) {
+            sale.reportBlocked(bid);
             throw new GuestRefusal(
                     GuestRefusal.Kind.BLOCKED, ReasonCode.GUEST_BLOCKED.with().sentence());
         }

@@ -2,9 +2,11 @@ package org.gavel.protocol.client.relay;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.ReasonCode;
@@ -14,6 +16,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * Submits guests' bids to one auction and finds their answers. The replica holds only committed entries, so a key that
@@ -24,6 +27,11 @@ public final class RelayBids {
     static final long LAG_PAUSE_MS = 100;
     /** How often a bid is submitted for that reason. */
     static final int LAG_ATTEMPTS = 30;
+
+    /** This covers ten blocked guests who each try a hundred lots. Further attempts are not recorded. */
+    private static final int BLOCKED_ATTEMPTS_MAX = 1_000;
+
+    private record Attempt(Uid guest, String lot) {}
 
     /** An answer that overtook the entries before it. */
     private record Early(long seq, Runnable handle) {}
@@ -36,6 +44,7 @@ public final class RelayBids {
     private final Map<RelayedBid, CompletableFuture<RelayAnswer>> inFlight = new HashMap<>();
 
     private final List<Early> early = new ArrayList<>();
+    private final Set<Attempt> blockedAttempts = new HashSet<>();
     private boolean ended;
 
     public RelayBids(
@@ -58,6 +67,19 @@ public final class RelayBids {
         inFlight.put(bid, answer);
         submit(bid, LAG_ATTEMPTS);
         return answer.copy();
+    }
+
+    /**
+     * Submits only a guest's first attempt on a lot, so that a blocked guest cannot displace the refusals of others.
+     */
+    public CompletableFuture<Void> reportBlocked(RelayedBid bid) {
+        boolean isDue = !ended
+                && !replica.isOver()
+                && blockedAttempts.size() < BLOCKED_ATTEMPTS_MAX
+                && blockedAttempts.add(new Attempt(bid.guest(), bid.lot()));
+        return isDue
+                ? session.apply(bid.refusal(ReasonCode.GUEST_BLOCKED)).thenAccept(result -> {})
+                : CompletableFuture.completedFuture(null);
     }
 
     public boolean isRepeat(RelayedBid bid) {
