@@ -59,7 +59,7 @@ final class Sides {
         observeContacts(living, now);
         String told = frame.market().list() == null || frame.market().list().notice() == null || !frame.market().trouble().isEmpty() ? "" : frame.market().list().notice();
         boolean toldOfNoQuorum = !told.isEmpty() && frame.market().list().doubt() != null;
-        String details = lasting ? sentence(sides, names) : "";
+        String details = lasting ? sentence(sides, names) : told;
         boolean readOnly = living.stream().anyMatch(NodeView::readOnly) && !managed;
         readOnlySinceMs = !readOnly ? -1 : readOnlySinceMs < 0 ? now : readOnlySinceMs;
         int machines = frame.market().machines(all.size());

@@ -311,7 +311,7 @@ class ClusterModelTest {
             List.of(Statuses.uid(4), Statuses.uid(5)));
         Banner banner = view.banners().get(0);
         assertThat(banner.sentence()).startsWith("The network is split.");
-        assertThat(banner.details()).isEqualTo("The nodes name different managers: birch, cedar, amber, delta (with manager birch); ember, fjord (without a manager, read-only).");
+        assertThat(banner.details()).isEqualTo("The nodes name different managers: birch, cedar, amber, delta (with manager birch); ember, fjord (without a manager).");
         allSpeak();
         assertThat(view().sides()).isEmpty();
     }
@@ -320,7 +320,7 @@ class ClusterModelTest {
     void shouldCountMembersThatWereOffBeforeTheWindowWasOpened() {
         FakeFeed late = FakeFeed.ringOf(0);
         late.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
-        List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", "idle", null, 1, 0)).toList();
+        List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", "idle", null, 1, 0, i < 5)).toList();
         late.market(new Market(null, new ClusterStatus("gavel", "1.2", null, members, List.of(), null, null), late.nowMs(), ""));
         assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 nodes is responding. No auction can be started until more are back.");
     }

@@ -11,6 +11,7 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.link.Links;
 import org.junit.jupiter.api.Test;
@@ -109,8 +110,9 @@ class PausedAuctionTest {
         cluster.run(12_000);
 
         assertThat(lamp().notice())
-                .startsWith(OUT_OF_REACH + "none of 3 replicas reachable; ")
-                .endsWith(" are missing");
+                .startsWith(OUT_OF_REACH + "none of 4 replicas reachable; ").endsWith(" are missing");
+assertThat(lamp().copies().total()).isEqualTo(3);
+assertThat(status().quorums().group(LAMP).advice()).as("the ring does not know which of them vote by now").contains(lamp().copies().missing()).doesNotContain(" of ");
         assertThat(lamp().state()).isEqualTo("electing");
         assertThat(lamp().isReported()).as("no reachable node knows its price").isFalse();
     }
@@ -245,17 +247,30 @@ class PausedAuctionTest {
         assertThat(lamp().mayRunElsewhere()).isTrue();
     }
 
-    @ParameterizedTest(name = "{0} of the two missing replicas crashed")
-    @ValueSource(ints = {1, 2})
-    void shouldCallAnAuctionPausedIfItsSilentReplicasAreNoQuorum(int crashed) {
+    @Test
+void shouldCallAnAuctionPausedIfItsMissingReplicasHaveCrashed() {
         begin(8);
         List<Running> copies = cluster.copies(LAMP);
-        copies.subList(0, crashed).forEach(n -> n.host.crash());
-        copies.subList(crashed, 2).forEach(n -> n.host.powerOff());
+        copies.subList(0, 2).forEach(n -> n.host.crash());
         cluster.run(30_000);
 
         assertThat(lamp().notice()).startsWith("lamp-1 is paused: 1 of 3 replicas reachable; ");
         assertThat(lamp().mayRunElsewhere()).isFalse();
         assertThat(mika.notices).last().asString().startsWith("paused: lamp-1 is paused: ");
     }
+
+@Test
+void shouldNotCallAnAuctionPausedWhoseCrashedReplicaHasRestartedBeyondAPartition() {
+begin(8);
+List<Running> copies = cluster.copies(LAMP);
+List<SimulatedHost> near = Stream.concat(cluster.nodes.stream().filter(n -> !copies.subList(0, 2).contains(n)).map(n -> n.host), Stream.of(clerk.host)).toList();
+copies.get(0).host.crash();
+copies.get(1).host.powerOff();
+cluster.run(30_000);
+cluster.net.partition(Stream.concat(copies.subList(0, 2).stream().map(n -> cluster.restartWithDisk(n).host), Stream.of(mika.host)).toList(), near);
+cluster.run(30_000);
+
+assertThat(cluster.bid(mika, LAMP, 60_000).accepted()).isTrue();
+assertThat(lamp().mayRunElsewhere()).isTrue();
+}
 }

@@ -1,5 +1,6 @@
 package org.gavel.protocol.monitor;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -90,7 +91,7 @@ public final class Accounting {
         if (!counted.lacksQuorum()) {
             return isLeaderHidden() ? count(best, GroupState.UNKNOWN, Remedy.NONE) : counted;
         }
-        return count(best, mayServeUnseen(counted) ? GroupState.UNKNOWN : GroupState.PAUSED, remedy(best, counted.needed()));
+        return count(best, mayServeUnseen(counted) ? GroupState.UNKNOWN : GroupState.PAUSED, remedy(best));
     }
 
     private boolean claimsToServe() {
@@ -119,18 +120,22 @@ public final class Accounting {
         return member.presence() == NodePresence.SILENT || member.presence() == NodePresence.DOWN && seen.mayBeUnplugged(member.uid());
     }
 
-    /** All voters are asked for while they are being changed, or if a doubtful one is needed, because not any choice will do. */
-    private Remedy remedy(Uid viewpoint, int needed) {
-        Set<Uid> voters = voters(viewpoint);
-        List<GroupMember> all = members(voters, viewpoint).stream().filter(GroupMember::isVoter).toList();
-        List<GroupMember> trusted = all.stream().filter(voter -> voter.vote() == Vote.VOTES).toList();
-        List<GroupMember> usable = trusted.size() < needed && canResolveDoubt(voters) ? all : trusted;
-        boolean needsAll = configurations(viewpoint).size() > 1 || trusted.size() < needed;
-        List<Uid> known = Stream.concat(voters.stream(), reports.keySet().stream()).toList();
-        boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(other -> seen.areSeparated(one, other)));
-        Remedy remedy = Remedy.of(usable, Math.max(needed, needsAll ? usable.size() : 0), isSplit, this::mayBeUnplugged);
-        return remedy.equals(Remedy.NONE) ? Remedy.GIVE_UP : remedy;
-    }
+    private Remedy remedy(Uid viewpoint) {
+Set<Uid> voters = voters(viewpoint);
+List<GroupMember> all = members(voters, viewpoint);
+// A node that hears no voter has only the ring's list of the group, which does not say who votes.
+boolean needsAll = seen.observer() == Observer.NODE && viewpoint.isNobody() && leader.isNobody();
+List<Remedy.Need> needs = new ArrayList<>();
+for (List<Uid> configuration : configurations(viewpoint)) {
+List<GroupMember> trusted = all.stream().filter(one -> configuration.contains(one.uid()) && one.vote() == Vote.VOTES).toList();
+int needed = needed(configuration);
+needs.add(trusted.size() < needed && canResolveDoubt(voters) ? new Remedy.Need(all.stream().filter(GroupMember::isVoter).toList(), voters.size())
+ : new Remedy.Need(trusted, needsAll ? Math.max(needed, trusted.size()) : needed));
+}
+List<Uid> known = Stream.concat(voters.stream(), reports.keySet().stream()).toList();
+boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(other -> seen.areSeparated(one, other)));
+return Remedy.of(needs, isSplit, this::mayBeUnplugged);
+}
 
     // ---------------------------------------------------------------- voters
 

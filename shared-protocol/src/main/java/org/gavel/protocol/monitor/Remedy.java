@@ -23,22 +23,27 @@ public record Remedy(
     public static final Remedy NONE = new Remedy(false, List.of(), 0, List.of(), false, false);
     public static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true, false);
 
-    /** Returns the remedy that makes this many of these voters available. */
-    static Remedy of(List<GroupMember> voters, int needed, boolean heal, Predicate<GroupMember> mayBeUnplugged) {
-        List<GroupMember> candidates = with(voters, NodePresence.DOWN, NodePresence.SILENT);
-        int count = Math.max(0, needed - (voters.size() - candidates.size()));
-        return count > candidates.size()
-                ? GIVE_UP
-                : new Remedy(
-                        heal
-                                || !with(voters, NodePresence.CUT_OFF, NodePresence.ISOLATED)
-                                        .isEmpty(),
-                        with(voters, NodePresence.FROZEN, NodePresence.STARTING),
-                        count,
-                        count == 0 ? List.of() : candidates,
-                        false,
-                        count > 0 && candidates.stream().anyMatch(mayBeUnplugged));
-    }
+    /** So many of these voters must be available. A group has several needs while its voters are being changed. */
+record Need(List<GroupMember> voters, int needed) {
+List<GroupMember> absent() {
+return with(voters, NodePresence.DOWN, NodePresence.SILENT);
+}
+
+/** Returns how many of the absent ones may stay away. */
+int spare() {
+return voters.size() - needed;
+}
+}
+
+/** Returns the least that meets all needs, whichever of the candidates the user chooses. */
+static Remedy of(List<Need> needs, boolean heal, Predicate<GroupMember> mayBeUnplugged) {
+List<Need> unmet = needs.stream().filter(need -> need.absent().size() > need.spare()).toList();
+int spare = unmet.stream().mapToInt(Need::spare).min().orElse(0);
+List<GroupMember> candidates = unmet.stream().flatMap(need -> need.absent().stream()).distinct().toList();
+List<GroupMember> voters = needs.stream().flatMap(need -> need.voters().stream()).distinct().toList();
+return spare < 0 ? GIVE_UP : new Remedy(heal || !with(voters, NodePresence.CUT_OFF, NodePresence.ISOLATED).isEmpty(), with(voters, NodePresence.FROZEN, NodePresence.STARTING),
+  candidates.size() - spare, candidates, false, candidates.stream().anyMatch(mayBeUnplugged));
+}
 
     private static List<GroupMember> with(List<GroupMember> voters, NodePresence one, NodePresence other) {
         return voters.stream()

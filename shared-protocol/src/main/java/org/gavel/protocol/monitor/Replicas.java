@@ -27,11 +27,11 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
                 : List.of(rows.stream().filter(Row::acceptor).map(Row::uid).toList());
     }
 
-    /** Describes voters of which nothing is known, except that some have no log. */
-public static Replicas unheard(List<NodeRef> voters, Predicate<NodeRef> hasNoLog) {
-List<Row> rows = voters.stream().map(node -> new Row(node.uid().toString(), "0", true, hasNoLog.test(node) ? Log.LOST : Log.TRUSTED, false, false, -1,
+    /** Describes the nodes of a group, of which it is only known how many vote, and that some have no log. */
+public static Replicas unheard(List<NodeRef> nodes, int voters, Predicate<NodeRef> hasNoLog) {
+List<Row> rows = nodes.stream().map(node -> new Row(node.uid().toString(), "0", true, hasNoLog.test(node) ? Log.LOST : Log.TRUSTED, false, false, -1,
    !node.process().isLasting(), Owner.of(node, false))).toList();
-return new Replicas(Quorum.majorityOf(voters.size()), 0, 0, rows, null);
+return new Replicas(Quorum.majorityOf(voters), 0, 0, rows, null);
 }
 
 /** The state of a replica's log. */

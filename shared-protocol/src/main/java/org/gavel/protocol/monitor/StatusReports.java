@@ -1,5 +1,7 @@
 package org.gavel.protocol.monitor;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupReport.State;
@@ -11,13 +13,17 @@ import org.gavel.protocol.monitor.NodeStatus.LogStatus;
  * has no state, so this class, and no other, reads one from a notice.
  */
 public final class StatusReports {
-    private StatusReports() {}
+    /** A recording may lack a member's log. */
+private static final LogStatus NO_LOG = new LogStatus("follower", 0, 0, 0, List.of(), "");
+
+private StatusReports() {}
 
     /** Returns nothing while the node is in no ring. */
-    public static Optional<GroupReport> ofRing(NodeStatus status) {
-        LogReport details = status.details() == null ? null : status.details().ringLog();
-        return Optional.ofNullable(status.ringLog()).map(log -> read(log, details, status.inm(), "inm".equals(status.role())));
-    }
+public static Optional<GroupReport> ofRing(NodeStatus status) {
+LogReport details = status.details() == null ? null : status.details().ringLog();
+return status.ringLog() == null && status.view().isEmpty() ? Optional.empty()
+ : Optional.of(read(Objects.requireNonNullElse(status.ringLog(), NO_LOG), details, status.inm(), "inm".equals(status.role())));
+}
 
     /** Returns nothing while the node serves no auction. */
     public static Optional<GroupReport> ofAuction(NodeStatus status) {

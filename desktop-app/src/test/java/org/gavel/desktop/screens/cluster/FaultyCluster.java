@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.client.AuctionHouse;
@@ -24,6 +25,7 @@ import org.gavel.node.client.event.PhotoHandover;
 import org.gavel.node.server.api.DownedNode;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.StoredDoubt;
+import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -75,7 +77,7 @@ final class FaultyCluster {
     private String unplugged = "";
 
     private final Map<SimulatedNode, SimulatedHost> supervisors = new HashMap<>();
-private boolean hasDamage;
+private final List<Uid> damaged = new ArrayList<>();
 private long changedMs;
 
     FaultyCluster(Shape shape, long seed) {
@@ -147,9 +149,9 @@ case 2 -> keepDown(victims);
 case 3 -> {
 stop("kill", victims, SimulatedNode::kill);
 // One damaged disk always leaves a remedy that loses nothing. OneAccountTest damages more.
-if (!hasDamage) {
+if (damaged.isEmpty()) {
 damage(victims.get(0), random.nextBoolean());
-restart(victims.subList(0, 1));
+world.in(1_000, () -> restart(victims.subList(0, 1).stream().filter(world.nodes()::contains).toList()));
 }
 }
             case 4 -> stop("shut down", victims, SimulatedNode::terminate);
@@ -201,7 +203,7 @@ restart(victims.subList(0, 1));
     void keepDown(List<SimulatedNode> victims) {
 victims.forEach(node -> node.inject(InjectedFault.of(Kind.KEEP_DOWN, FOR_MS)));
 world.run(100);
-stop("keep down", victims, node -> {
+stop("kill and keep down", victims, node -> {
 SimulatedHost host = world.network().newHost("supervisor", node.machine());
 DownedNode standIn = new DownedNode(host, world.settings().cluster(), node.uid(), node.name(), FOR_MS, () -> {});
 host.start(standIn.receiver());
@@ -212,7 +214,7 @@ supervisors.put(node, host);
 
 /** Makes the folder of a stopped node doubtful, as its next start would. The auctions' logs may be unreadable too. */
 void damage(SimulatedNode node, boolean losesAuctions) {
-hasDamage = true;
+damaged.add(node.uid());
 if (losesAuctions) {
 List.copyOf(node.host().storedGroups()).stream().filter(group -> group != Links.RING_GROUP).forEach(node.host()::loseLog);
 }
@@ -302,6 +304,19 @@ if (isHidden(node) && watched.view().power().of(node.uid()) != NodePower.OFF) {
     /** Finds a node by the name in a piece of advice, which may add its machine, or be that of its computer. */
 SimulatedNode named(String name) {
 return name.startsWith("Desk ") ? world.nodes().get(Integer.parseInt(name.substring("Desk ".length())) - 1) : world.node(name.replaceAll(" \\(.*", ""));
+}
+
+/** Somebody who comes late cannot know of voters or damage that only the nodes out of reach know of. */
+boolean isPlainToSee(String auctionId) {
+ToLongFunction<SimulatedNode> configuration = node -> replica(node, auctionId).map(ReplicatedGroup::latestConfiguration).map(Configuration::index).orElse(-1L);
+long latest = world.nodes().stream().mapToLong(configuration).max().orElseThrow();
+List<SimulatedNode> working = world.nodes().stream().filter(this::works).toList();
+return !hasUnseenDamage() && working.stream().anyMatch(node -> configuration.applyAsLong(node) == latest && working.stream().allMatch(other -> canTalk(node, other)));
+}
+
+/** Nobody can know what is on the disk of a node that is off. */
+boolean hasUnseenDamage() {
+return damaged.stream().map(this::node).anyMatch(node -> !works(node));
 }
 
 boolean hasPulledCable() {

@@ -38,7 +38,7 @@ class OneAccountTest {
         cluster.keepDown(twoVoters);
         Latecomers late = ask();
 
-        assertThat(String.join(" ", late.status())).containsSubsequence("lamp-1 is paused", "'restart " + twoVoters.get(0).name() + "'", "'heal'", "'recover lamp-1'");
+        assertThat(String.join(" ", late.status())).containsSubsequence("lamp-1 is paused", "Restart " + twoVoters.get(0).name(), " or " + twoVoters.get(1).name(), "'restart ", "'heal'", "'recover lamp-1'");
         assertThat(late.statements()).hasSize(3).allMatch(one -> one.state() == GroupState.PAUSED);
         user.obey(late.statements().get(1));
         user.requireBid(LAMP);

@@ -112,27 +112,31 @@ private static final long STEP_MS = 250;
     }
 
     private void follow(String auctionId) {
-        // Faults beyond a pulled cable cannot be known, so the user reads the screen again once it is plugged in.
-        boolean wasUnplugged = cluster.hasPulledCable();
-        readAndObey(auctionId);
-        if (wasUnplugged && !cluster.hasPulledCable()) {
-            readAndObey(auctionId);
-        }
-        await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
+        Witness witness = Witness.values()[random.nextInt(Witness.values().length)];
+int readings = 1;
+while (readAndObey(auctionId, witness)) {
+assertThat(readings++).as("the pieces of advice that were followed").isLessThanOrEqualTo(READINGS);
+}
+await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
     }
 
-    private void readAndObey(String auctionId) {
+    /** Returns true if the advice uncovers what its giver could not know, so that the user must read again. */
+private boolean readAndObey(String auctionId, Witness witness) {
         List<Statement> statements = askEverybody(auctionId);
 GroupAccount account = view().accounts().inFocus(auctionId);
         String advice = AccountWords.advice(account);
         cluster.history.add("'" + auctionId + "' is " + account.state() + ": " + advice);
-        if (news().contains("The power is off.")) {
-            cluster.restart(cluster.world.nodes());
-        } else if (!advice.isEmpty()) {
-            assertThat(news()).contains(advice);
-List<Statement> remedies = statements.stream().filter(one -> !one.advice().isEmpty()).toList();
-obey(remedies.get(random.nextInt(remedies.size())));
+        boolean wasUnplugged = cluster.hasPulledCable();
+boolean wasBlind = false;
+if (news().contains("The power is off.")) {
+cluster.restart(cluster.world.nodes());
+} else if (!advice.isEmpty()) {
+assertThat(news()).contains(advice);
+Statement chosen = statements.stream().filter(one -> one.witness() == witness && !one.advice().isEmpty()).findFirst().orElse(Statement.of(Witness.APP, account));
+wasBlind = chosen.witness() == Witness.APP ? cluster.hasUnseenDamage() : !cluster.isPlainToSee(auctionId);
+obey(chosen);
 }
+return wasBlind || wasUnplugged && !cluster.hasPulledCable();
 }
 
 Latecomers askLatecomers(String auctionId) {

@@ -42,7 +42,7 @@ final class RemedyLines {
     }
 
     private static String faults(AuctionInfo auction, Quorums quorums) {
-        return quorums.keptDown().stream().map(KeptDownNode::name).filter(auction.copies().missing()::contains).findFirst()
+        return quorums.keptDown().stream().map(KeptDownNode::name).sorted().filter(auction.copies().missing()::contains).findFirst()
                 .map(name -> "'restart " + name + "' starts that node, and 'heal' ends all injected faults.")
                 .orElse("If a fault was injected, 'heal' ends it.");
     }

@@ -334,7 +334,7 @@ Message.ActiveReport report = replicas.auctioneerReport(auction);
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, ReplicaReports.Pause pause) {
 GroupAccount account = pause.account();
 Message.CopyReport report = pause.best();
-AuctionInfo.Copies copies = new AuctionInfo.Copies(account.present().size(), account.voters().size(), names(pause.missing()), account.state() == GroupState.UNKNOWN);
+AuctionInfo.Copies copies = new AuctionInfo.Copies(account.present().size(), pause.voters(), names(pause.missing()), account.state() == GroupState.UNKNOWN);
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),

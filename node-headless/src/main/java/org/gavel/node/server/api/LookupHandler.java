@@ -112,8 +112,8 @@ public final class LookupHandler {
         long group = auction.assignment().group();
         boolean over = auction.stage().isOver();
         NodeRef listed = auction.group().activeNode();
-        // The directory may still list this node, which knows that it is no longer the auctioneer.
-        if (listed != null && !context.isSelf(listed) && health.isReachable(listed)) {
+        // The directory may still list a node that knows that it is no longer the auctioneer.
+if (listed != null && !context.isSelf(listed) && health.isReachable(listed) && !replicas.isWaitingWithout(auction, listed)) {
             context.detector()
                     .hint(listed.peer(), FailureCause.CLIENT_WAITING); // The lookup may not reach its followers.
             return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);

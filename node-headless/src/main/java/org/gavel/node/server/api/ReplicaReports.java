@@ -12,6 +12,7 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -22,7 +23,6 @@ import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.Replicas;
 import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
@@ -47,7 +47,7 @@ public final class ReplicaReports {
  * @param best the report of the replica with the most bids
  * @param missing the nodes of the voters that do not count
  */
-record Pause(GroupAccount account, Message.CopyReport best, List<NodeRef> missing) {}
+record Pause(GroupAccount account, Message.CopyReport best, int voters, List<NodeRef> missing) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -68,12 +68,11 @@ record Pause(GroupAccount account, Message.CopyReport best, List<NodeRef> missin
         NodeRef responder = health.responder();
         long staleMs = context.host().nowMs() - VALID_BEATS * context.settings().heartbeatMs();
         reports.values().removeIf(report -> report.atMs < staleMs);
-        if (responder != null && !context.isSelf(responder)) {
-            for (AuctionGroup auction : auctions.all()) {
-                ownReport(auction)
-                        .ifPresent(report -> context.links().sendUnreliable(responder, auction.number(), report));
-            }
-        }
+        for (AuctionGroup auction : auctions.all()) {
+// A node that has lost the ring's log knows only the nodes of its auctions.
+List<NodeRef> receivers = current.view() == null ? auction.members() : Stream.ofNullable(responder).toList();
+ownReport(auction).ifPresent(report -> receivers.stream().filter(node -> !context.isSelf(node)).forEach(node -> context.links().sendUnreliable(node, auction.number(), report)));
+}
     }
 
     public void onReport(NodeRef from, Message.CopyReport report) {
@@ -170,17 +169,26 @@ known.forEach(report -> groups.put(report.from, report.group));
 GroupAccount account = health.observer().account(new Accounting.Group(auction.auctionId(), auction.assignment().group(), auction.auctionId()), groups);
 List<NodeRef> missing = account.missing().stream()
   .flatMap(voter -> groups.values().stream().flatMap(GroupReport::rows).filter(row -> row.id().equals(voter.uid())).limit(1)).map(Replicas.Row::node).toList();
-return known.stream().map(Received::content).max(Comparator.comparingLong(Message.CopyReport::bids)).filter(best -> account.lacksQuorum()).map(best -> new Pause(account, best, missing));
+return known.stream().map(Received::content).max(Comparator.comparingLong(Message.CopyReport::bids)).filter(best -> account.lacksQuorum()).map(best -> new Pause(account, best, heard.isEmpty() ? votersOf(auction) : account.voters().size(), missing));
+}
+
+/** Returns true if the auction lacks a quorum, and this node has not reported that it still leads it. */
+boolean isWaitingWithout(DirectoryEntry auction, NodeRef node) {
+boolean isReporting = current.isManager() && current.desk().hasRecentReport(auction.auctionId());
+return !isReporting && pauseOf(auction).filter(pause -> pause.account().state() == GroupState.PAUSED && !pause.account().leader().equals(node.uid())).isPresent();
 }
 
 /** Stands in for the reports if there are none. A reachable voter would have sent one if it had a log. */
 private Received fromDirectory(DirectoryEntry auction) {
-List<NodeRef> voters = context.policy().keepsSilentVoters() ? auction.group().members() : auction.group().acceptors().stream().map(Acceptor::node).toList();
-Replicas replicas = Replicas.unheard(voters, node -> health.isReachable(node) && current.ring().isMember(node.peer()));
+Replicas replicas = Replicas.unheard(auction.group().members(), votersOf(auction), node -> health.isReachable(node) && current.ring().isMember(node.peer()));
 return new Received(context.self(), new Message.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""), new GroupReport(GroupReport.State.LEADERLESS, Uid.NOBODY, 0, 0, replicas), context.host().nowMs());
 }
 
-    private boolean isUnreachable(DirectoryEntry auction) {
+    private int votersOf(DirectoryEntry auction) {
+return context.policy().keepsSilentVoters() ? auction.group().members().size() : auction.group().acceptors().size();
+}
+
+private boolean isUnreachable(DirectoryEntry auction) {
         AuctionGroup own = auctions.byAuctionId(auction.auctionId());
         if (context.policy().keepsSilentVoters() && health.isManagerWithQuorum()) {
             // Every member is listed, whether or not it has a replica.
