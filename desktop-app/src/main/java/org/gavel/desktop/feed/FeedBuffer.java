@@ -70,9 +70,10 @@ public final class FeedBuffer {
 
     /** Records that the user started a node again. It is starting until it reports that it is a member of the ring. */
     public synchronized void starting(String uid, long nowMs) {
-        if (nodes.computeIfPresent(uid, (key, known) -> known.with(NodePower.STARTING)) != null) {
+        reports().stream().filter(known -> known.status().uid().equals(uid)).forEach(known -> {
+            nodes.put(uid, known.with(NodePower.STARTING));
             startedMs.put(uid, nowMs);
-        }
+        });
     }
 
     /** Records that a node is not starting any more, although it has not rejoined the ring. */

@@ -10,6 +10,9 @@ import org.gavel.protocol.wire.InjectedFault;
 
 /** Makes reports for the nodes that the app knows only from others. */
 public final class UnheardNodes {
+    private static final String WHY = "it has exited, and is kept down";
+    private static final NodeStatus.Details NO_DETAILS = new NodeStatus.Details(
+            true, 0, List.of(), new NodeStatus.LinkReport(0, 0, 0, 0, 0, 0, 0, 0), null, null, -1, List.of());
     private static final NodeStatus.LogStatus NO_LOG = new NodeStatus.LogStatus("follower", 0, 0, 0, List.of(), "");
 
     private UnheardNodes() {}
@@ -17,21 +20,60 @@ public final class UnheardNodes {
     /** Adds the nodes that are kept down, unless the app hears them or has seen that happen. */
     static List<NodeReport> withKeptDown(Map<String, NodeReport> heard, Market market) {
         Map<String, NodeReport> all = new TreeMap<>(heard);
-        for (KeptDownNode node : market.status() == null ? List.<KeptDownNode>of() : market.status().quorums().keptDown()) {
+        for (KeptDownNode node : market.status() == null
+                ? List.<KeptDownNode>of()
+                : market.status().quorums().keptDown()) {
             NodeReport known = heard.get(node.uid());
-            if (known == null || known.isLost() && known.lostMs() < market.atMs() && known.power() == NodePower.ON && !known.isKeptDown(market.atMs())) {
-                NodeStatus.Details details = new NodeStatus.Details(true, 0, List.of(), new NodeStatus.LinkReport(0, 0, 0, 0, 0, 0, 0, 0), null, null, -1, List.of(), true,
-                        List.of(InjectedFault.of(InjectedFault.Kind.KEEP_DOWN, node.forMs())), null);
+            List<InjectedFault> faults = List.of(InjectedFault.of(
+                    InjectedFault.Kind.KEEP_DOWN,
+                    node.forMs() + (known == null ? 0 : market.atMs() - known.heardMs())));
+            if (known == null) {
                 NodeInfo info = new NodeInfo(node.uid(), node.name(), node.address(), "idle", null, 0, -1, true);
-                all.put(node.uid(), new NodeReport(status(info, "", "", "", details), market.atMs(), market.atMs(), "it has exited, and is kept down", NodePower.ABSENT));
+                all.put(
+                        node.uid(),
+                        new NodeReport(
+                                status(info, "", "", "", NO_DETAILS).withFaults(faults),
+                                market.atMs(),
+                                market.atMs(),
+                                WHY,
+                                NodePower.ABSENT));
+            } else if (known.isLost()
+                    && known.lostMs() < market.atMs()
+                    && known.power() == NodePower.ON
+                    && !known.isKeptDown(market.atMs())) {
+                all.put(
+                        node.uid(),
+                        new NodeReport(known.status().withFaults(faults), known.heardMs(), known.lostMs(), WHY));
             }
         }
         return List.copyOf(all.values());
     }
 
     /** Returns a status with only these facts. The details may be null. */
-    public static NodeStatus status(NodeInfo node, String view, String successor, String predecessor, NodeStatus.Details details) {
-        return new NodeStatus(node.uid(), node.name(), node.address(), node.incarnation(), "member", node.role(), node.auctionId() == null ? "" : node.auctionId(),
-                view, 0, "", false, successor, predecessor, List.of(), "", NO_LOG, null, List.of(), 0, 0, 0, details);
+    public static NodeStatus status(
+            NodeInfo node, String view, String successor, String predecessor, NodeStatus.Details details) {
+        return new NodeStatus(
+                node.uid(),
+                node.name(),
+                node.address(),
+                node.incarnation(),
+                "member",
+                node.role(),
+                node.auctionId() == null ? "" : node.auctionId(),
+                view,
+                0,
+                "",
+                false,
+                successor,
+                predecessor,
+                List.of(),
+                "",
+                NO_LOG,
+                null,
+                List.of(),
+                0,
+                0,
+                0,
+                details);
     }
 }

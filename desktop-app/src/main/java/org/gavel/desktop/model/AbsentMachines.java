@@ -36,25 +36,50 @@ final class AbsentMachines {
         for (int seat = 0; seat < members.size(); seat++) {
             NodeInfo member = members.get(seat);
             if (member.isMissing()) {
-                absent.put(member.uid(), UnheardNodes.status(member, ring.viewId(), members.get((seat + 1) % members.size()).uid(),
-                        members.get((seat + members.size() - 1) % members.size()).uid(), null));
+                absent.put(
+                        member.uid(),
+                        UnheardNodes.status(
+                                member,
+                                ring.viewId(),
+                                members.get((seat + 1) % members.size()).uid(),
+                                members.get((seat + members.size() - 1) % members.size())
+                                        .uid(),
+                                null));
             }
         }
         for (Replicas.Row voter : voters) {
             Replicas.Owner node = voter.owner();
-            absent.computeIfAbsent(voter.uid(), uid -> UnheardNodes.status(new NodeInfo(uid, node.name(), node.address(), "idle", null, node.incarnation(), -1, true), "", "", "", null));
+            absent.computeIfAbsent(
+                    voter.uid(),
+                    uid -> UnheardNodes.status(
+                            new NodeInfo(uid, node.name(), node.address(), "idle", null, node.incarnation(), -1, true),
+                            "",
+                            "",
+                            "",
+                            null));
         }
         frame.nodes().forEach(report -> absent.remove(report.status().uid()));
         List<NodeReport> reports = new ArrayList<>(frame.nodes());
-        absent.forEach((uid, status) -> reports.add(new NodeReport(status, frame.nowMs(), frame.nowMs(),
-                voters.stream().anyMatch(voter -> voter.uid().equals(uid) && voter.hasCrashed()) ? EXITED : OFF, NodePower.ABSENT)));
+        absent.forEach((uid, status) -> reports.add(new NodeReport(
+                status,
+                frame.nowMs(),
+                frame.nowMs(),
+                voters.stream().anyMatch(voter -> voter.uid().equals(uid) && voter.hasCrashed()) ? EXITED : OFF,
+                NodePower.ABSENT)));
         return reports;
     }
 
     private static List<Replicas.Row> missingVoters(FeedFrame frame) {
-        return frame.nodes().stream().filter(report -> !report.isLost()).map(NodeReport::status)
-                .flatMap(status -> Stream.concat(Stream.of(StatusReports.ofRing(status)), status.perAuction().stream().map(StatusReports::ofAuction)))
-                .flatMap(Optional::stream).filter(GroupReport::lacksQuorum).flatMap(GroupReport::rows)
-                .filter(row -> row.acceptor() && !row.up() && row.owner() != null).toList();
+        return frame.nodes().stream()
+                .filter(report -> !report.isLost())
+                .map(NodeReport::status)
+                .flatMap(status -> Stream.concat(
+                        Stream.of(StatusReports.ofRing(status)),
+                        status.perAuction().stream().map(StatusReports::ofAuction)))
+                .flatMap(Optional::stream)
+                .filter(GroupReport::lacksQuorum)
+                .flatMap(GroupReport::rows)
+                .filter(row -> row.acceptor() && !row.up() && row.owner() != null)
+                .toList();
     }
 }

@@ -33,7 +33,7 @@ public record Accounts(GroupAccount ring, List<GroupAccount> auctions) {
                 .filter(node -> !node.status().auctionId().isEmpty() && power.of(node.uid()) != NodePower.ABSENT)
                 .collect(Collectors.groupingBy(node -> Served.by(node.status())));
         Observation seen = observe(nodes, power);
-List<GroupAccount> auctions = new ArrayList<>();
+        List<GroupAccount> auctions = new ArrayList<>();
         holders.forEach((auction, members) -> {
             Optional<AuctionInfo> info =
                     listed(market).filter(auction::isThatOf).findFirst();
@@ -42,32 +42,57 @@ List<GroupAccount> auctions = new ArrayList<>();
                             members.stream().anyMatch(node -> node.health().isLiving()));
             if (isOpen) {
                 String title = info.map(AuctionInfo::title).map(PlainText::line).orElse(auction.auctionId());
-                auctions.add(Accounting.merge(new Accounting.Group(auction.auctionId(), auction.group(), title), ReportedGroups.of(members.stream().map(NodeView::status), StatusReports::ofAuction), seen).withLogs(logs(members, NodeStatus::auction)));
+                auctions.add(Accounting.merge(
+                                new Accounting.Group(auction.auctionId(), auction.group(), title),
+                                ReportedGroups.of(members.stream().map(NodeView::status), StatusReports::ofAuction),
+                                seen)
+                        .withLogs(logs(members, NodeStatus::auction)));
             }
         });
         auctions.sort(Comparator.comparing(GroupAccount::auctionId).thenComparing(GroupAccount::state));
         return new Accounts(
-                Accounting.merge(Accounting.Group.RING, ReportedGroups.of(nodes.stream().map(NodeView::status), StatusReports::ofRing), seen).withLogs(logs(nodes, NodeStatus::ringLog)),
+                Accounting.merge(
+                                Accounting.Group.RING,
+                                ReportedGroups.of(nodes.stream().map(NodeView::status), StatusReports::ofRing),
+                                seen)
+                        .withLogs(logs(nodes, NodeStatus::ringLog)),
                 List.copyOf(auctions));
     }
 
     private static Observation observe(List<NodeView> nodes, PowerView power) {
-List<NodeView> silent = nodes.stream().filter(node -> node.presence(power) == NodePresence.SILENT).toList();
-Map<Uid, Observation.Sighting> sightings = new HashMap<>();
-for (NodeView node : nodes) {
-sightings.put(node.uid(), new Observation.Sighting(node.name(), MachineView.host(node), node.presence(power), node.seenMsAgo(), node.blocked(),
-  silent.stream().filter(node::vouchesFor).map(NodeView::uid).collect(Collectors.toSet())));
-}
-return new Observation(nodes.stream().anyMatch(NodeView::isOutOfReach) ? Observation.Observer.CUT_OFF_WATCHER : Observation.Observer.WATCHER, sightings);
-}
+        List<NodeView> silent = nodes.stream()
+                .filter(node -> node.presence(power) == NodePresence.SILENT)
+                .toList();
+        Map<Uid, Observation.Sighting> sightings = new HashMap<>();
+        for (NodeView node : nodes) {
+            sightings.put(
+                    node.uid(),
+                    new Observation.Sighting(
+                            node.name(),
+                            MachineView.host(node),
+                            node.presence(power),
+                            node.seenMsAgo(),
+                            node.blocked(),
+                            silent.stream()
+                                    .filter(node::vouchesFor)
+                                    .map(NodeView::uid)
+                                    .collect(Collectors.toSet())));
+        }
+        return new Observation(
+                nodes.stream().anyMatch(NodeView::isOutOfReach)
+                        ? Observation.Observer.CUT_OFF_WATCHER
+                        : Observation.Observer.WATCHER,
+                sightings);
+    }
 
-private static Map<Uid, NodeStatus.LogStatus> logs(List<NodeView> nodes, Function<NodeStatus, NodeStatus.LogStatus> part) {
-Map<Uid, NodeStatus.LogStatus> logs = new HashMap<>();
-nodes.forEach(node -> logs.put(node.uid(), part.apply(node.status())));
-return logs;
-}
+    private static Map<Uid, NodeStatus.LogStatus> logs(
+            List<NodeView> nodes, Function<NodeStatus, NodeStatus.LogStatus> part) {
+        Map<Uid, NodeStatus.LogStatus> logs = new HashMap<>();
+        nodes.forEach(node -> logs.put(node.uid(), part.apply(node.status())));
+        return logs;
+    }
 
-private static Stream<AuctionInfo> listed(Market market) {
+    private static Stream<AuctionInfo> listed(Market market) {
         return Stream.concat(
                         Stream.ofNullable(market.status()).map(ClusterStatus::auctions),
                         Stream.ofNullable(market.list()).map(AuctionList::auctions))

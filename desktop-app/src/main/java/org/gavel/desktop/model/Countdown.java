@@ -69,8 +69,12 @@ public final class Countdown {
 
     private static Optional<NodeView> reportingAuctioneer(AuctionInfo info, ClusterView view) {
         Uid leader = view.accounts().auction(info).map(GroupAccount::leader).orElse(Uid.NOBODY);
-return NodeView.perAuction(view.node(leader).stream().toList()).stream().filter(node -> Served.by(node.status()).isThatOf(info)).findFirst()
-.filter(node -> StatusReports.ofAuction(node.status()).filter(GroupReport::isPaused).isEmpty())
+        return NodeView.perAuction(view.node(leader).stream().toList()).stream()
+                .filter(node -> Served.by(node.status()).isThatOf(info))
+                .findFirst()
+                .filter(node -> StatusReports.ofAuction(node.status())
+                        .filter(GroupReport::isPaused)
+                        .isEmpty())
                 .filter(node -> node.status().details() != null
                         && node.status().details().auctionLog() != null
                         && node.status().details().auctionLog().endsInMs() != null);
@@ -130,7 +134,10 @@ return NodeView.perAuction(view.node(leader).stream().toList()).stream().filter(
             return true;
         }
         if (reportingAuctioneer(info, view)
-                .filter(node -> isServing(node) || view.nodes().stream().anyMatch(other -> other.isHeard() && other.role() == Role.FOLLOWER && other.vouchesFor(node)))
+                .filter(node -> isServing(node)
+                        || view.nodes().stream()
+                                .anyMatch(other ->
+                                        other.isHeard() && other.role() == Role.FOLLOWER && other.vouchesFor(node)))
                 .isPresent()) {
             return false;
         }

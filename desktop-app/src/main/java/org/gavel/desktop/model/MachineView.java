@@ -18,7 +18,7 @@ import org.gavel.protocol.text.PlainText;
  * @param nodes its nodes, by name
  */
 public record MachineView(String address, String tag, List<NodeView> nodes) {
-private static final Pattern ADDRESS = Pattern.compile("[1-9][0-9.]{6,14}:[0-9]+");
+    private static final Pattern ADDRESS = Pattern.compile("[1-9][0-9.]{6,14}:[0-9]+");
 
     /** A longer name would crowd the ring. Its end is kept, where a lab's names differ. */
     private static final int NAME_CHARS_MAX = 12;
@@ -61,9 +61,7 @@ private static final Pattern ADDRESS = Pattern.compile("[1-9][0-9.]{6,14}:[0-9]+
     /** Returns the node's IP address, or an empty string if it is not known. */
     static String host(NodeView node) {
         String address = node.status().address();
-        return address == null || !ADDRESS.matcher(address).matches()
-                ? ""
-                : address.substring(0, address.indexOf(':'));
+        return address == null || !ADDRESS.matcher(address).matches() ? "" : address.substring(0, address.indexOf(':'));
     }
 
     /** Returns the length of the whole numbers with which all addresses begin. */

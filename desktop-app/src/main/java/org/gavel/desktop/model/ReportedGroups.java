@@ -27,37 +27,52 @@ final class ReportedGroups {
 
     static Beliefs of(Stream<NodeStatus> statuses, Function<NodeStatus, Optional<GroupReport>> part) {
         Map<Uid, GroupReport> reports = new LinkedHashMap<>();
-        statuses.forEach(status -> part.apply(status).ifPresent(report -> reports.put(Uid.parseHex(status.uid()), report)));
+        statuses.forEach(
+                status -> part.apply(status).ifPresent(report -> reports.put(Uid.parseHex(status.uid()), report)));
         return new Beliefs(reports);
     }
 
     /** A node that has no ring yet names no manager. */
     static Beliefs ofManager(List<NodeView> nodes) {
-        return of(nodes.stream().map(NodeView::status), status -> StatusReports.ofRing(status).or(() -> Optional.of(NO_RING)));
+        return of(nodes.stream().map(NodeView::status), status -> StatusReports.ofRing(status)
+                .or(() -> Optional.of(NO_RING)));
     }
 
     /** Returns whether this is the status of an auctioneer whose successor is among the others. */
     static boolean hasSuccessor(NodeStatus status, Collection<NodeStatus> others) {
-        return Role.of(status.role()) == Role.ACTIVE && StatusReports.ofAuction(status)
-                .filter(of(others.stream().filter(other -> other.auctionId().equals(status.auctionId()) && Served.by(other).equals(Served.by(status))), StatusReports::ofAuction)::hasSuccessor).isPresent();
+        return Role.of(status.role()) == Role.ACTIVE
+                && StatusReports.ofAuction(status)
+                        .filter(of(
+                                others.stream()
+                                        .filter(other -> other.auctionId().equals(status.auctionId())
+                                                && Served.by(other).equals(Served.by(status))),
+                                StatusReports::ofAuction)::hasSuccessor)
+                        .isPresent();
     }
 
     /** Returns what the election's tracker needs of each group that has a living member. */
     static Map<Long, Office> offices(List<NodeView> nodes) {
         Map<Long, Office> offices = new HashMap<>();
         offices.put(Links.RING_GROUP, office("", nodes, StatusReports::ofRing));
-        nodes.stream().collect(Collectors.groupingBy(node -> Served.by(node.status()))).forEach((auction, members) -> {
-            if (auction.group() != 0) {
-                offices.put(auction.group(), office(auction.auctionId(), members, StatusReports::ofAuction));
-            }
-        });
+        nodes.stream()
+                .collect(Collectors.groupingBy(node -> Served.by(node.status())))
+                .forEach((auction, members) -> {
+                    if (auction.group() != 0) {
+                        offices.put(auction.group(), office(auction.auctionId(), members, StatusReports::ofAuction));
+                    }
+                });
         offices.values().removeIf(office -> office.living().isEmpty());
         return offices;
     }
 
-    private static Office office(String auctionId, List<NodeView> members, Function<NodeStatus, Optional<GroupReport>> part) {
-        return new Office(auctionId, uids(members, node -> true), of(members.stream().map(NodeView::status), part).claimants(),
-                uids(members, node -> node.health().isLiving()), uids(members, node -> ClusterModel.isOverdue(node.status(), node.seenMsAgo())));
+    private static Office office(
+            String auctionId, List<NodeView> members, Function<NodeStatus, Optional<GroupReport>> part) {
+        return new Office(
+                auctionId,
+                uids(members, node -> true),
+                of(members.stream().map(NodeView::status), part).claimants(),
+                uids(members, node -> node.health().isLiving()),
+                uids(members, node -> ClusterModel.isOverdue(node.status(), node.seenMsAgo())));
     }
 
     private static Set<Uid> uids(List<NodeView> nodes, Predicate<NodeView> wanted) {

@@ -148,9 +148,7 @@ public record Split(List<Side> sides, Optional<Side> unheard, String headline) {
         List<GroupAccount> auctions = view.accounts().auctions();
         long all = auctions.size();
         long running = groups.stream().mapToLong(group -> served(group, view)).sum();
-        if (all == 0
-                || view.isCutOff()
-                || auctions.stream().anyMatch(one -> one.state() == GroupState.UNKNOWN)) {
+        if (all == 0 || view.isCutOff() || auctions.stream().anyMatch(one -> one.state() == GroupState.UNKNOWN)) {
             return "";
         } else if (running == 0) {
             return "No auction is taking bids.";

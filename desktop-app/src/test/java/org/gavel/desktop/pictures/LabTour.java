@@ -9,8 +9,6 @@ import java.util.function.Predicate;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import org.gavel.desktop.feed.NodeCommands;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.TestWindow;
@@ -19,6 +17,8 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** Causes each fault in a lab of three machines with two auctions, and offers what follows to a camera. */

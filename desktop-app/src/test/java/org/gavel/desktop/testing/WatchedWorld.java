@@ -57,11 +57,11 @@ public final class WatchedWorld {
             }
         });
         world.traceMessages();
-}
+    }
 
-/** Opens a further app, which gets no events. The caller lets time pass, and calls {@link #tick}. */
-public WatchedWorld(World world, String machine) {
-this.world = world;
+    /** Opens a further app, which gets no events. The caller lets time pass, and calls {@link #tick}. */
+    public WatchedWorld(World world, String machine) {
+        this.world = world;
         host = world.network().newHost("window", machine);
         ClusterWatcher watcher = new ClusterWatcher(
                 host,
@@ -133,14 +133,14 @@ this.world = world;
         for (long done = 0; done < ms; done += TICK_MS) {
             world.run(TICK_MS);
             ticks.accept(tick());
-}
-}
+        }
+    }
 
-public Tick tick() {
-FeedFrame frame = buffer.take(host.wallClockMs());
-view = model.absorb(frame);
-return new Tick(view, frame.events(), frame.remembered(), false);
-}
+    public Tick tick() {
+        FeedFrame frame = buffer.take(host.wallClockMs());
+        view = model.absorb(frame);
+        return new Tick(view, frame.events(), frame.remembered(), false);
+    }
 
     private final class Listener implements WatchListener {
         @Override

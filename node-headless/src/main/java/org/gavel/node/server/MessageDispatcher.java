@@ -119,7 +119,7 @@ final class MessageDispatcher {
         on(Message.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
         on(Message.Fault.class, (from, fault) -> api.faults().onFault(from.node(), fault));
         on(Message.KeptDown.class, (from, news) -> health.keptDown().onKeptDown(news));
-on(Message.FaultSurvey.class, (from, survey) -> api.faults().onSurvey(from.node(), survey));
+        on(Message.FaultSurvey.class, (from, survey) -> api.faults().onSurvey(from.node(), survey, health.keptDown()));
         on(Message.Subscribe.class, (from, subscribe) -> api.status().onSubscribe(from.node(), subscribe));
         on(Message.Recall.class, (from, recall) -> api.watchers().recall(from.node(), recall));
         on(Message.CopyReport.class, (from, report) -> api.replicas().onReport(from.node(), report));

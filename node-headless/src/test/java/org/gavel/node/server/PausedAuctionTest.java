@@ -110,9 +110,13 @@ class PausedAuctionTest {
         cluster.run(12_000);
 
         assertThat(lamp().notice())
-                .startsWith(OUT_OF_REACH + "none of 4 replicas reachable; ").endsWith(" are missing");
-assertThat(lamp().copies().total()).isEqualTo(3);
-assertThat(status().quorums().group(LAMP).advice()).as("the ring does not know which of them vote by now").contains(lamp().copies().missing()).doesNotContain(" of ");
+                .startsWith(OUT_OF_REACH + "none of 4 replicas reachable; ")
+                .endsWith(" are missing");
+        assertThat(lamp().copies().total()).isEqualTo(3);
+        assertThat(status().quorums().group(LAMP).advice())
+                .as("the ring does not know which of them vote by now")
+                .contains(lamp().copies().missing())
+                .doesNotContain(" of ");
         assertThat(lamp().state()).isEqualTo("electing");
         assertThat(lamp().isReported()).as("no reachable node knows its price").isFalse();
     }
@@ -248,7 +252,7 @@ assertThat(status().quorums().group(LAMP).advice()).as("the ring does not know w
     }
 
     @Test
-void shouldCallAnAuctionPausedIfItsMissingReplicasHaveCrashed() {
+    void shouldCallAnAuctionPausedIfItsMissingReplicasHaveCrashed() {
         begin(8);
         List<Running> copies = cluster.copies(LAMP);
         copies.subList(0, 2).forEach(n -> n.host.crash());
@@ -259,18 +263,28 @@ void shouldCallAnAuctionPausedIfItsMissingReplicasHaveCrashed() {
         assertThat(mika.notices).last().asString().startsWith("paused: lamp-1 is paused: ");
     }
 
-@Test
-void shouldNotCallAnAuctionPausedWhoseCrashedReplicaHasRestartedBeyondAPartition() {
-begin(8);
-List<Running> copies = cluster.copies(LAMP);
-List<SimulatedHost> near = Stream.concat(cluster.nodes.stream().filter(n -> !copies.subList(0, 2).contains(n)).map(n -> n.host), Stream.of(clerk.host)).toList();
-copies.get(0).host.crash();
-copies.get(1).host.powerOff();
-cluster.run(30_000);
-cluster.net.partition(Stream.concat(copies.subList(0, 2).stream().map(n -> cluster.restartWithDisk(n).host), Stream.of(mika.host)).toList(), near);
-cluster.run(30_000);
+    @Test
+    void shouldNotCallAnAuctionPausedWhoseCrashedReplicaHasRestartedBeyondAPartition() {
+        begin(8);
+        List<Running> copies = cluster.copies(LAMP);
+        List<SimulatedHost> near = Stream.concat(
+                        cluster.nodes.stream()
+                                .filter(n -> !copies.subList(0, 2).contains(n))
+                                .map(n -> n.host),
+                        Stream.of(clerk.host))
+                .toList();
+        copies.get(0).host.crash();
+        copies.get(1).host.powerOff();
+        cluster.run(30_000);
+        cluster.net.partition(
+                Stream.concat(
+                                copies.subList(0, 2).stream().map(n -> cluster.restartWithDisk(n).host),
+                                Stream.of(mika.host))
+                        .toList(),
+                near);
+        cluster.run(30_000);
 
-assertThat(cluster.bid(mika, LAMP, 60_000).accepted()).isTrue();
-assertThat(lamp().mayRunElsewhere()).isTrue();
-}
+        assertThat(cluster.bid(mika, LAMP, 60_000).accepted()).isTrue();
+        assertThat(lamp().mayRunElsewhere()).isTrue();
+    }
 }

@@ -20,20 +20,27 @@ import java.util.TreeMap;
  * @param keptDown the nodes that are kept down, whether or not the ring still lists them
  */
 public record Quorums(
-        boolean writable, boolean split, Map<String, List<String>> acceptors, boolean settled, boolean blocked, List<GroupVerdict> groups, List<KeptDownNode> keptDown) {
+        boolean writable,
+        boolean split,
+        Map<String, List<String>> acceptors,
+        boolean settled,
+        boolean blocked,
+        List<GroupVerdict> groups,
+        List<KeptDownNode> keptDown) {
     /** Stands in where a status says nothing about its groups. */
     public static final Quorums UNKNOWN = new Quorums(false, false, Map.of());
 
     public Quorums {
         acceptors = acceptors == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(acceptors));
-groups = groups == null ? List.of() : List.copyOf(groups);
-keptDown = keptDown == null ? List.of() : List.copyOf(keptDown);
-}
+        groups = groups == null ? List.of() : List.copyOf(groups);
+        keptDown = keptDown == null ? List.of() : List.copyOf(keptDown);
+    }
 
-/** Describes a cluster without a verdict on any group. */
-public Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors, boolean settled, boolean blocked) {
-this(writable, split, acceptors, settled, blocked, null, null);
-}
+    /** Describes a cluster without a verdict on any group. */
+    public Quorums(
+            boolean writable, boolean split, Map<String, List<String>> acceptors, boolean settled, boolean blocked) {
+        this(writable, split, acceptors, settled, blocked, null, null);
+    }
 
     /** Describes a cluster that is no event, or whose voters are changing. */
     public Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors) {
@@ -41,15 +48,18 @@ this(writable, split, acceptors, settled, blocked, null, null);
     }
 
     public GroupVerdict ring() {
-return group("");
-}
+        return group("");
+    }
 
-/** The state of a group that is not listed is unknown. */
-public GroupVerdict group(String auctionId) {
-return groups.stream().filter(one -> one.auctionId().equals(auctionId)).findFirst().orElseGet(() -> new GroupVerdict(auctionId, GroupState.UNKNOWN, ""));
-}
+    /** The state of a group that is not listed is unknown. */
+    public GroupVerdict group(String auctionId) {
+        return groups.stream()
+                .filter(one -> one.auctionId().equals(auctionId))
+                .findFirst()
+                .orElseGet(() -> new GroupVerdict(auctionId, GroupState.UNKNOWN));
+    }
 
-/** Returns the reachable acceptors of an auction, or none if it is not listed. */
+    /** Returns the reachable acceptors of an auction, or none if it is not listed. */
     public List<String> acceptorsOf(AuctionInfo auction) {
         return acceptors.getOrDefault(auction.auctionId(), List.of());
     }

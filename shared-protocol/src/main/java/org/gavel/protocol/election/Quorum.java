@@ -133,13 +133,15 @@ public final class Quorum {
     public boolean countsDoubtful(
             List<Acceptor> acceptors, Predicate<Acceptor> isPresent, Function<Acceptor, Trust> trust) {
         List<Acceptor> voters = voters(acceptors);
-        return voters.stream().allMatch(isPresent) && resolvesDoubt(voters.stream().map(trust).toList());
-}
+        return voters.stream().allMatch(isPresent)
+                && resolvesDoubt(voters.stream().map(trust).toList());
+    }
 
-/** Returns true if these logs may all be counted, once all of them are present. */
-public static boolean resolvesDoubt(List<Trust> logs) {
-return !logs.contains(Trust.DOUBTFUL) || !majority(logs, log -> log != Trust.TRUSTED).isReached();
-}
+    /** Returns true if these logs may all be counted, once all of them are present. */
+    public static boolean resolvesDoubt(List<Trust> logs) {
+        return !logs.contains(Trust.DOUBTFUL)
+                || !majority(logs, log -> log != Trust.TRUSTED).isReached();
+    }
 
     /** Returns true if the living acceptors are no quorum in this epoch, but would be one in a new epoch. */
     public boolean needsNewEpoch(List<Acceptor> acceptors, Set<PeerId> deadNow) {

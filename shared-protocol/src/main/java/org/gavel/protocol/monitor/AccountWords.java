@@ -13,7 +13,7 @@ public final class AccountWords {
 
     private static final String BEYOND_RESTART = "Too many logs are lost or doubtful for a restart to help. ";
 
-private AccountWords() {}
+    private AccountWords() {}
 
     /** Says why a group without a visible quorum does not serve, and what would help. */
     public static String troubleAndAdvice(GroupAccount account) {
@@ -60,41 +60,49 @@ private AccountWords() {}
     }
 
     private static String lastResort(GroupAccount account) {
-if (account.voters().stream().noneMatch(voter -> voter.vote() == GroupMember.Vote.LOST)) {
-List<GroupMember> doubtful = account.voters().stream().filter(voter -> voter.vote() == GroupMember.Vote.DOUBTFUL).toList();
-if (!doubtful.isEmpty()) {
-return "Run all voters, and start " + list(names(doubtful)) + " once with --moved, which may lose the latest changes.";
-}
-}
-return "The command 'gavel-node " + (account.isOfRing() ? "forget NODE" : "recover " + account.auctionId()) + "' shows what may be lost, and continues without them.";
-}
+        if (account.voters().stream().noneMatch(voter -> voter.vote() == GroupMember.Vote.LOST)) {
+            List<GroupMember> doubtful = account.voters().stream()
+                    .filter(voter -> voter.vote() == GroupMember.Vote.DOUBTFUL)
+                    .toList();
+            if (!doubtful.isEmpty()) {
+                return "Run all voters, and start " + list(names(doubtful))
+                        + " once with --moved, which may lose the latest changes.";
+            }
+        }
+        return "The command 'gavel-node " + (account.isOfRing() ? "forget NODE" : "recover " + account.auctionId())
+                + "' shows what may be lost, and continues without them.";
+    }
 
-/** Returns the remedy for an event, whose members are named after their computers, or an empty string. */
-public static String eventAdvice(GroupAccount account) {
-Remedy remedy = account.remedy();
-if (remedy.giveUp()) {
-return "Too many of the computers' copies are damaged. The organiser can continue from the best ones, on the Overview or with 'event continue'.";
-}
-if (remedy.count() > 0) {
-return "Check the network, switch on " + choice(remedy) + ", and resume the event there.";
-}
-return remedy.heal() ? "Check the network." : advice(account);
-}
+    /** Returns the remedy for an event, whose members are named after their computers, or an empty string. */
+    public static String eventAdvice(GroupAccount account) {
+        Remedy remedy = account.remedy();
+        if (remedy.giveUp()) {
+            return "Too many of the computers' copies are damaged. The organiser can continue from the best ones, on the Overview or with 'event continue'.";
+        }
+        if (remedy.count() > 0) {
+            return "Check the network, switch on " + choice(remedy) + ", and resume the event there.";
+        }
+        return remedy.heal() ? "Check the network." : advice(account);
+    }
 
-/** Describes an auction without a quorum in one line, as the commands print it. */
-public static String notice(GroupAccount account) {
-int present = account.present().size();
-Map<Boolean, List<GroupMember>> missing = account.missing().stream().collect(Collectors.partitioningBy(voter -> voter.presence().isHeard() && voter.vote() != GroupMember.Vote.VOTES));
-return account.auctionId() + (account.state() == GroupState.PAUSED ? " is paused: " : " is out of reach and may be taking bids: ")
- + (present == 0 ? "none" : present) + " of " + account.voters().size() + " replicas reachable"
- + clause(missing.get(true), " has no trusted log", " have no trusted logs") + clause(missing.get(false), " is missing", " are missing");
-}
+    /** Describes an auction without a quorum in one line, as the commands print it. */
+    public static String notice(GroupAccount account) {
+        int present = account.present().size();
+        Map<Boolean, List<GroupMember>> missing = account.missing().stream()
+                .collect(Collectors.partitioningBy(
+                        voter -> voter.presence().isHeard() && voter.vote() != GroupMember.Vote.VOTES));
+        return account.auctionId()
+                + (account.state() == GroupState.PAUSED ? " is paused: " : " is out of reach and may be taking bids: ")
+                + (present == 0 ? "none" : present) + " of " + account.voters().size() + " replicas reachable"
+                + clause(missing.get(true), " has no trusted log", " have no trusted logs")
+                + clause(missing.get(false), " is missing", " are missing");
+    }
 
-private static String clause(List<GroupMember> subjects, String singular, String plural) {
-return subjects.isEmpty() ? "" : "; " + list(names(subjects)) + (subjects.size() == 1 ? singular : plural);
-}
+    private static String clause(List<GroupMember> subjects, String singular, String plural) {
+        return subjects.isEmpty() ? "" : "; " + list(names(subjects)) + (subjects.size() == 1 ? singular : plural);
+    }
 
-private static String choice(Remedy remedy) {
+    private static String choice(Remedy remedy) {
         List<String> names = names(remedy.candidates());
         if (remedy.count() == names.size() || names.size() > CHOICE_MAX) {
             return list(names.subList(0, remedy.count()));

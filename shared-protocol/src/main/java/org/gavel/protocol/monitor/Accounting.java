@@ -56,10 +56,12 @@ public final class Accounting {
                 .filter(node -> reports.get(node).leads() && responds(node) && !beliefs.isDeposed(reports.get(node)))
                 .max(Comparator.comparingLong(node -> reports.get(node).epoch()))
                 .orElse(Uid.NOBODY);
-        table = tableOf(leader).or(() -> reports.keySet().stream()
-                .filter(node -> tableOf(node).isPresent())
-                .max(Comparator.comparingLong(this::commitIndex).thenComparing(this::responds))
-                .flatMap(this::tableOf)).orElse(null);
+        table = tableOf(leader)
+                .or(() -> reports.keySet().stream()
+                        .filter(node -> tableOf(node).isPresent())
+                        .max(Comparator.comparingLong(this::commitIndex).thenComparing(this::responds))
+                        .flatMap(this::tableOf))
+                .orElse(null);
         if (table != null) {
             table.rows().forEach(row -> rows.putIfAbsent(row.id(), row));
         }
@@ -100,42 +102,58 @@ public final class Accounting {
 
     /** Returns whether followers still hear a leader that the observer does not hear. */
     private boolean isLeaderHidden() {
-        return table != null && reports.keySet().stream()
-                .filter(node -> responds(node) && reports.get(node).state() == GroupReport.State.FOLLOWING)
-                .anyMatch(node -> {
-                    Uid followed = reports.get(node).leader();
-                    return !seen.nodes().containsKey(followed)
-                            || ownPresence(followed) == NodePresence.SILENT && seen.nodes().get(node).vouchesFor().contains(followed);
-                });
+        return table != null
+                && reports.keySet().stream()
+                        .filter(node -> responds(node) && reports.get(node).state() == GroupReport.State.FOLLOWING)
+                        .anyMatch(node -> {
+                            Uid followed = reports.get(node).leader();
+                            return !seen.nodes().containsKey(followed)
+                                    || ownPresence(followed) == NodePresence.SILENT
+                                            && seen.nodes()
+                                                    .get(node)
+                                                    .vouchesFor()
+                                                    .contains(followed);
+                        });
     }
 
     /** A node that was last seen down may have been restarted beyond the same partition as the silent ones. */
     private boolean mayServeUnseen(GroupAccount account) {
-        List<GroupMember> unseen = account.voters().stream().filter(voter -> voter.vote() != Vote.LOST && mayBeUnplugged(voter)).toList();
-        boolean isBlind = seen.observer() == Observer.CUT_OFF_WATCHER || unseen.stream().anyMatch(voter -> voter.presence() == NodePresence.SILENT);
+        List<GroupMember> unseen = account.voters().stream()
+                .filter(voter -> voter.vote() != Vote.LOST && mayBeUnplugged(voter))
+                .toList();
+        boolean isBlind = seen.observer() == Observer.CUT_OFF_WATCHER
+                || unseen.stream().anyMatch(voter -> voter.presence() == NodePresence.SILENT);
         return isBlind && (unseen.size() >= account.needed() || isLeaderHidden() || claimsToServe());
     }
 
     private boolean mayBeUnplugged(GroupMember member) {
-        return member.presence() == NodePresence.SILENT || member.presence() == NodePresence.DOWN && seen.mayBeUnplugged(member.uid());
+        return member.presence() == NodePresence.SILENT
+                || member.presence() == NodePresence.DOWN && seen.mayBeUnplugged(member.uid());
     }
 
     private Remedy remedy(Uid viewpoint) {
-Set<Uid> voters = voters(viewpoint);
-List<GroupMember> all = members(voters, viewpoint);
-// A node that hears no voter has only the ring's list of the group, which does not say who votes.
-boolean needsAll = seen.observer() == Observer.NODE && viewpoint.isNobody() && leader.isNobody();
-List<Remedy.Need> needs = new ArrayList<>();
-for (List<Uid> configuration : configurations(viewpoint)) {
-List<GroupMember> trusted = all.stream().filter(one -> configuration.contains(one.uid()) && one.vote() == Vote.VOTES).toList();
-int needed = needed(configuration);
-needs.add(trusted.size() < needed && canResolveDoubt(voters) ? new Remedy.Need(all.stream().filter(GroupMember::isVoter).toList(), voters.size())
- : new Remedy.Need(trusted, needsAll ? Math.max(needed, trusted.size()) : needed));
-}
-List<Uid> known = Stream.concat(voters.stream(), reports.keySet().stream()).toList();
-boolean isSplit = known.stream().anyMatch(one -> known.stream().anyMatch(other -> seen.areSeparated(one, other)));
-return Remedy.of(needs, isSplit, this::mayBeUnplugged);
-}
+        Set<Uid> voters = voters(viewpoint);
+        List<GroupMember> all = members(voters, viewpoint);
+        // A node that hears no voter has only the ring's list of the group, which does not say who votes.
+        boolean needsAll = seen.observer() == Observer.NODE && viewpoint.isNobody() && leader.isNobody();
+        List<Remedy.Need> needs = new ArrayList<>();
+        for (List<Uid> configuration : configurations(viewpoint)) {
+            List<GroupMember> trusted = all.stream()
+                    .filter(one -> configuration.contains(one.uid()) && one.vote() == Vote.VOTES)
+                    .toList();
+            int needed = needed(configuration);
+            needs.add(
+                    trusted.size() < needed && canResolveDoubt(voters)
+                            ? new Remedy.Need(
+                                    all.stream().filter(GroupMember::isVoter).toList(), voters.size())
+                            : new Remedy.Need(trusted, needsAll ? Math.max(needed, trusted.size()) : needed));
+        }
+        List<Uid> known =
+                Stream.concat(voters.stream(), reports.keySet().stream()).toList();
+        boolean isSplit =
+                known.stream().anyMatch(one -> known.stream().anyMatch(other -> seen.areSeparated(one, other)));
+        return Remedy.of(needs, isSplit, this::mayBeUnplugged);
+    }
 
     // ---------------------------------------------------------------- voters
 
@@ -148,13 +166,19 @@ return Remedy.of(needs, isSplit, this::mayBeUnplugged);
     }
 
     private static List<List<Uid>> votersIn(Replicas replicas) {
-        return replicas.voters().stream().map(voters -> voters.stream().map(Uid::parseHex).toList()).toList();
+        return replicas.voters().stream()
+                .map(voters -> voters.stream().map(Uid::parseHex).toList())
+                .toList();
     }
 
     /** A voter that has missed a commit also needs a quorum of the earlier voters in its own table. */
     private List<List<Uid>> configurations(Uid viewpoint) {
-        return tableOf(viewpoint).filter(own -> own != table)
-                .map(own -> Stream.concat(configurations.stream(), votersIn(own).stream()).distinct().toList()).orElse(configurations);
+        return tableOf(viewpoint)
+                .filter(own -> own != table)
+                .map(own -> Stream.concat(configurations.stream(), votersIn(own).stream())
+                        .distinct()
+                        .toList())
+                .orElse(configurations);
     }
 
     private Set<Uid> voters(Uid viewpoint) {
@@ -170,17 +194,27 @@ return Remedy.of(needs, isSplit, this::mayBeUnplugged);
         if (row.state() == Replicas.Log.LOST || row.inMemory() && ownPresence(voter) == NodePresence.DOWN) {
             return Replicas.Log.LOST;
         }
-        return claimsToServe() || !responds(voter) || !reports.containsKey(voter) ? row.state()
-                : reports.get(voter).rows().filter(own -> own.uid().equals(row.uid()) && own.logId().equals(row.logId())).findFirst().orElse(row).state();
+        return claimsToServe() || !responds(voter) || !reports.containsKey(voter)
+                ? row.state()
+                : reports.get(voter)
+                        .rows()
+                        .filter(own ->
+                                own.uid().equals(row.uid()) && own.logId().equals(row.logId()))
+                        .findFirst()
+                        .orElse(row)
+                        .state();
     }
 
     private boolean canResolveDoubt(Set<Uid> voters) {
         List<Replicas.Log> logs = voters.stream().map(this::log).toList();
-        return !logs.contains(Replicas.Log.LOST) && Quorum.resolvesDoubt(logs.stream().map(log -> switch (log) {
-            case TRUSTED -> Trust.TRUSTED;
-            case MOVED -> Trust.CONFIRMED;
-            case DOUBTFUL, LOST -> Trust.DOUBTFUL;
-        }).toList());
+        return !logs.contains(Replicas.Log.LOST)
+                && Quorum.resolvesDoubt(logs.stream()
+                        .map(log -> switch (log) {
+                            case TRUSTED -> Trust.TRUSTED;
+                            case MOVED -> Trust.CONFIRMED;
+                            case DOUBTFUL, LOST -> Trust.DOUBTFUL;
+                        })
+                        .toList());
     }
 
     private Vote vote(Uid voter) {
@@ -195,38 +229,66 @@ return Remedy.of(needs, isSplit, this::mayBeUnplugged);
 
     /** Counts the configuration that is closest to losing its quorum. */
     private GroupAccount count(Uid viewpoint, GroupState state, Remedy remedy) {
-        List<Uid> voters = Collections.min(configurations(viewpoint), Comparator.comparingLong(one -> reached(one, viewpoint) - needed(one)));
-        return new GroupAccount(group.auctionId(), group.number(), group.title(), state, leader, members(Set.copyOf(voters), viewpoint), needed(voters), table != null, remedy);
+        List<Uid> voters = Collections.min(
+                configurations(viewpoint), Comparator.comparingLong(one -> reached(one, viewpoint) - needed(one)));
+        return new GroupAccount(
+                group.auctionId(),
+                group.number(),
+                group.title(),
+                state,
+                leader,
+                members(Set.copyOf(voters), viewpoint),
+                needed(voters),
+                table != null,
+                remedy);
     }
 
     private int needed(List<Uid> voters) {
-        return table != null && configurations.equals(List.of(voters)) ? table.needed() : Quorum.majorityOf(voters.size());
+        return table != null && configurations.equals(List.of(voters))
+                ? table.needed()
+                : Quorum.majorityOf(voters.size());
     }
 
     private long reached(Collection<Uid> voters, Uid viewpoint) {
         Set<Uid> givenUp = presumedDead(viewpoint);
-        return voters.stream().filter(voter -> presence(voter, viewpoint, givenUp) == NodePresence.RESPONDING && vote(voter) == Vote.VOTES).count();
+        return voters.stream()
+                .filter(voter ->
+                        presence(voter, viewpoint, givenUp) == NodePresence.RESPONDING && vote(voter) == Vote.VOTES)
+                .count();
     }
 
     private List<GroupMember> members(Set<Uid> voters, Uid viewpoint) {
         Set<Uid> givenUp = presumedDead(viewpoint);
-        return Stream.concat(voters.stream(), Stream.concat(Stream.of(leader), rows.keySet().stream()).filter(this::responds))
+        return Stream.concat(
+                        voters.stream(),
+                        Stream.concat(Stream.of(leader), rows.keySet().stream()).filter(this::responds))
                 .distinct()
-                .map(node -> member(node, voters.contains(node) ? vote(node) : progress(node), presence(node, viewpoint, givenUp)))
-                .sorted(Comparator.comparing((GroupMember member) -> !member.uid().equals(leader)).thenComparing(GroupMember::name).thenComparing(GroupMember::uid))
+                .map(node -> member(
+                        node, voters.contains(node) ? vote(node) : progress(node), presence(node, viewpoint, givenUp)))
+                .sorted(Comparator.comparing(
+                                (GroupMember member) -> !member.uid().equals(leader))
+                        .thenComparing(GroupMember::name)
+                        .thenComparing(GroupMember::uid))
                 .toList();
     }
 
     private Vote progress(Uid learner) {
-        boolean isBehind = !leader.isNobody() && rows.containsKey(learner) && rows.get(learner).matchIndex() < commitIndex(leader);
+        boolean isBehind = !leader.isNobody()
+                && rows.containsKey(learner)
+                && rows.get(learner).matchIndex() < commitIndex(leader);
         return isBehind ? Vote.CATCHING_UP : Vote.NONE;
     }
 
     private GroupMember member(Uid node, Vote vote, NodePresence presence) {
         Sighting sighting = seen.nodes().get(node);
-        String name = sighting != null ? sighting.name()
-                : Optional.ofNullable(rows.get(node)).map(Replicas.Row::owner).map(owner -> PlainText.line(owner.name())).orElse(node.shortForm());
-        return new GroupMember(node, name, vote, presence, Optional.empty(), sighting == null ? 0 : sighting.seenMsAgo());
+        String name = sighting != null
+                ? sighting.name()
+                : Optional.ofNullable(rows.get(node))
+                        .map(Replicas.Row::owner)
+                        .map(owner -> PlainText.line(owner.name()))
+                        .orElse(node.shortForm());
+        return new GroupMember(
+                node, name, vote, presence, Optional.empty(), sighting == null ? 0 : sighting.seenMsAgo());
     }
 
     // ---------------------------------------------------------------- presence
@@ -242,9 +304,16 @@ return Remedy.of(needs, isSplit, this::mayBeUnplugged);
 
     /** A follower reports no table, and reaches what its leader does. */
     private Set<Uid> presumedDead(Uid viewpoint) {
-        Uid witness = viewpoint.isNobody() || tableOf(viewpoint).isPresent() ? viewpoint : reports.get(viewpoint).leader();
-        return !responds(witness) || !reports.containsKey(witness) || seen.areSeparated(witness, viewpoint) ? Set.of()
-                : reports.get(witness).rows().filter(row -> !row.up()).map(Replicas.Row::id).collect(Collectors.toSet());
+        Uid witness = viewpoint.isNobody() || tableOf(viewpoint).isPresent()
+                ? viewpoint
+                : reports.get(viewpoint).leader();
+        return !responds(witness) || !reports.containsKey(witness) || seen.areSeparated(witness, viewpoint)
+                ? Set.of()
+                : reports.get(witness)
+                        .rows()
+                        .filter(row -> !row.up())
+                        .map(Replicas.Row::id)
+                        .collect(Collectors.toSet());
     }
 
     private NodePresence presence(Uid node, Uid viewpoint, Set<Uid> givenUp) {
@@ -254,6 +323,8 @@ return Remedy.of(needs, isSplit, this::mayBeUnplugged);
         if (table != null && seen.observer() != Observer.NODE && !reports.containsKey(node)) {
             return NodePresence.STARTING;
         }
-        return seen.areSeparated(viewpoint, node) || givenUp.contains(node) ? NodePresence.CUT_OFF : NodePresence.RESPONDING;
+        return seen.areSeparated(viewpoint, node) || givenUp.contains(node)
+                ? NodePresence.CUT_OFF
+                : NodePresence.RESPONDING;
     }
 }

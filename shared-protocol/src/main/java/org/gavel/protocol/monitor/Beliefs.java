@@ -25,7 +25,10 @@ public record Beliefs(Map<Uid, GroupReport> reports) {
     public List<Claim> claims() {
         Map<Uid, Integer> counts = new TreeMap<>();
         reports.values().forEach(report -> counts.merge(report.leader(), 1, Integer::sum));
-        return counts.entrySet().stream().map(each -> new Claim(each.getKey(), each.getValue())).sorted(Comparator.comparingInt(Claim::by).reversed()).toList();
+        return counts.entrySet().stream()
+                .map(each -> new Claim(each.getKey(), each.getValue()))
+                .sorted(Comparator.comparingInt(Claim::by).reversed())
+                .toList();
     }
 
     /** Returns whether all nodes name the same leader. */
@@ -36,24 +39,31 @@ public record Beliefs(Map<Uid, GroupReport> reports) {
 
     /** Returns the nodes that believe that they lead. */
     public Set<Uid> claimants() {
-        return reports.keySet().stream().filter(node -> reports.get(node).leads()).collect(Collectors.toSet());
+        return reports.keySet().stream()
+                .filter(node -> reports.get(node).leads())
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether this is the report of a leader, although another node leads a later epoch. */
     public boolean hasSuccessor(GroupReport claim) {
-        return claim.leads() && reports.values().stream().anyMatch(other -> other.leads() && other.epoch() > claim.epoch());
+        return claim.leads()
+                && reports.values().stream().anyMatch(other -> other.leads() && other.epoch() > claim.epoch());
     }
 
     /** Only a leader's own replicas can depose it, because the reports may include those of an earlier cluster. */
     boolean isDeposed(GroupReport claim) {
-        Stream<GroupReport> members = claim.replicas() == null ? reports.values().stream() : claim.rows().map(row -> reports.get(row.id()));
+        Stream<GroupReport> members = claim.replicas() == null
+                ? reports.values().stream()
+                : claim.rows().map(row -> reports.get(row.id()));
         return members.anyMatch(report -> report != null && report.ledEpoch() > claim.ledEpoch());
     }
 
     /** Returns the beliefs as they would be if each node that names one of these leaders named the other instead. */
     public Beliefs replacing(Set<Uid> leaders, Uid other) {
         Map<Uid, GroupReport> changed = new LinkedHashMap<>(reports);
-        changed.replaceAll((node, own) -> leaders.contains(own.leader()) ? new GroupReport(own.state(), other, own.epoch(), own.commitIndex(), own.replicas()) : own);
+        changed.replaceAll((node, own) -> leaders.contains(own.leader())
+                ? new GroupReport(own.state(), other, own.epoch(), own.commitIndex(), own.replicas())
+                : own);
         return new Beliefs(changed);
     }
 }

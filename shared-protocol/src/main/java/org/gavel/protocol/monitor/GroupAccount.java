@@ -3,6 +3,7 @@ package org.gavel.protocol.monitor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.Uid;
@@ -28,17 +29,43 @@ public record GroupAccount(
         int needed,
         boolean isCounted,
         Remedy remedy) {
-    /** Forecasts the ring as it would be with these voters alone. */
-public static GroupAccount assuming(List<GroupMember> voters) {
-Quorum.Tally<GroupMember> tally = Quorum.majority(voters, GroupMember::counts);
-return new GroupAccount("", 0, "", tally.isReached() ? GroupState.ELECTING : GroupState.PAUSED, Uid.NOBODY, voters, tally.needed(), true, Remedy.NONE);
-}
+    /** Forecasts a group with these voters, all of whose logs are trusted. */
+    public static GroupAccount assuming(List<Uid> nodes, Predicate<Uid> responds) {
+        List<GroupMember> voters = nodes.stream()
+                .map(node -> new GroupMember(
+                        node,
+                        node.shortForm(),
+                        GroupMember.Vote.VOTES,
+                        responds.test(node) ? NodePresence.RESPONDING : NodePresence.SILENT,
+                        Optional.empty(),
+                        0))
+                .toList();
+        Quorum.Tally<GroupMember> tally = Quorum.majority(voters, GroupMember::counts);
+        return new GroupAccount(
+                "",
+                0,
+                "",
+                tally.isReached() ? GroupState.ELECTING : GroupState.PAUSED,
+                Uid.NOBODY,
+                voters,
+                tally.needed(),
+                true,
+                Remedy.NONE);
+    }
 
-/** Adds the ends of the members' logs, which the count does not need. */
-public GroupAccount withLogs(Map<Uid, NodeStatus.LogStatus> logs) {
-List<GroupMember> shown = members.stream().map(one -> new GroupMember(one.uid(), one.name(), one.vote(), one.presence(), Optional.ofNullable(logs.get(one.uid())), one.seenMsAgo())).toList();
-return new GroupAccount(auctionId, group, title, state, leader, shown, needed, isCounted, remedy);
-}
+    /** Adds the ends of the members' logs, which the count does not need. */
+    public GroupAccount withLogs(Map<Uid, NodeStatus.LogStatus> logs) {
+        List<GroupMember> shown = members.stream()
+                .map(one -> new GroupMember(
+                        one.uid(),
+                        one.name(),
+                        one.vote(),
+                        one.presence(),
+                        Optional.ofNullable(logs.get(one.uid())),
+                        one.seenMsAgo()))
+                .toList();
+        return new GroupAccount(auctionId, group, title, state, leader, shown, needed, isCounted, remedy);
+    }
 
     public boolean isOfRing() {
         return auctionId.isEmpty();
@@ -53,18 +80,18 @@ return new GroupAccount(auctionId, group, title, state, leader, shown, needed, i
     }
 
     /** Returns the voters that count now. */
-public List<GroupMember> present() {
-return members.stream().filter(GroupMember::counts).toList();
-}
+    public List<GroupMember> present() {
+        return members.stream().filter(GroupMember::counts).toList();
+    }
 
-public List<GroupMember> missing() {
-return members.stream().filter(one -> one.isVoter() && !one.counts()).toList();
-}
+    public List<GroupMember> missing() {
+        return members.stream().filter(one -> one.isVoter() && !one.counts()).toList();
+    }
 
-/** Returns how many more voters may fail. */
-public int margin() {
-return Math.max(0, present().size() - needed);
-}
+    /** Returns how many more voters may fail. */
+    public int margin() {
+        return Math.max(0, present().size() - needed);
+    }
 
     /** Returns whether the observer sees too few voters for a quorum. */
     public boolean lacksQuorum() {

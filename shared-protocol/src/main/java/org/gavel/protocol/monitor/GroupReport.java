@@ -36,7 +36,10 @@ public record GroupReport(State state, Uid leader, long epoch, long commitIndex,
 
     /** Returns whether the node has no working leader, and reaches too few voters to get one. */
     public boolean lacksQuorum() {
-        return state != State.SERVING && state != State.FOLLOWING && replicas != null && replicas.present() < replicas.needed();
+        return state != State.SERVING
+                && state != State.FOLLOWING
+                && replicas != null
+                && replicas.present() < replicas.needed();
     }
 
     /** A candidate's epoch has no leader yet, so it deposes nobody. */

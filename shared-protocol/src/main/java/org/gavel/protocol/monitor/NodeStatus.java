@@ -103,6 +103,14 @@ public record NodeStatus(String uid, String name, String address, long incarnati
             election, ringLog, other.auction(), lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
     }
 
+    /** Returns this status with other injected faults. It must have details. */
+    public NodeStatus withFaults(List<InjectedFault> faults) {
+        Details own = new Details(details.allowFaults(), details.heartbeatMs(), details.elections(), details.link(), details.ringLog(), details.auctionLog(),
+            details.participants(), details.suspicionWhys(), details.supervised(), faults, details.hostName(), details.otherAuctions());
+        return new NodeStatus(uid, name, address, incarnation, phase, role, auctionId, view, epoch, inm, caretaker, successor, predecessor, suspicions,
+            election, ringLog, auction, lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
+    }
+
     /** Returns this incarnation of the node. */
     public NodeRef ref() {
         return new NodeRef(Uid.parseHex(uid), incarnation, Address.parse(address), name, ProcessIdentity.UNKNOWN);

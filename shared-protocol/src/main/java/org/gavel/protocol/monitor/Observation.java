@@ -28,7 +28,8 @@ public record Observation(Observer observer, Map<Uid, Sighting> nodes) {
      * @param blocks the nodes against which it enforces an injected partition
      * @param vouchesFor the nodes that it still hears, and has heard later than the observer
      */
-    public record Sighting(String name, String machine, NodePresence presence, long seenMsAgo, Set<Uid> blocks, Set<Uid> vouchesFor) {}
+    public record Sighting(
+            String name, String machine, NodePresence presence, long seenMsAgo, Set<Uid> blocks, Set<Uid> vouchesFor) {}
 
     boolean areSeparated(Uid one, Uid other) {
         return blocks(one, other) || blocks(other, one);
@@ -44,7 +45,10 @@ public record Observation(Observer observer, Map<Uid, Sighting> nodes) {
             return true;
         }
         String machine = nodes.get(node).machine();
-        List<Sighting> neighbours = nodes.values().stream().filter(one -> one.machine().equals(machine)).toList();
-        return neighbours.size() < nodes.size() && neighbours.stream().noneMatch(one -> one.presence().isHeard());
+        List<Sighting> neighbours = nodes.values().stream()
+                .filter(one -> one.machine().equals(machine))
+                .toList();
+        return neighbours.size() < nodes.size()
+                && neighbours.stream().noneMatch(one -> one.presence().isHeard());
     }
 }

@@ -24,26 +24,43 @@ public record Remedy(
     public static final Remedy GIVE_UP = new Remedy(false, List.of(), 0, List.of(), true, false);
 
     /** So many of these voters must be available. A group has several needs while its voters are being changed. */
-record Need(List<GroupMember> voters, int needed) {
-List<GroupMember> absent() {
-return with(voters, NodePresence.DOWN, NodePresence.SILENT);
-}
+    record Need(List<GroupMember> voters, int needed) {
+        List<GroupMember> absent() {
+            return with(voters, NodePresence.DOWN, NodePresence.SILENT);
+        }
 
-/** Returns how many of the absent ones may stay away. */
-int spare() {
-return voters.size() - needed;
-}
-}
+        /** Returns how many of the absent ones may stay away. */
+        int spare() {
+            return voters.size() - needed;
+        }
+    }
 
-/** Returns the least that meets all needs, whichever of the candidates the user chooses. */
-static Remedy of(List<Need> needs, boolean heal, Predicate<GroupMember> mayBeUnplugged) {
-List<Need> unmet = needs.stream().filter(need -> need.absent().size() > need.spare()).toList();
-int spare = unmet.stream().mapToInt(Need::spare).min().orElse(0);
-List<GroupMember> candidates = unmet.stream().flatMap(need -> need.absent().stream()).distinct().toList();
-List<GroupMember> voters = needs.stream().flatMap(need -> need.voters().stream()).distinct().toList();
-return spare < 0 ? GIVE_UP : new Remedy(heal || !with(voters, NodePresence.CUT_OFF, NodePresence.ISOLATED).isEmpty(), with(voters, NodePresence.FROZEN, NodePresence.STARTING),
-  candidates.size() - spare, candidates, false, candidates.stream().anyMatch(mayBeUnplugged));
-}
+    /** Returns the least that meets all needs, whichever of the candidates the user chooses. */
+    static Remedy of(List<Need> needs, boolean heal, Predicate<GroupMember> mayBeUnplugged) {
+        List<Need> unmet = needs.stream()
+                .filter(need -> need.absent().size() > need.spare())
+                .toList();
+        int spare = unmet.stream().mapToInt(Need::spare).min().orElse(0);
+        List<GroupMember> candidates = unmet.stream()
+                .flatMap(need -> need.absent().stream())
+                .distinct()
+                .toList();
+        List<GroupMember> voters = needs.stream()
+                .flatMap(need -> need.voters().stream())
+                .distinct()
+                .toList();
+        return spare < 0
+                ? GIVE_UP
+                : new Remedy(
+                        heal
+                                || !with(voters, NodePresence.CUT_OFF, NodePresence.ISOLATED)
+                                        .isEmpty(),
+                        with(voters, NodePresence.FROZEN, NodePresence.STARTING),
+                        candidates.size() - spare,
+                        candidates,
+                        false,
+                        candidates.stream().anyMatch(mayBeUnplugged));
+    }
 
     private static List<GroupMember> with(List<GroupMember> voters, NodePresence one, NodePresence other) {
         return voters.stream()

@@ -28,38 +28,48 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
     }
 
     /** Describes the nodes of a group, of which it is only known how many vote, and that some have no log. */
-public static Replicas unheard(List<NodeRef> nodes, int voters, Predicate<NodeRef> hasNoLog) {
-List<Row> rows = nodes.stream().map(node -> new Row(node.uid().toString(), "0", true, hasNoLog.test(node) ? Log.LOST : Log.TRUSTED, false, false, -1,
-   !node.process().isLasting(), Owner.of(node, false))).toList();
-return new Replicas(Quorum.majorityOf(voters), 0, 0, rows, null);
-}
+    public static Replicas unheard(List<NodeRef> nodes, int voters, Predicate<NodeRef> hasNoLog) {
+        List<Row> rows = nodes.stream()
+                .map(node -> new Row(
+                        node.uid().toString(),
+                        "0",
+                        true,
+                        hasNoLog.test(node) ? Log.LOST : Log.TRUSTED,
+                        false,
+                        false,
+                        -1,
+                        !node.process().isLasting(),
+                        Owner.of(node, false)))
+                .toList();
+        return new Replicas(Quorum.majorityOf(voters), 0, 0, rows, null);
+    }
 
-/** The state of a replica's log. */
-public enum Log {
-@SerializedName("trusted")
-TRUSTED,
-@SerializedName("doubtful")
-DOUBTFUL,
-/** It is doubtful, but a user has accepted it. */
-@SerializedName("moved")
-MOVED,
-/** This includes a node that is confirmed dead. */
-@SerializedName("lost")
-LOST
-}
+    /** The state of a replica's log. */
+    public enum Log {
+        @SerializedName("trusted")
+        TRUSTED,
+        @SerializedName("doubtful")
+        DOUBTFUL,
+        /** It is doubtful, but a user has accepted it. */
+        @SerializedName("moved")
+        MOVED,
+        /** This includes a node that is confirmed dead. */
+        @SerializedName("lost")
+        LOST
+    }
 
-/**
- * A replica's node, for a reader who has never heard from it.
- *
- * @param crashed whether it is held to be dead on more evidence than silence
- */
-public record Owner(String name, String address, long incarnation, boolean crashed) {
-public static Owner of(NodeRef node, boolean crashed) {
-return new Owner(node.name(), node.address().toString(), node.incarnation(), crashed);
-}
-}
+    /**
+     * A replica's node, for a reader who has never heard from it.
+     *
+     * @param crashed whether it is held to be dead on more evidence than silence
+     */
+    public record Owner(String name, String address, long incarnation, boolean crashed) {
+        public static Owner of(NodeRef node, boolean crashed) {
+            return new Owner(node.name(), node.address().toString(), node.incarnation(), crashed);
+        }
+    }
 
-/**
+    /**
      * One replica.
      *
      * @param uid the ID of its node
@@ -78,18 +88,20 @@ return new Owner(node.name(), node.address().toString(), node.incarnation(), cra
             boolean forgotten,
             boolean up,
             long matchIndex,
-            boolean inMemory, Owner owner) {
-public Uid id() {
-return Uid.parseHex(uid);
-}
+            boolean inMemory,
+            Owner owner) {
+        public Uid id() {
+            return Uid.parseHex(uid);
+        }
 
-public boolean hasCrashed() {
-return owner != null && owner.crashed();
-}
+        public boolean hasCrashed() {
+            return owner != null && owner.crashed();
+        }
 
-/** Returns its node. The row must have an owner. */
-public NodeRef node() {
-return new NodeRef(id(), owner.incarnation(), Address.parse(owner.address()), owner.name(), ProcessIdentity.UNKNOWN);
-}
-}
+        /** Returns its node. The row must have an owner. */
+        public NodeRef node() {
+            return new NodeRef(
+                    id(), owner.incarnation(), Address.parse(owner.address()), owner.name(), ProcessIdentity.UNKNOWN);
+        }
+    }
 }

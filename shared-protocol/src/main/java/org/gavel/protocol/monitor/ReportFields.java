@@ -38,18 +38,21 @@ final class ReportFields {
     }
 
     static boolean areValid(GroupReport report) {
-return report.state() != null && report.leader() != null && (report.replicas() == null || areValid(report.replicas())) && report.rows().allMatch(row -> row.owner() != null);
-}
+        return report.state() != null
+                && report.leader() != null
+                && (report.replicas() == null || areValid(report.replicas()))
+                && report.rows().allMatch(row -> row.owner() != null);
+    }
 
-private static boolean areValid(Replicas.Owner owner) {
-try {
-return owner.name() != null && owner.address() != null && Address.parse(owner.address()) != null;
-} catch (IllegalArgumentException e) {
-return false;
-}
-}
+    private static boolean areValid(Replicas.Owner owner) {
+        try {
+            return owner.name() != null && owner.address() != null && Address.parse(owner.address()) != null;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
 
-private static boolean areValid(Details details) {
+    private static boolean areValid(Details details) {
         return details.elections() != null
                 && each(details.elections(), ReportFields::areValid)
                 && areValid(details.ringLog())
@@ -82,7 +85,9 @@ private static boolean areValid(Details details) {
 
     private static boolean areValid(Replicas table) {
         return table.rows() != null
-                && each(table.rows(), row -> isId(row.uid()) && row.state() != null && (row.owner() == null || areValid(row.owner())))
+                && each(
+                        table.rows(),
+                        row -> isId(row.uid()) && row.state() != null && (row.owner() == null || areValid(row.owner())))
                 && !table.voters().isEmpty()
                 && each(table.voters(), voters -> each(voters, ReportFields::isId));
     }

@@ -1,9 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
-import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -16,6 +14,8 @@ import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.text.PlainText;
 
 /** Turns the board's rows into what the cards, the bid form, the notifications and other screens show. */

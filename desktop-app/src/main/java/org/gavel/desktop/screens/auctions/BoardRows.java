@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.auctions;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Countdown;
-import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.SampleItems;
@@ -18,6 +17,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.text.PlainText;
 
 /**

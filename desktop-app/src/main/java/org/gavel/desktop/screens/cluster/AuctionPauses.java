@@ -5,9 +5,9 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.desktop.model.Tick;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.desktop.model.Tick;
 
 /** Records when auctions pause and resume, for the Activity list. */
 final class AuctionPauses {

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
 
 /**
  * Says what the cluster will do once a node is killed. The rules for candidates are those of section 6 of

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Split;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.GroupAccount;
 
 /**
  * What the slot above the ring says about the cluster.

@@ -14,8 +14,6 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.protocol.client.GroupState;
-import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
@@ -23,6 +21,7 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.client.GroupState;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -114,8 +113,7 @@ final class NewsCard extends HBox {
         lines = calm && banners.isEmpty() ? List.of(news.lines().get(0), hint) : news.lines();
         pseudoClassStateChanged(CALM, calm);
         pseudoClassStateChanged(
-                PAUSED,
-                News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupState.PAUSED));
+                PAUSED, News.withoutQuorum(view).stream().anyMatch(group -> group.state() == GroupState.PAUSED));
         Optional<NodeView> voter = restartable();
         voter.ifPresent(node -> restart.setText("Restart " + node.name()));
         offer(voter.isPresent(), restart);

@@ -34,7 +34,8 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
         String share = present + " of " + ClusterPhrases.count(voters, "voter");
         String headline = share + (present == 1 ? " responds" : " respond");
         String needed = account.needed() + (account.needed() == 1 ? " is needed" : " are needed");
-        String margin = needed + ", so " + (account.margin() == 0 ? "no other" : account.margin() + " more") + " may fail.";
+        String margin =
+                needed + ", so " + (account.margin() == 0 ? "no other" : account.margin() + " more") + " may fail.";
         String work = account.isOfRing() ? "commits changes" : "takes bids";
         Tone tone = account.margin() == 0 ? Tone.AT_RISK : Tone.SAFE;
         return switch (account.state()) {

@@ -3,13 +3,13 @@ package org.gavel.desktop.screens.election;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.client.GroupState;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.NodePresence;
 
 /** Decides whether the present state of the cluster makes an election's steps or result misleading. */
 record Overtaken(ElectionScript script, ClusterView present) {

@@ -13,7 +13,6 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.ElectionsView;
 import org.gavel.desktop.model.GroupView;
-import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -25,6 +24,7 @@ import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.Beliefs;
 
 /**
  * Takes the consequences of one election out of a view, so that nothing runs ahead of the step on show. The view is

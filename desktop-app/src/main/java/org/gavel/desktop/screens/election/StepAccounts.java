@@ -8,18 +8,18 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.client.GroupState;
-import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.LogCells;
-import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.protocol.monitor.Remedy;
 import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
+import org.gavel.protocol.monitor.Remedy;
 
 /**
  * Keeps the votes and logs of an electing group at the step on show. The nodes' reports at that instant may already
@@ -75,8 +75,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
         Optional<GroupMember> current = now.member(before.uid());
         Optional<NodeView> node = view.node(before.uid());
         NodePresence presence = current.map(GroupMember::presence)
-                .or(() -> node.map(one -> one.presence(view.power()))
-                        .filter(own -> own != NodePresence.RESPONDING))
+                .or(() -> node.map(one -> one.presence(view.power())).filter(own -> own != NodePresence.RESPONDING))
                 .orElse(before.presence());
         boolean hasCrashed = before.uid().equals(script.former())
                 && script.cause() == Cause.ENDED

@@ -55,12 +55,13 @@ record NodeNote(String state, String detail) {
 
     /** Returns whether the node still leads, but reports that it reaches too few acceptors to commit anything. */
     static boolean lacksQuorum(NodeView node, Kind kind) {
-        Optional<GroupReport> report = switch (kind) {
-case MANAGER -> StatusReports.ofRing(node.status());
-case AUCTIONEER -> StatusReports.ofAuction(node.status());
-default -> Optional.empty();
-};
-return report.filter(GroupReport::isPaused).isPresent();
+        Optional<GroupReport> report =
+                switch (kind) {
+                    case MANAGER -> StatusReports.ofRing(node.status());
+                    case AUCTIONEER -> StatusReports.ofAuction(node.status());
+                    default -> Optional.empty();
+                };
+        return report.filter(GroupReport::isPaused).isPresent();
     }
 
     private static String state(NodeView node, Kind kind, ClusterView view) {

@@ -25,8 +25,6 @@ import javafx.stage.Stage;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.Failure;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeHealth;
@@ -40,6 +38,8 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
 
 /**
  * Draws a {@link ClusterView} as a ring. A tick changes only what differs from the last one. A frame only moves the

@@ -348,14 +348,14 @@ public final class StartScreen {
             }
             return "Enter four numbers with dots between them.";
         } catch (IllegalArgumentException e) {
-return "Each number must be at most 255, and a port at most 65535.";
-}
-}
+            return "Each number must be at most 255, and a port at most 65535.";
+        }
+    }
 
-/** Port 0 stands for the one on which the nodes are discovered. */
-private static Address peer(String text) {
-return Address.parse(text.contains(":") ? text : text + ":0");
-}
+    /** Port 0 stands for the one on which the nodes are discovered. */
+    private static Address peer(String text) {
+        return Address.parse(text.contains(":") ? text : text + ":0");
+    }
 
     @FXML
     private void startDemo() {

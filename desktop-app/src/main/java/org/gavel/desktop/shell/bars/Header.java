@@ -8,11 +8,11 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.protocol.monitor.GroupAccount;
 
 /**
@@ -143,8 +143,7 @@ public record Header(
                 || view.accounts().all().allMatch(group -> group.isCounted() && !group.lacksQuorum())) {
             return State.LIVE;
         }
-        List<GroupState> states =
-                view.accounts().all().map(GroupAccount::state).toList();
+        List<GroupState> states = view.accounts().all().map(GroupAccount::state).toList();
         return states.contains(GroupState.UNKNOWN) && !states.contains(GroupState.PAUSED)
                 ? State.OUT_OF_REACH
                 : State.NO_QUORUM;

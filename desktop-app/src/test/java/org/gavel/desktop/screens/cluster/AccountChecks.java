@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.client.GroupState;
-import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Split;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.wire.Acceptor;
 
 /** Compares the accounts with the simulated cluster, and the screens' words with the accounts. */

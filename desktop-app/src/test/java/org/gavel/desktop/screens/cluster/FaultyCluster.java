@@ -77,8 +77,8 @@ final class FaultyCluster {
     private String unplugged = "";
 
     private final Map<SimulatedNode, SimulatedHost> supervisors = new HashMap<>();
-private final List<Uid> damaged = new ArrayList<>();
-private long changedMs;
+    private final List<Uid> damaged = new ArrayList<>();
+    private long changedMs;
 
     FaultyCluster(Shape shape, long seed) {
         WorldSettings settings = WorldSettings.DEFAULTS.withLasting(true).withRecentEvents(0);
@@ -145,15 +145,19 @@ private long changedMs;
                         .filter(node -> random.nextInt(4) > 0)
                         .toList());
             case 1 -> stop("kill", victims, SimulatedNode::kill);
-case 2 -> keepDown(victims);
-case 3 -> {
-stop("kill", victims, SimulatedNode::kill);
-// One damaged disk always leaves a remedy that loses nothing. OneAccountTest damages more.
-if (damaged.isEmpty()) {
-damage(victims.get(0), random.nextBoolean());
-world.in(1_000, () -> restart(victims.subList(0, 1).stream().filter(world.nodes()::contains).toList()));
-}
-}
+            case 2 -> keepDown(victims);
+            case 3 -> {
+                stop("kill", victims, SimulatedNode::kill);
+                // One damaged disk always leaves a remedy that loses nothing. OneAccountTest damages more.
+                if (damaged.isEmpty()) {
+                    damage(victims.get(0), random.nextBoolean());
+                    world.in(
+                            1_000,
+                            () -> restart(victims.subList(0, 1).stream()
+                                    .filter(world.nodes()::contains)
+                                    .toList()));
+                }
+            }
             case 4 -> stop("shut down", victims, SimulatedNode::terminate);
             case 5 -> stop("power off", victims, SimulatedNode::powerOff);
             case 6 -> cutPower();
@@ -201,28 +205,33 @@ world.in(1_000, () -> restart(victims.subList(0, 1).stream().filter(world.nodes(
     }
 
     void keepDown(List<SimulatedNode> victims) {
-victims.forEach(node -> node.inject(InjectedFault.of(Kind.KEEP_DOWN, FOR_MS)));
-world.run(100);
-stop("kill and keep down", victims, node -> {
-SimulatedHost host = world.network().newHost("supervisor", node.machine());
-DownedNode standIn = new DownedNode(host, world.settings().cluster(), node.uid(), node.name(), FOR_MS, () -> {});
-host.start(standIn.receiver());
-host.execute(standIn::announce);
-supervisors.put(node, host);
-});
-}
+        victims.forEach(node -> node.inject(InjectedFault.of(Kind.KEEP_DOWN, FOR_MS)));
+        world.run(100);
+        stop("kill and keep down", victims, node -> {
+            SimulatedHost host = world.network().newHost("supervisor", node.machine());
+            DownedNode standIn =
+                    new DownedNode(host, world.settings().cluster(), node.uid(), node.name(), FOR_MS, () -> {});
+            host.start(standIn.receiver());
+            host.execute(standIn::announce);
+            supervisors.put(node, host);
+        });
+    }
 
-/** Makes the folder of a stopped node doubtful, as its next start would. The auctions' logs may be unreadable too. */
-void damage(SimulatedNode node, boolean losesAuctions) {
-damaged.add(node.uid());
-if (losesAuctions) {
-List.copyOf(node.host().storedGroups()).stream().filter(group -> group != Links.RING_GROUP).forEach(node.host()::loseLog);
-}
-StoredDoubt.raise(node.host().diskContents(), false, () -> {});
-note((losesAuctions ? "destroy the auctions' logs of " : "damage ") + node.name());
-}
+    /**
+     * Makes the folder of a stopped node doubtful, as its next start would. The auctions' logs may be unreadable too.
+     */
+    void damage(SimulatedNode node, boolean losesAuctions) {
+        damaged.add(node.uid());
+        if (losesAuctions) {
+            List.copyOf(node.host().storedGroups()).stream()
+                    .filter(group -> group != Links.RING_GROUP)
+                    .forEach(node.host()::loseLog);
+        }
+        StoredDoubt.raise(node.host().diskContents(), false, () -> {});
+        note((losesAuctions ? "destroy the auctions' logs of " : "damage ") + node.name());
+    }
 
-void cutPower() {
+    void cutPower() {
         watched.cutPower();
         note("power cut");
     }
@@ -275,7 +284,7 @@ void cutPower() {
     void restart(List<SimulatedNode> nodes) {
         stop("restart", nodes.stream().filter(node -> !node.isAlive()).toList(), node -> {
             Optional.ofNullable(supervisors.remove(node)).ifPresent(SimulatedHost::crash);
-if (isHidden(node) && watched.view().power().of(node.uid()) != NodePower.OFF) {
+            if (isHidden(node) && watched.view().power().of(node.uid()) != NodePower.OFF) {
                 world.restart(node, false, true);
             } else {
                 watched.restart(node);
@@ -302,24 +311,32 @@ if (isHidden(node) && watched.view().power().of(node.uid()) != NodePower.OFF) {
     }
 
     /** Finds a node by the name in a piece of advice, which may add its machine, or be that of its computer. */
-SimulatedNode named(String name) {
-return name.startsWith("Desk ") ? world.nodes().get(Integer.parseInt(name.substring("Desk ".length())) - 1) : world.node(name.replaceAll(" \\(.*", ""));
-}
+    SimulatedNode named(String name) {
+        return name.startsWith("Desk ")
+                ? world.nodes().get(Integer.parseInt(name.substring("Desk ".length())) - 1)
+                : world.node(name.replaceAll(" \\(.*", ""));
+    }
 
-/** Somebody who comes late cannot know of voters or damage that only the nodes out of reach know of. */
-boolean isPlainToSee(String auctionId) {
-ToLongFunction<SimulatedNode> configuration = node -> replica(node, auctionId).map(ReplicatedGroup::latestConfiguration).map(Configuration::index).orElse(-1L);
-long latest = world.nodes().stream().mapToLong(configuration).max().orElseThrow();
-List<SimulatedNode> working = world.nodes().stream().filter(this::works).toList();
-return !hasUnseenDamage() && working.stream().anyMatch(node -> configuration.applyAsLong(node) == latest && working.stream().allMatch(other -> canTalk(node, other)));
-}
+    /** Somebody who comes late cannot know of voters or damage that only the nodes out of reach know of. */
+    boolean isPlainToSee(String auctionId) {
+        ToLongFunction<SimulatedNode> configuration = node -> replica(node, auctionId)
+                .map(ReplicatedGroup::latestConfiguration)
+                .map(Configuration::index)
+                .orElse(-1L);
+        long latest = world.nodes().stream().mapToLong(configuration).max().orElseThrow();
+        List<SimulatedNode> working = world.nodes().stream().filter(this::works).toList();
+        return !hasUnseenDamage()
+                && working.stream()
+                        .anyMatch(node -> configuration.applyAsLong(node) == latest
+                                && working.stream().allMatch(other -> canTalk(node, other)));
+    }
 
-/** Nobody can know what is on the disk of a node that is off. */
-boolean hasUnseenDamage() {
-return damaged.stream().map(this::node).anyMatch(node -> !works(node));
-}
+    /** Nobody can know what is on the disk of a node that is off. */
+    boolean hasUnseenDamage() {
+        return damaged.stream().map(this::node).anyMatch(node -> !works(node));
+    }
 
-boolean hasPulledCable() {
+    boolean hasPulledCable() {
         return !unplugged.isEmpty();
     }
 

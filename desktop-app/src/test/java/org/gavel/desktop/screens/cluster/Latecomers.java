@@ -28,7 +28,12 @@ final class Latecomers {
         }
     }
 
-    enum Witness { APP, LATE_APP, STATUS, BIDDER }
+    enum Witness {
+        APP,
+        LATE_APP,
+        STATUS,
+        BIDDER
+    }
 
     private final WatchedWorld app;
     private final String auctionId;
@@ -82,7 +87,10 @@ final class Latecomers {
             all.add(new Statement(Witness.STATUS, verdict.state(), verdict.advice()));
         }
         if (!refusal.isEmpty()) {
-            all.add(new Statement(Witness.BIDDER, refusal.contains(" is paused: ") ? GroupState.PAUSED : GroupState.UNKNOWN, refusal.substring(refusal.indexOf(". ") + 2)));
+            all.add(new Statement(
+                    Witness.BIDDER,
+                    refusal.contains(" is paused: ") ? GroupState.PAUSED : GroupState.UNKNOWN,
+                    refusal.substring(refusal.indexOf(". ") + 2)));
         }
         return all;
     }

@@ -26,7 +26,10 @@ class OneAccountTest {
 
     private final FaultyCluster cluster = new FaultyCluster(Shape.DEMO, 1);
     private final WatchingUser user = new WatchingUser(cluster, new Random(1));
-    private final List<SimulatedNode> twoVoters = user.view().accounts().inFocus(LAMP).voters().stream().limit(2).map(voter -> cluster.node(voter.uid())).toList();
+    private final List<SimulatedNode> twoVoters = user.view().accounts().inFocus(LAMP).voters().stream()
+            .limit(2)
+            .map(voter -> cluster.node(voter.uid()))
+            .toList();
 
     private Latecomers ask() {
         user.settle();
@@ -38,7 +41,14 @@ class OneAccountTest {
         cluster.keepDown(twoVoters);
         Latecomers late = ask();
 
-        assertThat(String.join(" ", late.status())).containsSubsequence("lamp-1 is paused", "Restart " + twoVoters.get(0).name(), " or " + twoVoters.get(1).name(), "'restart ", "'heal'", "'recover lamp-1'");
+        assertThat(String.join(" ", late.status()))
+                .containsSubsequence(
+                        "lamp-1 is paused",
+                        "Restart " + twoVoters.get(0).name(),
+                        " or " + twoVoters.get(1).name(),
+                        "'restart ",
+                        "'heal'",
+                        "'recover lamp-1'");
         assertThat(late.statements()).hasSize(3).allMatch(one -> one.state() == GroupState.PAUSED);
         user.obey(late.statements().get(1));
         user.requireBid(LAMP);
@@ -54,8 +64,11 @@ class OneAccountTest {
         }
         Latecomers late = ask();
 
-        assertThat(late.statements()).contains(Statement.of(Witness.LATE_APP, user.view().accounts().inFocus(LAMP)));
-        assertThat(late.view().nodes()).extracting(NodeView::name).contains(twoVoters.get(0).name(), twoVoters.get(1).name());
+        assertThat(late.statements())
+                .contains(Statement.of(Witness.LATE_APP, user.view().accounts().inFocus(LAMP)));
+        assertThat(late.view().nodes())
+                .extracting(NodeView::name)
+                .contains(twoVoters.get(0).name(), twoVoters.get(1).name());
     }
 
     @Test
@@ -75,12 +88,16 @@ class OneAccountTest {
     @Test
     void shouldNotCallTheSideThatTakesBidsReadOnly() {
         List<Uid> side = FaultyCluster.uids(twoVoters);
-        cluster.inject("cut off", side, FaultPlans.partition(List.of(side, cluster.others(side)), FaultyCluster.FOR_MS));
+        cluster.inject(
+                "cut off", side, FaultPlans.partition(List.of(side, cluster.others(side)), FaultyCluster.FOR_MS));
         user.settle();
         user.settle();
 
         assertThat(twoVoters).contains(cluster.leader(LAMP).orElseThrow());
-        assertThat(user.view().banners()).extracting(Banner::details).anyMatch(text -> text.contains("(without a manager)")).noneMatch(text -> text.contains("read-only"));
+        assertThat(user.view().banners())
+                .extracting(Banner::details)
+                .anyMatch(text -> text.contains("(without a manager)"))
+                .noneMatch(text -> text.contains("read-only"));
     }
 
     @Test
@@ -89,7 +106,10 @@ class OneAccountTest {
         twoVoters.forEach(node -> cluster.damage(node, true));
         cluster.restart(twoVoters);
 
-        assertThat(ask().statements()).hasSize(3).allMatch(one -> one.state() == GroupState.PAUSED && one.advice().contains("recover lamp-1"));
+        assertThat(ask().statements())
+                .hasSize(3)
+                .allMatch(
+                        one -> one.state() == GroupState.PAUSED && one.advice().contains("recover lamp-1"));
         AuctionClient operator = cluster.world.newClient("olga").client();
         operator.survivingReplicas().thenCompose(found -> operator.recover(found.get(0)));
         user.requireBid(LAMP);
@@ -97,15 +117,24 @@ class OneAccountTest {
 
     @Test
     void shouldAdviseAcceptingTheFoldersIfMostLogsAreDoubtful() {
-        cluster.stop("kill", List.of(twoVoters.get(0), twoVoters.get(1), cluster.leader(LAMP).orElseThrow()), SimulatedNode::kill);
+        cluster.stop(
+                "kill",
+                List.of(twoVoters.get(0), twoVoters.get(1), cluster.leader(LAMP).orElseThrow()),
+                SimulatedNode::kill);
         twoVoters.forEach(node -> cluster.damage(node, false));
         cluster.restart(cluster.world.nodes());
 
-        assertThat(ask().statements()).hasSize(3).allMatch(one -> one.state() == GroupState.PAUSED && one.advice().contains("--moved"));
-        cluster.stop("accept", twoVoters.stream().map(node -> cluster.node(node.uid())).toList(), node -> {
-            node.kill();
-            StoredDoubt.raise(node.host().diskContents(), true, () -> {});
-        });
+        assertThat(ask().statements())
+                .hasSize(3)
+                .allMatch(
+                        one -> one.state() == GroupState.PAUSED && one.advice().contains("--moved"));
+        cluster.stop(
+                "accept",
+                twoVoters.stream().map(node -> cluster.node(node.uid())).toList(),
+                node -> {
+                    node.kill();
+                    StoredDoubt.raise(node.host().diskContents(), true, () -> {});
+                });
         cluster.restart(cluster.world.nodes());
         user.requireBid(LAMP);
     }

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.client.GroupState;
-import org.gavel.protocol.monitor.GroupMember;
-import org.gavel.protocol.monitor.GroupMember.Vote;
 import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.protocol.monitor.NodePresence;
-import org.gavel.protocol.monitor.Remedy;
 import org.gavel.desktop.screens.cluster.EntryCell.Look;
 import org.gavel.desktop.screens.cluster.VoteCount.Tone;
 import org.gavel.desktop.screens.cluster.VotesModel.Row;
+import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.EntrySummary;
+import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.monitor.GroupMember.Vote;
+import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.Remedy;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the panel "Votes and logs" says about constructed accounts. */
@@ -102,7 +102,8 @@ class VotesModelTest {
 
     @Test
     void shouldSayHowManyMoreMayFail() {
-        VoteCount count = withTwoVoters(NodePresence.RESPONDING, GroupState.SERVING).count();
+        VoteCount count =
+                withTwoVoters(NodePresence.RESPONDING, GroupState.SERVING).count();
         assertThat(count.tone()).isEqualTo(Tone.SAFE);
         assertThat(count.detail()).contains("1 more may fail");
     }
@@ -124,8 +125,8 @@ class VotesModelTest {
 
     @Test
     void shouldCountNothingInAnOldRecording() {
-        VotesModel model =
-                model(GroupState.SERVING, false, voter("haven", NodePresence.RESPONDING), voter("delta", NodePresence.DOWN));
+        VotesModel model = model(
+                GroupState.SERVING, false, voter("haven", NodePresence.RESPONDING), voter("delta", NodePresence.DOWN));
         assertThat(model.count()).isEqualTo(VoteCount.NONE);
         assertThat(model.rows()).extracting(Row::standing).containsExactly("Leads", "Down");
     }

@@ -34,10 +34,11 @@ final class WatchingUser {
     private static final long RECOVERY_MS = 45_000;
 
     /** A lossy network may cause an election at any time, so a disagreement counts if it lasts this many readings. */
-private static final int READINGS = 3;
+    private static final int READINGS = 3;
 
-private static final long STEP_MS = 250;
-    private static final Pattern RESTART = Pattern.compile("(?i)(?:restart|switch on) (?:(\\d+) of )?(.*?)(?:, and wait|, and resume|\\.$)");
+    private static final long STEP_MS = 250;
+    private static final Pattern RESTART =
+            Pattern.compile("(?i)(?:restart|switch on) (?:(\\d+) of )?(.*?)(?:, and wait|, and resume|\\.$)");
 
     private final FaultyCluster cluster;
     private final Random random;
@@ -113,65 +114,76 @@ private static final long STEP_MS = 250;
 
     private void follow(String auctionId) {
         Witness witness = Witness.values()[random.nextInt(Witness.values().length)];
-int readings = 1;
-while (readAndObey(auctionId, witness)) {
-assertThat(readings++).as("the pieces of advice that were followed").isLessThanOrEqualTo(READINGS);
-}
-await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
+        int readings = 1;
+        while (readAndObey(auctionId, witness)) {
+            assertThat(readings++).as("the pieces of advice that were followed").isLessThanOrEqualTo(READINGS);
+        }
+        await("'" + auctionId + "' serves", () -> cluster.leader(auctionId).isPresent());
     }
 
     /** Returns true if the advice uncovers what its giver could not know, so that the user must read again. */
-private boolean readAndObey(String auctionId, Witness witness) {
+    private boolean readAndObey(String auctionId, Witness witness) {
         List<Statement> statements = askEverybody(auctionId);
-GroupAccount account = view().accounts().inFocus(auctionId);
+        GroupAccount account = view().accounts().inFocus(auctionId);
         String advice = AccountWords.advice(account);
         cluster.history.add("'" + auctionId + "' is " + account.state() + ": " + advice);
         boolean wasUnplugged = cluster.hasPulledCable();
-boolean wasBlind = false;
-if (news().contains("The power is off.")) {
-cluster.restart(cluster.world.nodes());
-} else if (!advice.isEmpty()) {
-assertThat(news()).contains(advice);
-Statement chosen = statements.stream().filter(one -> one.witness() == witness && !one.advice().isEmpty()).findFirst().orElse(Statement.of(Witness.APP, account));
-wasBlind = chosen.witness() == Witness.APP ? cluster.hasUnseenDamage() : !cluster.isPlainToSee(auctionId);
-obey(chosen);
-}
-return wasBlind || wasUnplugged && !cluster.hasPulledCable();
-}
+        boolean wasBlind = false;
+        if (news().contains("The power is off.")) {
+            cluster.restart(cluster.world.nodes());
+        } else if (!advice.isEmpty()) {
+            assertThat(news()).contains(advice);
+            Statement chosen = statements.stream()
+                    .filter(one -> one.witness() == witness && !one.advice().isEmpty())
+                    .findFirst()
+                    .orElse(Statement.of(Witness.APP, account));
+            wasBlind = chosen.witness() == Witness.APP ? cluster.hasUnseenDamage() : !cluster.isPlainToSee(auctionId);
+            obey(chosen);
+        }
+        return wasBlind || wasUnplugged && !cluster.hasPulledCable();
+    }
 
-Latecomers askLatecomers(String auctionId) {
-Latecomers others = new Latecomers(cluster.world, auctionId);
-for (long ms = 0; ms < Latecomers.ANSWER_MS; ms += STEP_MS) {
-watch(STEP_MS);
-others.tick();
-}
-others.leave();
-return others;
-}
+    Latecomers askLatecomers(String auctionId) {
+        Latecomers others = new Latecomers(cluster.world, auctionId);
+        for (long ms = 0; ms < Latecomers.ANSWER_MS; ms += STEP_MS) {
+            watch(STEP_MS);
+            others.tick();
+        }
+        others.leave();
+        return others;
+    }
 
-private List<Statement> askEverybody(String auctionId) {
-for (int reading = 1; ; reading++) {
-settle();
-long changedMs = cluster.changedMs();
-List<Statement> all = auctionId.equals(cluster.auctions.get(0)) ? askLatecomers(auctionId).statements() : new ArrayList<>();
-all.add(Statement.of(Witness.APP, view().accounts().inFocus(auctionId)));
-if (all.size() == 1 || changedMs == cluster.changedMs() && areTrue(all, cluster.leader(auctionId).isPresent())) {
-return all;
-}
-assertThat(reading).as("the readings of %s, with the leader %s", all, cluster.leader(auctionId)).isLessThan(READINGS);
-}
-}
+    private List<Statement> askEverybody(String auctionId) {
+        for (int reading = 1; ; reading++) {
+            settle();
+            long changedMs = cluster.changedMs();
+            List<Statement> all = auctionId.equals(cluster.auctions.get(0))
+                    ? askLatecomers(auctionId).statements()
+                    : new ArrayList<>();
+            all.add(Statement.of(Witness.APP, view().accounts().inFocus(auctionId)));
+            if (all.size() == 1
+                    || changedMs == cluster.changedMs()
+                            && areTrue(all, cluster.leader(auctionId).isPresent())) {
+                return all;
+            }
+            assertThat(reading)
+                    .as("the readings of %s, with the leader %s", all, cluster.leader(auctionId))
+                    .isLessThan(READINGS);
+        }
+    }
 
-/** Whoever claims to know the state must be right. A settled group does not elect. */
-private static boolean areTrue(List<Statement> all, boolean commits) {
-return all.stream().allMatch(one -> one.state() == GroupState.UNKNOWN || one.state() == (commits ? GroupState.SERVING : GroupState.PAUSED));
-}
+    /** Whoever claims to know the state must be right. A settled group does not elect. */
+    private static boolean areTrue(List<Statement> all, boolean commits) {
+        return all.stream()
+                .allMatch(one -> one.state() == GroupState.UNKNOWN
+                        || one.state() == (commits ? GroupState.SERVING : GroupState.PAUSED));
+    }
 
     void obey(Statement statement) {
-cluster.history.add("obey " + statement);
-String advice = statement.advice();
-assertThat(advice).as("the advice, when nothing need be lost").doesNotStartWith("Too many");
-if (advice.startsWith("Heal the network") || advice.startsWith("Check the network")) {
+        cluster.history.add("obey " + statement);
+        String advice = statement.advice();
+        assertThat(advice).as("the advice, when nothing need be lost").doesNotStartWith("Too many");
+        if (advice.startsWith("Heal the network") || advice.startsWith("Check the network")) {
             cluster.heal();
         }
         Matcher restart = RESTART.matcher(advice);

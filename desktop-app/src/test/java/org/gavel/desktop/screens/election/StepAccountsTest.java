@@ -3,10 +3,10 @@ package org.gavel.desktop.screens.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.gavel.desktop.model.election.Stage;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
-import org.gavel.desktop.model.election.Stage;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the votes and logs of a replayed election do not run ahead of its step. */

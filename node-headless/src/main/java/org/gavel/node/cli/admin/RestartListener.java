@@ -23,14 +23,15 @@ record RestartListener(ClusterOptions cluster, String passphrase) implements Dow
         byte[] input = (passphrase + "\n").getBytes(StandardCharsets.ISO_8859_1);
         try {
             UdpHost host = UdpHost.open(UdpHostSettings.of(Surroundings.bind(cluster), cluster.port())
-                    .withSparePort().withPeers(cluster.peers())
+                    .withSparePort()
+                    .withPeers(cluster.peers())
                     .withDaemon(true)
                     .withAdmission(cluster.admission(new ByteArrayInputStream(input))));
             DownedNode node =
                     new DownedNode(host, cluster.cluster(), downtime.uid(), downtime.name(), downtime.forMs(), restart);
             host.start(node.receiver());
-host.execute(node::announce);
-return host::close;
+            host.execute(node::announce);
+            return host::close;
         } catch (CliException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -49,10 +49,8 @@ public final class AnswerWaiter {
                 .map(AuctionInfo::notice)
                 .findFirst()
                 .filter(notice -> notified.compareAndSet(false, true))
-                .ifPresent(
-                        notice -> lines.err(
-                                Tables.plain(
-                                        notice
-                                                + "; your bid waits for an answer until --timeout expires. " + status.quorums().group(auction).advice())));
+                .ifPresent(notice ->
+                        lines.err(Tables.plain(notice + "; your bid waits for an answer until --timeout expires. "
+                                + status.quorums().group(auction).advice())));
     }
 }

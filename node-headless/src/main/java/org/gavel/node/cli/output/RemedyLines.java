@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.GroupVerdict;
 import org.gavel.protocol.client.KeptDownNode;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quorums;
@@ -23,7 +24,8 @@ final class RemedyLines {
                     + "No auction or sale can start, and no result is recorded, until the ring has a quorum again.");
         }
         for (KeptDownNode node : status.quorums().keptDown()) {
-            lines.add(node.name() + " is kept down for another " + Durations.clock(node.forMs()) + "; 'restart " + node.name() + "' or 'heal' starts it now.");
+            lines.add(node.name() + " is kept down for another " + Durations.clock(node.forMs()) + "; 'restart "
+                    + node.name() + "' or 'heal' starts it now.");
         }
         if (status.notice() != null && status.nodes().stream().anyMatch(NodeInfo::isMissing)) {
             lines.add("If the missing nodes never come back, 'forget NODE' for each of them lets the others continue;"
@@ -36,21 +38,37 @@ final class RemedyLines {
         if (!auction.standsStill()) {
             return plain(Stream.of(auction.auctionId() + ": " + auction.notice()));
         }
-        String condition = auction.mayRunElsewhere() ? "If you have made sure that they are permanently off, " : "If they never come back, ";
-        String advice = quorums.group(auction.auctionId()).advice();
-        return plain(Stream.of(auction.notice(), advice.isEmpty() ? "'status' says how to bring them back." : advice, faults(auction, quorums), condition + lastResort(auction)));
+        GroupVerdict verdict = quorums.group(auction.auctionId());
+        if (verdict.damaged()) {
+            return plain(Stream.of(
+                    auction.notice(),
+                    verdict.advice(),
+                    "'release " + auction.itemId()
+                            + "' abandons the auction instead. It shows what may be lost and asks first."));
+        }
+        String condition = auction.mayRunElsewhere()
+                ? "If you have made sure that they are permanently off, "
+                : "If they never come back, ";
+        String advice = quorums.groups().isEmpty() ? "'status' says how to bring them back." : verdict.advice();
+        return plain(Stream.of(auction.notice(), advice, faults(auction, quorums), condition + lastResort(auction)));
     }
 
     private static String faults(AuctionInfo auction, Quorums quorums) {
-        return quorums.keptDown().stream().map(KeptDownNode::name).sorted().filter(auction.copies().missing()::contains).findFirst()
+        return quorums.keptDown().stream()
+                .map(KeptDownNode::name)
+                .sorted()
+                .filter(auction.copies().missing()::contains)
+                .findFirst()
                 .map(name -> "'restart " + name + "' starts that node, and 'heal' ends all injected faults.")
                 .orElse("If a fault was injected, 'heal' ends it.");
     }
 
     private static String lastResort(AuctionInfo auction) {
         String release = "'release " + auction.itemId() + "' abandons ";
-        return auction.copies().here() == 0 && !auction.isReported() ? release + "the auction. It shows what may be lost and asks first."
-                : "'recover " + auction.auctionId() + "' continues the auction from a surviving replica, and " + release + "it. Both show what may be lost and ask first.";
+        return auction.copies().here() == 0 && !auction.isReported()
+                ? release + "the auction. It shows what may be lost and asks first."
+                : "'recover " + auction.auctionId() + "' continues the auction from a surviving replica, and " + release
+                        + "it. Both show what may be lost and ask first.";
     }
 
     private static List<String> plain(Stream<String> lines) {

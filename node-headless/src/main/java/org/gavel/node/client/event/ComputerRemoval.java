@@ -17,8 +17,6 @@ import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupMember;
-import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.WebDirectory;
@@ -135,11 +133,15 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
             throw new RemovalException(Obstacle.OTHER_LEAVING, leaving);
         }
         List<Computer> voters = others.stream().filter(presence::isMember).toList();
-        List<Computer> off = voters.stream().filter(one -> presence.state(one) != ComputerState.CONNECTED).toList();
-GroupAccount afterwards = GroupAccount.assuming(voters.stream().map(one -> new GroupMember(one.id(), one.name(), GroupMember.Vote.VOTES, off.contains(one) ? NodePresence.SILENT : NodePresence.RESPONDING, Optional.empty(), 0)).toList());
-if (afterwards.lacksQuorum()) {
-throw new RemovalException(Obstacle.PAUSED, off);
-}
+        List<Computer> off = voters.stream()
+                .filter(one -> presence.state(one) != ComputerState.CONNECTED)
+                .toList();
+        GroupAccount afterwards = GroupAccount.assuming(
+                voters.stream().map(Computer::id).toList(),
+                id -> off.stream().map(Computer::id).noneMatch(id::equals));
+        if (afterwards.lacksQuorum()) {
+            throw new RemovalException(Obstacle.PAUSED, off);
+        }
         return new ComputerRemoval(Kind.HAND_OVER, chosen);
     }
 

@@ -43,8 +43,7 @@ record Presence(ClusterStatus status, Census census) {
 
     /** Returns true if the ring is writable, or has enough reachable members to elect a manager. */
     boolean hasMajority() {
-        return isWritable()
-                || status.quorums().ring().state() == GroupState.ELECTING;
+        return isWritable() || status.quorums().ring().state() == GroupState.ELECTING;
     }
 
     /** Returns true if the ring or a sale has been paused for long, with the same nodes running. */

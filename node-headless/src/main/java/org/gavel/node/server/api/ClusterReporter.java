@@ -31,6 +31,7 @@ import org.gavel.protocol.client.Quorums;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.ring.Duty;
@@ -129,17 +130,29 @@ final class ClusterReporter {
 
     private Quorums quorums() {
         List<GroupVerdict> groups = new ArrayList<>();
-current.ring().state().auctionsRunning().stream().filter(auction -> !replicas.withReportedResult(auction).stage().isOver()).map(this::verdict).forEach(groups::add);
-if (!health.isManagerWithQuorum()) {
-GroupAccount ring = health.account();
-groups.add(0, verdict(ring));
-return new Quorums(false, false, Map.of(), false, context.policy().keepsSilentVoters() && ring.lacksQuorum(), groups, health.keptDown().all());
-}
-groups.add(0, new GroupVerdict("", GroupState.SERVING, ""));
+        current.ring().state().auctionsRunning().stream()
+                .filter(auction -> !replicas.withReportedResult(auction).stage().isOver())
+                .map(this::verdict)
+                .forEach(groups::add);
+        if (!health.isManagerWithQuorum()) {
+            GroupAccount ring = health.account();
+            groups.add(0, verdict(ring));
+            return new Quorums(
+                    false,
+                    false,
+                    Map.of(),
+                    false,
+                    context.policy().keepsSilentVoters() && ring.lacksQuorum(),
+                    groups,
+                    health.keptDown().all());
+        }
+        groups.add(0, new GroupVerdict("", GroupState.SERVING));
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
-            if (isServing(auction) && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING) {
+            if (isServing(auction)
+                    && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
+                    && keepsQuorum(report)) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()
@@ -151,27 +164,49 @@ groups.add(0, new GroupVerdict("", GroupState.SERVING, ""));
                 true,
                 current.manager().otherRings().splitNotice() != null,
                 acceptors,
-                current.desk().staffing().isSettled(), false, groups, health.keptDown().all());
-}
+                current.desk().staffing().isSettled(),
+                false,
+                groups,
+                health.keptDown().all());
+    }
 
-private GroupVerdict verdict(DirectoryEntry auction) {
-return pauseOf(auction).map(pause -> verdict(pause.account())).orElseGet(() -> new GroupVerdict(auction.auctionId(), isServing(auction) ? GroupState.SERVING : GroupState.ELECTING, ""));
-}
+    private GroupVerdict verdict(DirectoryEntry auction) {
+        return pauseOf(auction)
+                .map(pause -> verdict(pause.account()))
+                .orElseGet(() -> new GroupVerdict(
+                        auction.auctionId(), isServing(auction) ? GroupState.SERVING : GroupState.ELECTING));
+    }
 
-private GroupVerdict verdict(GroupAccount account) {
-return new GroupVerdict(account.auctionId(), account.state(), health.observer().advice(account));
-}
+    private GroupVerdict verdict(GroupAccount account) {
+        return new GroupVerdict(
+                account.auctionId(),
+                account.state(),
+                health.observer().advice(account),
+                account.remedy().giveUp());
+    }
 
-/** Returns true if a reachable auctioneer has just reported that it has its quorum. */
-private boolean isServing(DirectoryEntry auction) {
-Message.ActiveReport report = replicas.auctioneerReport(auction);
-return report != null && auctioneerOf(auction) != null && isCurrent(auction) && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
-}
+    /** Returns true if a reachable auctioneer has just reported that it has its quorum. */
+    private boolean isServing(DirectoryEntry auction) {
+        Message.ActiveReport report = replicas.auctioneerReport(auction);
+        return report != null
+                && auctioneerOf(auction) != null
+                && isCurrent(auction)
+                && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
+    }
 
-/** An outdated report from another replica may still be stored, so the auctioneer's report wins. */
-private Optional<ReplicaReports.Pause> pauseOf(DirectoryEntry auction) {
-return isServing(auction) ? Optional.empty() : replicas.pauseOf(auction);
-}
+    /** An outdated report from another replica may still be stored, so the auctioneer's report wins. */
+    private Optional<ReplicaReports.Pause> pauseOf(DirectoryEntry auction) {
+        return isServing(auction) ? Optional.empty() : replicas.pauseOf(auction);
+    }
+
+    /** This node may know of a failure before the auctioneer has reported it. */
+    private boolean keepsQuorum(Message.ActiveReport report) {
+        List<Uid> reachable =
+                reachableAcceptors(report).stream().map(NodeRef::uid).toList();
+        return !GroupAccount.assuming(
+                        report.voters().isEmpty() ? report.acceptors() : report.voters(), reachable::contains)
+                .lacksQuorum();
+    }
 
     private List<NodeRef> reachableAcceptors(Message.ActiveReport report) {
         return current.view().nodes().stream()
@@ -297,10 +332,10 @@ return isServing(auction) ? Optional.empty() : replicas.pauseOf(auction);
         NodeRef auctioneer = auctioneerOf(auction);
         List<String> followers = followers(auction, auctioneer);
         Optional<ReplicaReports.Pause> pause = pauseOf(auction);
-if (pause.isPresent()) {
-return pausedInfo(auction, auctioneer, followers, pause.get());
-}
-Message.ActiveReport report = replicas.auctioneerReport(auction);
+        if (pause.isPresent()) {
+            return pausedInfo(auction, auctioneer, followers, pause.get());
+        }
+        Message.ActiveReport report = replicas.auctioneerReport(auction);
         String state = auctioneer == null
                 ? AuctionStatus.ELECTING.word()
                 : report == null ? AuctionStatus.RUNNING.word() : report.state();
@@ -332,9 +367,13 @@ Message.ActiveReport report = replicas.auctioneerReport(auction);
     /** Describes a paused auction as its reachable replicas report it. */
     private AuctionInfo pausedInfo(
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, ReplicaReports.Pause pause) {
-GroupAccount account = pause.account();
-Message.CopyReport report = pause.best();
-AuctionInfo.Copies copies = new AuctionInfo.Copies(account.present().size(), pause.voters(), names(pause.missing()), account.state() == GroupState.UNKNOWN);
+        GroupAccount account = pause.account();
+        Message.CopyReport report = pause.best();
+        AuctionInfo.Copies copies = new AuctionInfo.Copies(
+                account.present().size(),
+                pause.voters(),
+                names(pause.missing()),
+                account.state() == GroupState.UNKNOWN);
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),

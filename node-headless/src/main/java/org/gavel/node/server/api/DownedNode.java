@@ -21,18 +21,18 @@ import org.gavel.protocol.wire.Message;
  */
 public final class DownedNode implements LinkListener {
     /** The stand-in tells the cluster of itself this often. */
-static final long ANNOUNCE_MS = 1_000;
+    static final long ANNOUNCE_MS = 1_000;
 
-/** The restart waits this long, so that the acknowledgement leaves first. */
+    /** The restart waits this long, so that the acknowledgement leaves first. */
     private static final long RESTART_DELAY_MS = 60;
 
     private final Host host;
     private final NodeRef self;
     private final LinkLayer links;
     /** This has another ID, because the nodes would take a datagram under the node's own for its next incarnation. */
-private final LinkLayer herald;
+    private final LinkLayer herald;
 
-private long untilMs;
+    private long untilMs;
     private final Runnable restart;
 
     /** Creates the stand-in, which calls {@code restart} if a console asks for it. */
@@ -43,16 +43,25 @@ private long untilMs;
         untilMs = host.nowMs() + forMs;
         links = new LinkLayer(host, self, cluster, this);
         links.impair(List.of(InjectedFault.of(Kind.ISOLATE, forMs)));
-herald = new LinkLayer(host, new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), "supervisor", ProcessIdentity.UNKNOWN), cluster, this);
-}
+        herald = new LinkLayer(
+                host,
+                new NodeRef(
+                        new Uid(host.random() | 1),
+                        host.wallClockMs(),
+                        host.address(),
+                        "supervisor",
+                        ProcessIdentity.UNKNOWN),
+                cluster,
+                this);
+    }
 
-/** Announces the node until it is restarted. Call it once, on the host's thread. */
-public void announce() {
-if (host.nowMs() < untilMs) {
-herald.broadcast(Links.NODE_GROUP, new Message.KeptDown(links.current(self), untilMs - host.nowMs()));
-host.schedule(ANNOUNCE_MS, this::announce);
-}
-}
+    /** Announces the node until it is restarted. Call it once, on the host's thread. */
+    public void announce() {
+        if (host.nowMs() < untilMs) {
+            herald.broadcast(Links.NODE_GROUP, new Message.KeptDown(links.current(self), untilMs - host.nowMs()));
+            host.schedule(ANNOUNCE_MS, this::announce);
+        }
+    }
 
     public DatagramReceiver receiver() {
         return links;
@@ -72,8 +81,8 @@ host.schedule(ANNOUNCE_MS, this::announce);
             String refusal = heals ? "" : self.name() + " is down; restart it first";
             links.send(console, Links.NODE_GROUP, new Message.FaultReply(command.requestId(), heals, refusal));
             if (heals) {
-untilMs = host.nowMs();
-herald.broadcast(Links.NODE_GROUP, new Message.KeptDown(links.current(self), 0));
+                untilMs = host.nowMs();
+                herald.broadcast(Links.NODE_GROUP, new Message.KeptDown(links.current(self), 0));
                 links.impair(List.of()); // The other nodes must hear which operator has asked.
                 host.atEndOfPass(() -> host.schedule(RESTART_DELAY_MS, restart));
             }

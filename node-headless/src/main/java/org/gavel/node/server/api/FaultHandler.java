@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.host.Host;
@@ -53,7 +54,7 @@ public final class FaultHandler {
         return control;
     }
 
-    public void onSurvey(NodeRef console, Message.FaultSurvey survey) {
+    public void onSurvey(NodeRef console, Message.FaultSurvey survey, KeptDownNodes keptDown) {
         List<Address> members = current.view() == null
                 ? List.of()
                 : current.view().nodes().stream()
@@ -67,7 +68,10 @@ public final class FaultHandler {
                         links.current(context.self()),
                         context.settings().allowFaults(),
                         faults(),
-                        members));
+                        Stream.concat(
+                                        members.stream(),
+                                        keptDown.all().stream().map(node -> Address.parse(node.address())))
+                                .toList()));
     }
 
     public void onFault(NodeRef client, Message.Fault command) {
@@ -151,12 +155,12 @@ public final class FaultHandler {
     }
 
     private void enforce() {
-links.impair(faults());
-context.partition().clear();
-faults().forEach(fault -> context.partition().addAll(fault.peers()));
-}
+        links.impair(faults());
+        context.partition().clear();
+        faults().forEach(fault -> context.partition().addAll(fault.peers()));
+    }
 
-private void trace(TraceKind kind, String sentence) {
+    private void trace(TraceKind kind, String sentence) {
         context.trace("fault", kind, Links.NODE_GROUP, context.self().uid(), sentence);
         onChange.run();
     }

@@ -33,11 +33,20 @@ public final class KeptDownNodes {
     }
 
     List<KeptDownNode> all() {
-        return List.copyOf(nodes.keySet()).stream().filter(this::contains).sorted().map(nodes::get).map(this::describe).toList();
+        return List.copyOf(nodes.keySet()).stream()
+                .filter(this::contains)
+                .sorted()
+                .map(nodes::get)
+                .map(this::describe)
+                .toList();
     }
 
     private KeptDownNode describe(Heard heard) {
         NodeRef node = heard.news.node();
-        return new KeptDownNode(node.uid().toString(), node.name(), node.address().toString(), heard.news.forMs() - (host.nowMs() - heard.atMs));
+        return new KeptDownNode(
+                node.uid().toString(),
+                node.name(),
+                node.address().toString(),
+                heard.news.forMs() - (host.nowMs() - heard.atMs));
     }
 }

@@ -113,13 +113,18 @@ public final class LookupHandler {
         boolean over = auction.stage().isOver();
         NodeRef listed = auction.group().activeNode();
         // The directory may still list a node that knows that it is no longer the auctioneer.
-if (listed != null && !context.isSelf(listed) && health.isReachable(listed) && !replicas.isWaitingWithout(auction, listed)) {
+        if (listed != null
+                && !context.isSelf(listed)
+                && health.isReachable(listed)
+                && !replicas.isWaitingWithout(auction, listed)) {
             context.detector()
                     .hint(listed.peer(), FailureCause.CLIENT_WAITING); // The lookup may not reach its followers.
             return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);
         }
-        return replicas.pauseOf(auction).map(pause -> new Location(State.STANDSTILL, group, null, health.observer().refusal(pause.account())))
-.orElse(new Location(over ? State.FINISHED : State.ELECTING, group, null, null));
+        return replicas.pauseOf(auction)
+                .map(pause -> new Location(
+                        State.STANDSTILL, group, null, health.observer().refusal(pause.account())))
+                .orElse(new Location(over ? State.FINISHED : State.ELECTING, group, null, null));
     }
 
     /**

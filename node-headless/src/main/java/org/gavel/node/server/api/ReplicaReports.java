@@ -41,13 +41,13 @@ public final class ReplicaReports {
 
     private record Received(NodeRef from, Message.CopyReport content, GroupReport group, long atMs) {}
 
-/**
- * An auction that lacks a quorum.
- *
- * @param best the report of the replica with the most bids
- * @param missing the nodes of the voters that do not count
- */
-record Pause(GroupAccount account, Message.CopyReport best, int voters, List<NodeRef> missing) {}
+    /**
+     * An auction that lacks a quorum.
+     *
+     * @param best the report of the replica with the most bids
+     * @param missing the nodes of the voters that do not count
+     */
+    record Pause(GroupAccount account, Message.CopyReport best, int voters, List<NodeRef> missing) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -69,26 +69,35 @@ record Pause(GroupAccount account, Message.CopyReport best, int voters, List<Nod
         long staleMs = context.host().nowMs() - VALID_BEATS * context.settings().heartbeatMs();
         reports.values().removeIf(report -> report.atMs < staleMs);
         for (AuctionGroup auction : auctions.all()) {
-// A node that has lost the ring's log knows only the nodes of its auctions.
-List<NodeRef> receivers = current.view() == null ? auction.members() : Stream.ofNullable(responder).toList();
-ownReport(auction).ifPresent(report -> receivers.stream().filter(node -> !context.isSelf(node)).forEach(node -> context.links().sendUnreliable(node, auction.number(), report)));
-}
+            // A node that has lost the ring's log knows only the nodes of its auctions.
+            List<NodeRef> receivers = current.view() == null
+                    ? auction.members()
+                    : Stream.ofNullable(responder).toList();
+            ownReport(auction).ifPresent(report -> receivers.stream()
+                    .filter(node -> !context.isSelf(node))
+                    .forEach(node -> context.links().sendUnreliable(node, auction.number(), report)));
+        }
     }
 
     public void onReport(NodeRef from, Message.CopyReport report) {
         if (current.isKnownServer(from.peer())) {
-            read(from, report).ifPresent(received -> reports.put(new Replica(from.peer(), report.auctionId()), received));
-}
-}
+            read(from, report)
+                    .ifPresent(received -> reports.put(new Replica(from.peer(), report.auctionId()), received));
+        }
+    }
 
-private Optional<Received> read(NodeRef from, Message.CopyReport report) {
-try {
-return Optional.of(new Received(from, report, MonitorJson.readReport(report.group()), context.host().nowMs()));
-} catch (MalformedException e) {
-context.trace("monitor", TraceKind.UNREADABLE, Links.NODE_GROUP, from.uid(), e.getMessage());
-return Optional.empty();
-}
-}
+    private Optional<Received> read(NodeRef from, Message.CopyReport report) {
+        try {
+            return Optional.of(new Received(
+                    from,
+                    report,
+                    MonitorJson.readReport(report.group()),
+                    context.host().nowMs()));
+        } catch (MalformedException e) {
+            context.trace("monitor", TraceKind.UNREADABLE, Links.NODE_GROUP, from.uid(), e.getMessage());
+            return Optional.empty();
+        }
+    }
 
     private Optional<Message.CopyReport> ownReport(AuctionGroup auction) {
         boolean unknownToManager = auction != null
@@ -97,7 +106,9 @@ return Optional.empty();
                         ? !isSettled(auction)
                         : auction.isAuctioneer() && current.ring().leader() == null);
         return Optional.ofNullable(auction)
-                .filter(own -> unknownToManager || !own.isOver() && own.reporter().isWaiting()).map(own -> own.reporter().message(health::isReachable));
+                .filter(own ->
+                        unknownToManager || !own.isOver() && own.reporter().isWaiting())
+                .map(own -> own.reporter().message(health::isReachable));
     }
 
     private boolean isSettled(AuctionGroup auction) {
@@ -155,40 +166,83 @@ return Optional.empty();
     }
 
     /** Returns nothing unless the auction is known to lack a quorum. */
-Optional<Pause> pauseOf(DirectoryEntry auction) {
-if (auction.stage().isOver()) {
-return Optional.empty();
-}
-List<Received> heard = reports(auction).filter(report -> report.group.replicas() != null && report.content.result().isEmpty()).toList();
-if (heard.isEmpty() && !isUnreachable(auction)) {
-return Optional.empty();
-}
-List<Received> known = heard.isEmpty() ? List.of(fromDirectory(auction)) : heard;
-Map<NodeRef, GroupReport> groups = new LinkedHashMap<>();
-known.forEach(report -> groups.put(report.from, report.group));
-GroupAccount account = health.observer().account(new Accounting.Group(auction.auctionId(), auction.assignment().group(), auction.auctionId()), groups);
-List<NodeRef> missing = account.missing().stream()
-  .flatMap(voter -> groups.values().stream().flatMap(GroupReport::rows).filter(row -> row.id().equals(voter.uid())).limit(1)).map(Replicas.Row::node).toList();
-return known.stream().map(Received::content).max(Comparator.comparingLong(Message.CopyReport::bids)).filter(best -> account.lacksQuorum()).map(best -> new Pause(account, best, heard.isEmpty() ? votersOf(auction) : account.voters().size(), missing));
-}
+    Optional<Pause> pauseOf(DirectoryEntry auction) {
+        if (auction.stage().isOver() || hasNoSignOfAPause(auction.auctionId())) {
+            return Optional.empty();
+        }
+        List<Received> heard = reports(auction)
+                .filter(report -> report.group.replicas() != null
+                        && report.content.result().isEmpty())
+                .toList();
+        if (heard.isEmpty() && !isUnreachable(auction)) {
+            return Optional.empty();
+        }
+        List<Received> known = heard.isEmpty() ? List.of(fromDirectory(auction)) : heard;
+        Map<NodeRef, GroupReport> groups = new LinkedHashMap<>();
+        known.forEach(report -> groups.put(report.from, report.group));
+        GroupAccount account = health.observer()
+                .account(
+                        new Accounting.Group(
+                                auction.auctionId(), auction.assignment().group(), auction.auctionId()),
+                        groups);
+        List<NodeRef> missing = account.missing().stream()
+                .flatMap(voter -> groups.values().stream()
+                        .flatMap(GroupReport::rows)
+                        .filter(row -> row.id().equals(voter.uid()))
+                        .limit(1))
+                .map(Replicas.Row::node)
+                .toList();
+        return known.stream()
+                .map(Received::content)
+                .max(Comparator.comparingLong(Message.CopyReport::bids))
+                .filter(best -> account.lacksQuorum())
+                .map(best -> new Pause(
+                        account,
+                        best,
+                        heard.isEmpty() ? votersOf(auction) : account.voters().size(),
+                        missing));
+    }
 
-/** Returns true if the auction lacks a quorum, and this node has not reported that it still leads it. */
-boolean isWaitingWithout(DirectoryEntry auction, NodeRef node) {
-boolean isReporting = current.isManager() && current.desk().hasRecentReport(auction.auctionId());
-return !isReporting && pauseOf(auction).filter(pause -> pause.account().state() == GroupState.PAUSED && !pause.account().leader().equals(node.uid())).isPresent();
-}
+    /** This spares the merge during an ordinary failover, in which every client asks. */
+    private boolean hasNoSignOfAPause(String auctionId) {
+        AuctionGroup own = auctions.byAuctionId(auctionId);
+        return own != null
+                && !own.group().configurations().isEmpty()
+                && !own.reporter().lacksQuorum(health::isReachable)
+                && reports.keySet().stream().noneMatch(replica -> replica.auctionId.equals(auctionId));
+    }
 
-/** Stands in for the reports if there are none. A reachable voter would have sent one if it had a log. */
-private Received fromDirectory(DirectoryEntry auction) {
-Replicas replicas = Replicas.unheard(auction.group().members(), votersOf(auction), node -> health.isReachable(node) && current.ring().isMember(node.peer()));
-return new Received(context.self(), new Message.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""), new GroupReport(GroupReport.State.LEADERLESS, Uid.NOBODY, 0, 0, replicas), context.host().nowMs());
-}
+    /** Returns true if the auction lacks a quorum, and this node has not reported that it still leads it. */
+    boolean isWaitingWithout(DirectoryEntry auction, NodeRef node) {
+        boolean isReporting = current.isManager() && current.desk().hasRecentReport(auction.auctionId());
+        return !isReporting
+                && pauseOf(auction)
+                        .filter(pause -> pause.account().state() == GroupState.PAUSED
+                                && !pause.account().leader().equals(node.uid()))
+                        .isPresent();
+    }
+
+    /** Stands in for the reports if there are none. This node knows only that it has no log itself. */
+    private Received fromDirectory(DirectoryEntry auction) {
+        List<NodeRef> others = auction.group().members().stream()
+                .filter(node -> !context.isSelf(node))
+                .toList();
+        List<NodeRef> nodes = others.isEmpty() ? auction.group().members() : others;
+        Replicas replicas = Replicas.unheard(nodes, Math.min(votersOf(auction), nodes.size()), context::isSelf);
+        return new Received(
+                context.self(),
+                new Message.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""),
+                new GroupReport(GroupReport.State.LEADERLESS, Uid.NOBODY, 0, 0, replicas),
+                context.host().nowMs());
+    }
 
     private int votersOf(DirectoryEntry auction) {
-return context.policy().keepsSilentVoters() ? auction.group().members().size() : auction.group().acceptors().size();
-}
+        return context.policy().keepsSilentVoters()
+                ? auction.group().members().size()
+                : auction.group().acceptors().size();
+    }
 
-private boolean isUnreachable(DirectoryEntry auction) {
+    private boolean isUnreachable(DirectoryEntry auction) {
         AuctionGroup own = auctions.byAuctionId(auction.auctionId());
         if (context.policy().keepsSilentVoters() && health.isManagerWithQuorum()) {
             // Every member is listed, whether or not it has a replica.

@@ -26,7 +26,7 @@ public final class RingHealth {
     private final LeftoverNodes leftovers;
     private final OutdatedViews views;
     private final KeptDownNodes keptDown;
-private final long startedMs;
+    private final long startedMs;
 
     /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
     private boolean managerSeen;
@@ -37,28 +37,33 @@ private final long startedMs;
         this.leftovers = leftovers;
         views = new OutdatedViews(context, current);
         keptDown = new KeptDownNodes(context.host());
-startedMs = context.host().nowMs();
+        startedMs = context.host().nowMs();
     }
 
     public KeptDownNodes keptDown() {
-return keptDown;
-}
+        return keptDown;
+    }
 
-NodeObserver observer() {
-return new NodeObserver(context, current.ring().state(), this::isReachable, keptDown::contains);
-}
+    NodeObserver observer() {
+        return new NodeObserver(context, current.ring().state(), this::isReachable, keptDown::contains);
+    }
 
-/** Says what this node believes about its ring. */
-GroupReport report() {
-return current.ring().group().report(current.leader(), node -> current.leader() != null || isReachable(node), context.health()::hasCrashed);
-}
+    /** Says what this node believes about its ring. */
+    GroupReport report() {
+        return current.ring()
+                .group()
+                .report(
+                        current.leader(),
+                        node -> current.leader() != null || isReachable(node),
+                        context.health()::hasCrashed);
+    }
 
-/** Accounts for the ring from this node's own report. The node must have a view. */
-public GroupAccount account() {
-return observer().account(Accounting.Group.RING, Map.of(context.self(), report()));
-}
+    /** Accounts for the ring from this node's own report. The node must have a view. */
+    public GroupAccount account() {
+        return observer().account(Accounting.Group.RING, Map.of(context.self(), report()));
+    }
 
-public OutdatedViews views() {
+    public OutdatedViews views() {
         return views;
     }
 
@@ -180,7 +185,9 @@ public OutdatedViews views() {
             return current.ring().isPaused() ? notice + " (" + current.ring().pausedSentence() + ")" : notice;
         }
         GroupAccount account = account();
-if (account.missing().stream().anyMatch(voter -> voter.vote() == GroupMember.Vote.DOUBTFUL && voter.presence().isHeard())) {
+        if (account.missing().stream()
+                .anyMatch(voter -> voter.vote() == GroupMember.Vote.DOUBTFUL
+                        && voter.presence().isHeard())) {
             return notice + "; moved or damaged data has no vote yet, so switch on "
                     + MissingNodes.all(missing, current.ring().state());
         }
@@ -197,12 +204,16 @@ if (account.missing().stream().anyMatch(voter -> voter.vote() == GroupMember.Vot
      * count again as soon as they run. Returns null if none are needed or if they would not be enough.
      */
     String nodesToSwitchOn() {
-        return current.view() == null || isManagerWithQuorum() ? null : nodesToSwitchOn(account().remedy());
-}
+        return current.view() == null || isManagerWithQuorum()
+                ? null
+                : nodesToSwitchOn(account().remedy());
+    }
 
-private String nodesToSwitchOn(Remedy remedy) {
-int needed = remedy.count();
-List<NodeRef> durable = current.view().nodes().stream().filter(node -> remedy.candidates().stream().anyMatch(one -> one.uid().equals(node.uid())))
+    private String nodesToSwitchOn(Remedy remedy) {
+        int needed = remedy.count();
+        List<NodeRef> durable = current.view().nodes().stream()
+                .filter(node ->
+                        remedy.candidates().stream().anyMatch(one -> one.uid().equals(node.uid())))
                 .filter(node -> node.process().isLasting())
                 .toList();
         return needed > 0 && durable.size() >= needed
@@ -242,8 +253,7 @@ List<NodeRef> durable = current.view().nodes().stream().filter(node -> remedy.ca
 
     /** Returns true if the ring has no working manager although a quorum is reachable. */
     boolean isElecting() {
-        return !isManagerWithQuorum()
-                && !account().lacksQuorum();
+        return !isManagerWithQuorum() && !account().lacksQuorum();
     }
 
     boolean isManagerWithQuorum() {

@@ -19,9 +19,16 @@ import org.gavel.protocol.ring.RingView;
 
 /** Describes each protocol's state for a watcher's inspector. */
 final class StatusDetails {
-    private StatusDetails() { }
+    private StatusDetails() {}
 
-    static NodeStatus.Details of(NodeContext context, CurrentRing current, RingHealth health, AuctionGroup auction, List<NodeStatus.OtherAuction> others, LinkCounters counters, FaultHandler faults) {
+    static NodeStatus.Details of(
+            NodeContext context,
+            CurrentRing current,
+            RingHealth health,
+            AuctionGroup auction,
+            List<NodeStatus.OtherAuction> others,
+            LinkCounters counters,
+            FaultHandler faults) {
         List<NodeStatus.ElectionReport> elections = new ArrayList<>();
         if (current.ring() != null) {
             elections.add(election(Links.RING_GROUP, current.ring().election().status()));
@@ -29,43 +36,94 @@ final class StatusDetails {
         if (auction != null) {
             elections.add(election(auction.number(), auction.electionStatus()));
         }
-        List<NodeStatus.Doubt> doubts = context.health().suspects().entrySet().stream().map(s -> new NodeStatus.Doubt(s.getKey().uid().toString(), s.getValue().sentence())).toList();
-        return new NodeStatus.Details(context.settings().allowFaults(), context.settings().heartbeatMs(), elections, link(context, current.view(), counters),
-            current.ring() == null ? null : log(current.ring().group(), health.report(), null), auction == null ? null : log(auction),
-            participants(auction), doubts,
-            faults.control().isSupervised() ? true : null, faults.faults().isEmpty() ? null : faults.faults(), faults.control().hostName(), others.isEmpty() ? null : others);
+        List<NodeStatus.Doubt> doubts = context.health().suspects().entrySet().stream()
+                .map(s -> new NodeStatus.Doubt(
+                        s.getKey().uid().toString(), s.getValue().sentence()))
+                .toList();
+        return new NodeStatus.Details(
+                context.settings().allowFaults(),
+                context.settings().heartbeatMs(),
+                elections,
+                link(context, current.view(), counters),
+                current.ring() == null ? null : log(current.ring().group(), health.report(), null),
+                auction == null ? null : log(auction),
+                participants(auction),
+                doubts,
+                faults.control().isSupervised() ? true : null,
+                faults.faults().isEmpty() ? null : faults.faults(),
+                faults.control().hostName(),
+                others.isEmpty() ? null : others);
     }
 
     static NodeStatus.OtherAuction other(AuctionGroup auction, String role, NodeStatus.LogStatus log) {
-        return new NodeStatus.OtherAuction(auction.auctionId(), role, log, log(auction), election(auction.number(), auction.electionStatus()), participants(auction));
+        return new NodeStatus.OtherAuction(
+                auction.auctionId(),
+                role,
+                log,
+                log(auction),
+                election(auction.number(), auction.electionStatus()),
+                participants(auction));
     }
 
     private static int participants(AuctionGroup auction) {
-        return auction == null || !auction.isAuctioneer() ? -1 : auction.auctioneerRole().participants();
+        return auction == null || !auction.isAuctioneer()
+                ? -1
+                : auction.auctioneerRole().participants();
     }
 
     private static NodeStatus.ElectionReport election(long group, ElectionStatus s) {
-        return new NodeStatus.ElectionReport(group, s.state().name().toLowerCase(Locale.ROOT), s.view().toString(), s.epoch(), s.candidate(),
-            orEmpty(s.best()), orEmpty(s.leader()), s.passed(), s.swallowed(), s.hops(), orEmpty(s.successor()), s.because());
+        return new NodeStatus.ElectionReport(
+                group,
+                s.state().name().toLowerCase(Locale.ROOT),
+                s.view().toString(),
+                s.epoch(),
+                s.candidate(),
+                orEmpty(s.best()),
+                orEmpty(s.leader()),
+                s.passed(),
+                s.swallowed(),
+                s.hops(),
+                orEmpty(s.successor()),
+                s.because());
     }
 
     private static NodeStatus.LinkReport link(NodeContext context, RingView view, LinkCounters c) {
-        NodeRef successor = view == null ? null : view.successor(context.self().uid()).map(Member::node).orElse(null);
-        return new NodeStatus.LinkReport(c.received(), c.delivered(), c.duplicates(), c.acksAlone(), c.malformed(), c.windowFull(), c.links(),
-            successor == null ? 0 : context.links().roundTripMicros(successor));
+        NodeRef successor = view == null
+                ? null
+                : view.successor(context.self().uid()).map(Member::node).orElse(null);
+        return new NodeStatus.LinkReport(
+                c.received(),
+                c.delivered(),
+                c.duplicates(),
+                c.acksAlone(),
+                c.malformed(),
+                c.windowFull(),
+                c.links(),
+                successor == null ? 0 : context.links().roundTripMicros(successor));
     }
 
     private static NodeStatus.LogReport log(AuctionGroup auction) {
-        return log(auction.group(), auction.reporter().group(node -> true), auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null);
+        return log(
+                auction.group(),
+                auction.reporter().group(node -> true),
+                auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null);
     }
 
     private static NodeStatus.LogReport log(ReplicatedGroup group, GroupReport report, Long endsInMs) {
         GroupStatus s = group.status();
         List<NodeStatus.Holder> holders = s.holders().stream()
-            .map(h -> new NodeStatus.Holder(h.node().uid().toString(), h.acceptor(), h.up(), h.heldIndex(), h.lag())).toList();
-        return new NodeStatus.LogReport(s.promisedEpoch(), s.firstIndex(), orEmpty(s.leader()), holders, endsInMs,
-            report.state() == GroupReport.State.FOLLOWING ? null : report.replicas(), report.state());
-}
+                .map(h ->
+                        new NodeStatus.Holder(h.node().uid().toString(), h.acceptor(), h.up(), h.heldIndex(), h.lag()))
+                .toList();
+        return new NodeStatus.LogReport(
+                s.promisedEpoch(),
+                s.firstIndex(),
+                orEmpty(s.leader()),
+                holders,
+                endsInMs,
+                report.state() == GroupReport.State.FOLLOWING ? null : report.replicas(),
+                report.state());
+    }
 
     private static String orEmpty(Uid uid) {
         return uid.isNobody() ? "" : uid.toString();

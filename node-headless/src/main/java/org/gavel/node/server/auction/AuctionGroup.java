@@ -227,8 +227,8 @@ public final class AuctionGroup {
     }
 
     public ReplicaReporter reporter() {
-return reporter;
-}
+        return reporter;
+    }
 
     /** Describes this replica to an operator who considers a recovery, unless it has received nothing yet. */
     public Optional<ReplicaSummary> summary(Predicate<NodeRef> isReachable) {

@@ -499,9 +499,7 @@ public final class Auctioneer {
     }
 
     private Message.Notice pausedNotice() {
-        return new Message.Notice(
-                "paused",
-                reporter.pauseNotice(node.lastKnownRingState()));
+        return new Message.Notice("paused", reporter.pauseNotice(node.lastKnownRingState()));
     }
 
     void onFollowerLost(NodeRef follower) {

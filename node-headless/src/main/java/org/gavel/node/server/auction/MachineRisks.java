@@ -43,7 +43,7 @@ public final class MachineRisks {
      * @param idle the reachable members that the manager could assign
      * @param lost the machines that are known to have run members, and run none at present
      */
-public MachineRisks(
+    public MachineRisks(
             Function<NodeRef, MachineId> machineOf,
             boolean inEvent,
             int ringSize,

@@ -23,7 +23,12 @@ public final class ReplicaReporter {
     private final AuctioneerElection election;
     private final Predicate<NodeRef> isInRing;
 
-    ReplicaReporter(NodeContext context, AuctionReplica replica, Roster roster, AuctioneerElection election, Predicate<NodeRef> isInRing) {
+    ReplicaReporter(
+            NodeContext context,
+            AuctionReplica replica,
+            Roster roster,
+            AuctioneerElection election,
+            Predicate<NodeRef> isInRing) {
         this.context = context;
         this.replica = replica;
         this.roster = roster;
@@ -38,9 +43,13 @@ public final class ReplicaReporter {
      */
     public GroupReport group(Predicate<NodeRef> isReachable) {
         boolean takesBids = replica.log().isServing() && !replica.log().isPausedLeader();
-        return replica.log().report(election.leader(),
-                node -> takesBids || context.isSelf(node) || (roster.contains(node.peer()) || isInRing.test(node)) && isReachable.test(node),
-                context.health()::hasCrashed);
+        return replica.log()
+                .report(
+                        election.leader(),
+                        node -> takesBids
+                                || context.isSelf(node)
+                                || (roster.contains(node.peer()) || isInRing.test(node)) && isReachable.test(node),
+                        context.health()::hasCrashed);
     }
 
     /** Returns true if the auction should have a working auctioneer, and this node knows of none. */
@@ -57,14 +66,23 @@ public final class ReplicaReporter {
         AuctionState state = isWaiting() && !replica.isOver() ? replica.stateWithUncommitted() : replica.state();
         Standing standing = state.standing();
         long timeMs = Math.max(replica.clock().nowMs(), replica.log().lastTimeMs());
-        return new Message.CopyReport(replica.auctionId(), MonitorJson.write(group(isReachable)), standing.priceCents(), standing.leaderName(), standing.bids(),
-                Math.max(0, standing.endsAtMs() - timeMs), replica.isOver() ? SaleRecord.without(state.resultJson()) : "");
+        return new Message.CopyReport(
+                replica.auctionId(),
+                MonitorJson.write(group(isReachable)),
+                standing.priceCents(),
+                standing.leaderName(),
+                standing.bids(),
+                Math.max(0, standing.endsAtMs() - timeMs),
+                replica.isOver() ? SaleRecord.without(state.resultJson()) : "");
     }
 
     /** Tells the clients of a paused auctioneer why it waits, and what helps. */
     String pauseNotice(RingState ring) {
-        NodeObserver observer = new NodeObserver(context, ring, node -> !context.health().isDead(node), node -> false);
-        GroupAccount account = observer.account(new Accounting.Group(replica.auctionId(), replica.number(), replica.auctionId()), Map.of(context.self(), group(node -> true)));
+        NodeObserver observer =
+                new NodeObserver(context, ring, node -> !context.health().isDead(node), node -> false);
+        GroupAccount account = observer.account(
+                new Accounting.Group(replica.auctionId(), replica.number(), replica.auctionId()),
+                Map.of(context.self(), group(node -> true)));
         return account.lacksQuorum() && !replica.isOver() ? observer.refusal(account) : replica.pauseReason();
     }
 }

@@ -17,7 +17,7 @@ import org.gavel.protocol.monitor.TraceKind;
  * What all parts of one node share.
  *
  * @param database the way to the external catalogue, or null if the node has none
- * @param partition the nodes on the other sides of an injected partition. Only advice may depend on it.
+ * @param partition the nodes on the other sides of an injected partition. No protocol may depend on it, only the accounts of groups.
  */
 public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, StoredDoubt doubt,
                           NodeRestarts restarts, Set<Uid> partition) {

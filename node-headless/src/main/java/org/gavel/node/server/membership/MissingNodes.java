@@ -60,14 +60,20 @@ public final class MissingNodes {
     }
 
     /** Returns the name of each node, in their order. */
-static List<String> each(List<NodeRef> nodes, RingState ring) {
-List<Computer> computers = ring == null ? List.of() : ring.web().event().computers();
-List<String> distinct = NodeNames.distinct(nodes, List.of());
-return IntStream.range(0, nodes.size()).mapToObj(i -> computers.stream().filter(computer -> computer.nodes().equals(List.of(nodes.get(i).uid())))
-  .map(Computer::name).findFirst().orElseGet(() -> describe(nodes.get(i), distinct.get(i)))).toList();
-}
+    static List<String> each(List<NodeRef> nodes, RingState ring) {
+        List<Computer> computers = ring == null ? List.of() : ring.web().event().computers();
+        List<String> distinct = NodeNames.distinct(nodes, List.of());
+        return IntStream.range(0, nodes.size())
+                .mapToObj(i -> computers.stream()
+                        .filter(computer ->
+                                computer.nodes().equals(List.of(nodes.get(i).uid())))
+                        .map(Computer::name)
+                        .findFirst()
+                        .orElseGet(() -> describe(nodes.get(i), distinct.get(i))))
+                .toList();
+    }
 
-private static String describe(NodeRef node, String name) {
+    private static String describe(NodeRef node, String name) {
         MachineId machine = MachineId.of(node.address());
         return machine.isLocal() ? name : name + " (" + machine + ")";
     }

@@ -68,7 +68,8 @@ final class Reachability {
 
     /** Counts the acceptors that could vote now, in the configuration that has the fewest to spare. */
     Optional<Quorum.Tally<Acceptor>> weakestTally(Quorum quorum, Predicate<NodeRef> mayBeUp) {
-return tallies(quorum, one -> replicas.isReachable(one) && mayBeUp.test(one.node())).min(Comparator.comparingInt(tally -> tally.margin() - tally.shortfall()));
+        return tallies(quorum, one -> replicas.isReachable(one) && mayBeUp.test(one.node()))
+                .min(Comparator.comparingInt(tally -> tally.margin() - tally.shortfall()));
     }
 
     private Stream<Quorum.Tally<Acceptor>> tallies(Quorum quorum, Predicate<Acceptor> isPresent) {

@@ -332,14 +332,14 @@ public final class ReplicatedGroup implements EntrySource {
     }
 
     /**
- * Says what this node believes about the group.
- *
- * @param leader the leader that the election knows, or null
- * @param mayBeUp false for a node that the caller knows to be absent, although there is no verdict on it
- */
-public GroupReport report(NodeRef leader, Predicate<NodeRef> mayBeUp, Predicate<NodeRef> hasCrashed) {
-return GroupReporter.report(roles, leader, mayBeUp, hasCrashed);
-}
+     * Says what this node believes about the group.
+     *
+     * @param leader the leader that the election knows, or null
+     * @param mayBeUp false for a node that the caller knows to be absent, although there is no verdict on it
+     */
+    public GroupReport report(NodeRef leader, Predicate<NodeRef> mayBeUp, Predicate<NodeRef> hasCrashed) {
+        return GroupReporter.report(roles, leader, mayBeUp, hasCrashed);
+    }
 
     /** Returns true if the replicas that are neither lost nor presumed dead are a quorum in every configuration. */
     public boolean isQuorumReachable() {

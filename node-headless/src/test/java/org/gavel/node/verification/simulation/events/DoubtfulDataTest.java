@@ -124,24 +124,25 @@ class DoubtfulDataTest {
     }
 
     @ParameterizedTest
-@CsvSource({"0, 3", "1, 3", "1, -1"})
-void shouldTellTheClerkWhatTheOverviewSaysOfTwoDamagedLogs(int file, int readableEntries) {
-Evening evening = Evening.on(3, 1);
-SimulatedComputer intact = evening.desks.get(2);
-evening.desks.forEach(SimulatedComputer::cutPower);
-evening.desks.subList(0, 2).forEach(desk -> evening.faults.damage(desk, file, readableEntries));
-evening.desks.forEach(SimulatedComputer::switchOn);
-evening.await(intact, Protection.Kind.STRANDED);
+    @CsvSource({"0, 3", "1, 3", "1, -1"})
+    void shouldTellTheClerkWhatTheOverviewSaysOfTwoDamagedLogs(int file, int readableEntries) {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer intact = evening.desks.get(2);
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        evening.desks.subList(0, 2).forEach(desk -> evening.faults.damage(desk, file, readableEntries));
+        evening.desks.forEach(SimulatedComputer::switchOn);
+        evening.await(intact, Protection.Kind.STRANDED);
 
-CompletableFuture<BidResult> answer = intact.open("clerk").say(Evening.SALE, SaleWord.clerk());
-evening.await(answer::isDone);
+        CompletableFuture<BidResult> answer = intact.open("clerk").say(Evening.SALE, SaleWord.clerk());
+        evening.await(answer::isDone);
 
-assertThatThrownBy(answer::join).hasMessageContainingAll("is paused", "Desk 1 and Desk 2 have no trusted logs", "'event continue'");
-evening.organiser.continueEvent(intact);
-evening.assertWorks(intact, Evening.PATIENCE_MS);
-}
+        assertThatThrownBy(answer::join)
+                .hasMessageContainingAll("is paused", "Desk 1 and Desk 2 have no trusted logs", "'event continue'");
+        evening.organiser.continueEvent(intact);
+        evening.assertWorks(intact, Evening.PATIENCE_MS);
+    }
 
-@Test
+    @Test
     void shouldOfferToContinueWhenTwoOfThreeLogsAreCutShort() {
         Evening evening = Evening.on(3, 1);
         List<Number> contents = evening.contents();
