@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.testing.TestWindow;
@@ -163,6 +166,42 @@ class HistoryScreensTest {
 
         as("Noa", client -> client.say(id, SaleWord.removeBids(5, "")));
         expect("told", ".gavel", "You are the high bidder again", "The price has fallen");
+    }
+
+    @Test
+    void shouldKeepTheCorrectionsInReachAndNameThePresentBuyer() throws IOException {
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
+        id = studio.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)))
+                .auctionId();
+        say(
+                SaleWord.lots(List.of(lot("1", "Quilt"), lot("2", "Cake"))),
+                SaleWord.begin(),
+                SaleWord.bid("1", 30_00, 3),
+                SaleWord.bid("1", 40_00, 4),
+                SaleWord.bid("1", 50_00, 5),
+                SaleWord.closeLots("1"));
+        studio.pass(5_000);
+        studio.open(ScreenId.AUCTIONS);
+        studio.awaitText(".sale-page", "Quilt");
+        studio.press(Ids.Sale.part("results"));
+        studio.awaitText("#" + Ids.Sale.RESULTS, "Quilt");
+        TestWindow.run(() -> ((TableView<?>) studio.app().scene().lookup("#" + Ids.Sale.RESULTS))
+                .getSelectionModel()
+                .selectFirst());
+        studio.press("results-runner-up-lot");
+        studio.press(Ids.yes("results-runner-up"));
+        expect("corrected", ".gavel", "Recorded");
+
+        assertThat(TestWindow.call(() -> bounds("#" + Ids.TOASTS).intersects(bounds("#results-correct-lot"))))
+                .isFalse();
+        studio.press("results-runner-up-lot");
+        expect("third-bidder", ".gavel", "It is now sold to paddle 4 for €40.");
+    }
+
+    private Bounds bounds(String selector) {
+        studio.app().scene().getRoot().layout();
+        Node node = studio.app().scene().lookup(selector);
+        return node.localToScene(node.getLayoutBounds());
     }
 
     private static SaleLot lot(String number, String title) {

@@ -26,7 +26,7 @@ import org.gavel.protocol.ledger.ResultRow;
 public record NextBidder(Bidder bidder, String label, long cents) {
     /** The message if there is no such bidder. */
     public static final String NONE_LEFT =
-            "every bidder on record has had the lot or is blocked; give a paddle and a price, or void the sale";
+            "every bidder on record has had the lot or is blocked; give a paddle and a price, or void the lot";
 
     /** Finds the best bidder whose bill has not had the lot since its hammer fell. */
     public static CompletableFuture<Optional<NextBidder>> find(AuctionHouse house, Ledger ledger, ResultRow row) {

@@ -2,6 +2,7 @@ package org.gavel.node.client;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
@@ -32,7 +33,7 @@ public final class SalePaddle {
                                 .count()
                         > 1) {
             throw new RefusedException(
-                    "two bidders have paddle " + paddle.get() + " in this sale; take the guest's bids back with undo");
+                    ReasonCode.PADDLE_SHARED.with(paddle.get()).sentence());
         }
         return paddle;
     }

@@ -40,11 +40,11 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public record Comparison(List<String> missing, Set<String> seen) {
     public static final String NOTHING_MISSING =
-            "Nothing is missing: the event has every bid, correction and payment that this computer's old copy has.";
+            "Nothing is missing: the event has every change that this computer's old copy has.";
 
     public static final String HEADING =
-            "Only this computer has the following. Guests may have been told that it counts, so enter again what still matters,"
-                    + " unless it was undone or has already been entered again:";
+            "Only this computer has the following. Guests may have been told that it counts, so enter again what still matters."
+                    + " Skip what is marked as taken back, or has already been entered again:";
 
     static final String REPEATED = "The event has another entry just like it, so it may have been entered again.";
 

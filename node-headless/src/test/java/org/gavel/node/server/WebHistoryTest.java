@@ -70,8 +70,22 @@ class WebHistoryTest {
         assertThat(history(ben).lastAttempt().orElseThrow().kind()).isEqualTo(HistoryLine.Kind.REFUSED_BID);
         assertThat(history(ben).lines()).noneMatch(history(ben)::isByOwnMaximum);
         assertThat(history(anna).lines())
-                .noneMatch(line -> line.kind().isPrivate())
+                .noneMatch(line -> line.kind().isRefusal())
                 .anyMatch(history(anna)::isByOwnMaximum);
+        assertThat(history(ben).lines()).noneMatch(line -> line.kind() == HistoryLine.Kind.MAXIMUM);
+    }
+
+    @Test
+    void shouldShowAGuestTheSettingOfTheirMaximumAndItsRemoval() {
+        evening.await(web.bid(anna, SALE, "1", new GuestOffer(BidKind.MAXIMUM, 50_00, 1), "a"));
+        assertThat(history(anna).lines())
+                .extracting(HistoryLine::kind)
+                .containsExactly(HistoryLine.Kind.BID, HistoryLine.Kind.MAXIMUM);
+
+        evening.say(SaleWord.removeBids(anna.paddle(), ""));
+        cluster.run(500);
+
+        assertThat(history(anna).lines()).extracting(HistoryLine::struck).containsExactly(false, true, true);
     }
 
     @Test

@@ -65,6 +65,10 @@ final class BidCorrections {
     }
 
     RemovalPreview preview(List<LotState> running, int paddle, LotReplay.Rules rules) {
+        if (rules.bidders().isShared(paddle)) {
+            throw new IllegalArgumentException(
+                    ReasonCode.PADDLE_SHARED.with(paddle).sentence());
+        }
         List<RemovalPreview.Change> changes = removals(running, paddle, rules).stream()
                 .map(one -> new RemovalPreview.Change(
                         one.before.lot().number(),

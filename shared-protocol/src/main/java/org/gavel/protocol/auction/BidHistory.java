@@ -4,9 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -132,8 +135,7 @@ public final class BidHistory {
 
     /** Replaces all names, and removes the clerks' remarks, which may mention some. */
     public void eraseNames(Function<Person, String> pseudonym) {
-        people.all()
-                .forEach(person -> people.update(new Person(person.id(), pseudonym.apply(person), person.paddle())));
+        people.renameAll(pseudonym);
         lots().forEach(lot -> lot.replace(lot.lines().stream()
                 .map(line -> line.withReason(
                         new Reason(line.reason().code(), line.reason().arguments(), "")))
@@ -190,12 +192,15 @@ public final class BidHistory {
         List<LotLines> ofBids = selected(accepted, query);
         List<LotLines> all = Stream.concat(ofBids.stream(), selected(refused, query).stream())
                 .toList();
-        List<HistoryLine> lines = all.stream()
+        List<LineBlock> blocks = all.stream()
                 .filter(lot -> lot.lastSeq() > query.afterSeq())
-                .flatMap(lot -> visible(lot.lines(), reader, isStaff).stream())
-                .filter(line -> line.seq() > query.afterSeq() && line.seq() < query.beforeSeq())
-                .sorted(Comparator.comparingLong(HistoryLine::seq))
+                .flatMap(LotLines::blocks)
+                .filter(block -> block.overlaps(query))
                 .toList();
+        List<HistoryLine> lines =
+                newest(blocks, query.limit(), block -> visible(block.lines(), reader, isStaff).stream()
+                        .filter(line -> line.seq() > query.afterSeq() && line.seq() < query.beforeSeq())
+                        .toList());
         int first = Math.max(0, lines.size() - query.limit());
         while (first > 0 && lines.get(first - 1).seq() == lines.get(first).seq()) {
             first--;
@@ -209,6 +214,34 @@ public final class BidHistory {
                 (isStaff ? all : ofBids).stream().mapToLong(LotLines::dropped).sum(),
                 ofBids.stream().mapToLong(LotLines::unrecorded).sum(),
                 status);
+    }
+
+    /**
+     * Decodes blocks, the newest first, until it has a whole page and an earlier line. Returns their lines in order.
+     */
+    private static List<HistoryLine> newest(
+            List<LineBlock> blocks, int limit, Function<LineBlock, List<HistoryLine>> decode) {
+        List<LineBlock> newestFirst = new ArrayList<>(blocks);
+        newestFirst.sort(Comparator.comparingLong(LineBlock::lastSeq).reversed());
+        Map<LineBlock, List<HistoryLine>> decoded = new HashMap<>();
+        PriorityQueue<Long> seqsOfPage = new PriorityQueue<>();
+        long earliestSeq = Long.MAX_VALUE;
+        for (LineBlock block : newestFirst) {
+            if (seqsOfPage.size() == limit && Math.max(earliestSeq, block.lastSeq()) < seqsOfPage.element()) {
+                break;
+            }
+            for (HistoryLine line : decoded.computeIfAbsent(block, decode)) {
+                seqsOfPage.add(line.seq());
+                if (seqsOfPage.size() > limit) {
+                    earliestSeq = Math.min(earliestSeq, seqsOfPage.remove());
+                }
+            }
+        }
+        return blocks.stream()
+                .filter(decoded::containsKey)
+                .flatMap(block -> decoded.get(block).stream())
+                .sorted(Comparator.comparingLong(HistoryLine::seq))
+                .toList();
     }
 
     private static List<LotLines> selected(LineTable table, HistoryQuery query) {

@@ -32,6 +32,11 @@ final class Bidders {
                 .orElse(null);
     }
 
+    /** Returns true if two hold this paddle, as when a clerk has used it before it was allotted to a phone. */
+    boolean isShared(int paddle) {
+        return all.values().stream().filter(one -> one.paddle() == paddle).count() > 1;
+    }
+
     static boolean isInTheRoom(Uid uid) {
         return (uid.value() & ~0xffffL) == IN_THE_ROOM;
     }

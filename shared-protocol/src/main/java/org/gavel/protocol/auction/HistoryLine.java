@@ -87,7 +87,8 @@ public record HistoryLine(
     /**
      * A bidder, a clerk or a seller.
      *
-     * @param name the latest name in the auction, which is empty for a paddle that has none there
+     * @param name a bidder's latest name in the auction, which is empty for a paddle that has none there, or the name
+     *     under which an author gave the command
      * @param paddle the paddle, or 0
      */
     public record Person(Uid id, String name, int paddle) {

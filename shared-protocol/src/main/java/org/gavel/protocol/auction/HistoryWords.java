@@ -27,7 +27,30 @@ public final class HistoryWords {
             case SOLD -> "sold";
             case PASSED -> "not sold";
             case ENDED -> "ended early";
-            case COMMAND -> "command '" + line.reason().code() + "'";
+            case COMMAND -> command(line.reason().code());
+        };
+    }
+
+    private static String command(String word) {
+        return switch (SaleAction.of(word)) {
+            case LOTS -> "lots listed";
+            case BEGIN -> "sale begun";
+            case NEXT -> "next lot opened";
+            case CALL -> "lot called";
+            case MOVE_END -> "end moved";
+            case CLOSES -> "closing time set";
+            case PAUSE -> "sale paused";
+            case RESUME -> "sale resumed";
+            case PADDLE -> "paddle named";
+            case TITLE -> "title changed";
+            case CURRENCY -> "currency changed";
+            case END -> "sale ended";
+            case ADMIT -> "clerk admitted";
+            case CLOSE_DESK -> "desk closed";
+            case OPEN_DESK -> "desk opened";
+            case EDIT -> "lot edited";
+            case REMOVE -> "lot removed";
+            default -> "command '" + word + "'";
         };
     }
 
@@ -46,11 +69,16 @@ public final class HistoryWords {
         };
     }
 
-    /** Returns the reason of a refusal, a clerk's remark or a command's details, or an empty string. */
+    /**
+     * Returns the reason of a refusal, a clerk's remark, a command's details, why there is no amount, or an empty
+     * string.
+     */
     public static String why(HistoryLine line, LongFunction<String> money) {
-        return line.kind() == HistoryLine.Kind.COMMAND
-                ? line.reason().text()
-                : line.reason().sentence(money);
+        return switch (line.kind()) {
+            case COMMAND -> line.reason().text();
+            case MAXIMUM -> "the amount is secret";
+            default -> line.reason().sentence(money);
+        };
     }
 
     /** Returns a sentence for each way in which the history is incomplete. */

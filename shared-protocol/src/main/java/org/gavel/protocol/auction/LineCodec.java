@@ -30,6 +30,15 @@ final class LineCodec {
         this.people = people;
     }
 
+    /** Returns a codec that continues from the same line. */
+    LineCodec copy() {
+        LineCodec copy = new LineCodec(people);
+        copy.seq = seq;
+        copy.atMs = atMs;
+        copy.amountCents = amountCents;
+        return copy;
+    }
+
     long lastSeq() {
         return seq;
     }
@@ -50,7 +59,7 @@ final class LineCodec {
         atMs = line.atMs().orElse(atMs);
         amountCents = line.amountCents();
         if (isDetailed) {
-            out.put(people.numberOf(line.author()))
+            out.put(people.numberOfAuthor(line.author()))
                     .put(line.count())
                     .put(reason.code())
                     .put(reason.arguments().size());
@@ -72,7 +81,7 @@ final class LineCodec {
                 KINDS[head >> KIND_SHIFT],
                 SOURCES[head & SOURCE_MASK],
                 people.get(in.number()),
-                isDetailed ? people.get(in.number()) : Person.NOBODY,
+                isDetailed ? people.author(in.number()) : Person.NOBODY,
                 amountCents,
                 isDetailed ? (int) in.number() : 1,
                 (head & STRUCK) != 0,

@@ -72,7 +72,7 @@ final class LineRecorder {
         }
     }
 
-    /** Notes the name in the command, for a sender who has not joined. */
+    /** Notes the name under which the sender has given the command. */
     void onSigned(String name) {
         senderName = name;
     }
@@ -111,7 +111,7 @@ final class LineRecorder {
                 Kind.BID,
                 isOwn && kind != BidKind.MAXIMUM ? source : Source.MAXIMUM,
                 isOwn ? Person.of(commander) : person(whose),
-                isOwn && source == Source.CLERK ? person(sender) : Person.NOBODY,
+                isOwn && source == Source.CLERK ? author() : Person.NOBODY,
                 cents,
                 1,
                 false,
@@ -264,10 +264,7 @@ final class LineRecorder {
 
     private void add(String lot, Kind kind, Source source, Person bidder, long cents, int count, Reason reason) {
         if (isRecording) {
-            Person author = source == Source.CLERK || kind == Kind.ENDED ? person(sender) : Person.NOBODY;
-            if (!senderName.isEmpty()) {
-                history.rename(author);
-            }
+            Person author = source == Source.CLERK || kind == Kind.ENDED ? author() : Person.NOBODY;
             history.add(new HistoryLine(seq, nowMs(), lot, kind, source, bidder, author, cents, count, false, reason));
         }
     }
@@ -279,11 +276,15 @@ final class LineRecorder {
     /** Somebody who has left keeps the name that the history has. */
     private Person person(Uid id) {
         Participant known = bidders.of(id);
-        boolean isSigned = id.equals(sender)
+        return known != null ? Person.of(known) : id.isNobody() ? Person.NOBODY : new Person(id, id.shortForm(), 0);
+    }
+
+    /** The name in the command comes first, because programs with different names may share one client ID. */
+    private Person author() {
+        Person joined = person(sender);
+        boolean isSigned = !sender.isNobody()
                 && !senderName.isBlank()
                 && Participant.checkName(senderName).isEmpty();
-        return known != null
-                ? Person.of(known)
-                : id.isNobody() ? Person.NOBODY : new Person(id, isSigned ? senderName : id.shortForm(), 0);
+        return isSigned ? new Person(sender, senderName, joined.paddle()) : joined;
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.identity.Uid;
@@ -16,6 +17,7 @@ final class LotLines {
     private record Subject(Uid bidder, Kind kind, boolean isAutomatic) {}
 
     private final String lot;
+    private final List<LineBlock> blocks = new ArrayList<>();
     private HistoryPeople people;
     private Varints bytes = new Varints();
     private LineCodec writer;
@@ -34,28 +36,40 @@ final class LotLines {
     }
 
     void add(HistoryLine line) {
-        writer.write(bytes, line);
-        size++;
+        append(line);
         addedSinceTrim++;
     }
 
-    List<HistoryLine> lines() {
-        return readWith(new LineCodec(people));
+    private void append(HistoryLine line) {
+        index(line.seq(), bytes.length(), writer);
+        writer.write(bytes, line);
     }
 
-    private List<HistoryLine> readWith(LineCodec codec) {
-        List<HistoryLine> lines = new ArrayList<>(size);
-        for (Varints.Reader in = bytes.reader(); in.in().hasRemaining(); ) {
-            lines.add(codec.read(in, lot));
+    /** Counts the line at this offset, given the codec as it was before that line. */
+    private void index(long seq, int offset, LineCodec before) {
+        if (blocks.isEmpty() || !blocks.get(blocks.size() - 1).hasRoomFor(seq)) {
+            blocks.add(new LineBlock(lot, bytes, offset, before.copy()));
         }
+        blocks.get(blocks.size() - 1).extendTo(seq);
+        size++;
+    }
+
+    Stream<LineBlock> blocks() {
+        return blocks.stream();
+    }
+
+    List<HistoryLine> lines() {
+        List<HistoryLine> lines = new ArrayList<>(size);
+        blocks.forEach(block -> lines.addAll(block.lines()));
         return lines;
     }
 
     void replace(List<HistoryLine> lines) {
         bytes = new Varints();
         writer = new LineCodec(people);
-        size = lines.size();
-        lines.forEach(line -> writer.write(bytes, line));
+        size = 0;
+        blocks.clear();
+        lines.forEach(this::append);
     }
 
     void moveTo(HistoryPeople others) {
@@ -146,7 +160,12 @@ final class LotLines {
         read.unrecorded = in.number();
         read.gapSeq = in.number();
         read.bytes = in.block();
-        read.size = read.readWith(read.writer).size(); // This also checks the bytes, and positions the writer.
+        // This also checks the bytes, and positions the writer.
+        for (Varints.Reader lines = read.bytes.reader(); lines.in().hasRemaining(); ) {
+            int offset = lines.in().position();
+            LineCodec before = read.writer.copy();
+            read.index(read.writer.read(lines, read.lot).seq(), offset, before);
+        }
         return read;
     }
 }

@@ -73,7 +73,7 @@ final class LotReplay {
         lines.replaceAll(line -> line.isStandingBid()
                         && (lot.standing().bids() == 0
                                 || line.amountCents() > lot.standing().priceCents())
-                ? line.asStruck()
+                ? struck(line)
                 : line);
         RunnerUp winning = new RunnerUp(lot.standing().leader(), lot.standing().priceCents());
         if (lot.standing().bids() > 0 && lines.stream().noneMatch(line -> shows(line, winning))) {
@@ -81,6 +81,10 @@ final class LotReplay {
                     lines.stream().filter(line -> line.seq() <= lastStepSeq).count();
             lines.add(end, lineOf(winning, lines.subList(end - 1, end)));
         }
+    }
+
+    private static HistoryLine struck(HistoryLine bid) {
+        return (bid.source() == Source.MAXIMUM ? bid.withReason(ReasonCode.NO_LONGER_NEEDED.with()) : bid).asStruck();
     }
 
     private static boolean shows(HistoryLine line, RunnerUp bid) {
@@ -119,7 +123,7 @@ final class LotReplay {
         }
         entry.stream()
                 .filter(line -> !placed.contains(line))
-                .map(line -> line.isStandingBid() ? line.asStruck() : line)
+                .map(line -> line.isStandingBid() ? struck(line) : line)
                 .forEach(lines::add);
         lines.addAll(placed);
     }

@@ -499,6 +499,9 @@ final class Sale {
         if (!rules.includes(RuleSet.FORMAT_18)) {
             return CommandResult.rejected(ReasonCode.UNKNOWN_SALE_COMMAND);
         }
+        if (bidders.isShared(paddle)) {
+            return CommandResult.rejected(ReasonCode.PADDLE_SHARED, paddle);
+        }
         Participant guest = bidders.ofPaddle(paddle);
         return guest != null && adopt(corrections.remove(running("", timeMs), guest, remark, replayRules()))
                 ? CommandResult.doneFor(guest).withRemark(remark)

@@ -58,6 +58,10 @@ final class Varints {
         return Base64.getEncoder().encodeToString(Arrays.copyOf(bytes, length));
     }
 
+    int length() {
+        return length;
+    }
+
     Reader reader() {
         return new Reader(ByteBuffer.wrap(bytes, 0, length));
     }

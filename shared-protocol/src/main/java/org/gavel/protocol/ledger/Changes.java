@@ -98,7 +98,7 @@ public final class Changes {
         if (row.runnerUp() == null) {
             throw new LedgerException(
                     Kind.UNKNOWN_GUEST,
-                    "no runner-up is on record for " + row.address() + "; give a paddle and a price, or void the sale");
+                    "no runner-up is on record for " + row.address() + "; give a paddle and a price, or void the lot");
         }
         return correct(row, ledger.unmerged().row(saleId, lot).runnerUp().reference(), row.runnerUpCents());
     }

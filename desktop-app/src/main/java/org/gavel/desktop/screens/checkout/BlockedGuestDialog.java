@@ -112,7 +112,7 @@ final class BlockedGuestDialog {
 
     private void apply(SaleRemoval sale) {
         String title = PlainText.line(sale.title());
-        Notice done = Notice.of("Bids removed in " + title, guest + " has no bids on its open lots any more.");
+        Notice done = Notice.of("Bids removed in " + title, "All bids by " + guest + " on open lots were removed.");
         desk.notifyFailure(
                 sale.apply(desk.house()).thenRunAsync(() -> desk.notify(done), desk.ui()),
                 "The removal of bids in " + title + " was not confirmed");

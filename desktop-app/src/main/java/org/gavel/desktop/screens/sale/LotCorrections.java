@@ -157,7 +157,18 @@ final class LotCorrections {
 
     private static FormDialog form(String id, String verb, ResultRow row, String effect) {
         String before = row.hammer() == null ? " was left unsold" : " was knocked down for " + ResultsView.hammer(row);
-        return new FormDialog(id, verb + " lot " + row.lot(), (row.title() + before + ". " + effect).strip());
+        return new FormDialog(
+                id, verb + " lot " + row.lot(), (row.title() + before + ". " + sinceClose(row) + effect).strip());
+    }
+
+    private static String sinceClose(ResultRow row) {
+        if (!row.isChangedSinceClose()) {
+            return "";
+        }
+        return row.isSold()
+                ? "It is now sold to " + row.buyer().label() + " for "
+                        + LedgerModel.money(row.priceCents(), row.currency()) + ". "
+                : "That was voided. ";
     }
 
     private static TextField reason(FormDialog form) {

@@ -180,6 +180,9 @@ final class LotViews {
 
     private static String closedWhy(SaleModel sale, LotRow row) {
         LotInfo lot = row.lot();
+        if (lot.phase().isOver() && sale.correction(lot).isPresent()) {
+            return "Bidding on lot " + lot.lot() + " has ended.";
+        }
         String name = "Lot " + lot.lot();
         return switch (lot.phase()) {
             case OPEN ->

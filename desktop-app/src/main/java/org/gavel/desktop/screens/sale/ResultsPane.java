@@ -74,7 +74,8 @@ final class ResultsPane extends VBox implements SaleTab {
         table.getSelectionModel().selectedItemProperty().addListener((property, was, now) -> enableCorrections());
         VBox.setVgrow(table, Priority.ALWAYS);
         buildCorrections();
-        getChildren().addAll(head(), trouble, table, actions);
+        // Notices would cover buttons below the table.
+        getChildren().addAll(head(), trouble, actions, table);
         columns(ResultsView.LOT);
     }
 

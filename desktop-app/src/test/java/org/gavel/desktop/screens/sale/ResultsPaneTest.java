@@ -66,6 +66,7 @@ class ResultsPaneTest {
         assertThat(card.badge()).isEqualTo(Badge.SOLD);
         assertThat(card.status()).isEqualTo("Corrected: sold to Cem (8) for 90.00");
         assertThat(card.price().caption() + " " + card.price().amount()).isEqualTo("Corrected price 90.00");
+        assertThat(LotViews.standing(sale, sale.row("2")).closedWhy()).isEqualTo("Bidding on lot 2 has ended.");
     }
 
     @Test

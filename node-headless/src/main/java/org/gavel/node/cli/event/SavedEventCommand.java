@@ -94,8 +94,7 @@ abstract class SavedEventCommand extends EventCommand {
     /** Stops listing what the event lacks. */
     @Command(
             name = "dismiss",
-            description =
-                    "Stops listing the bids and payments that only this computer has, once you have dealt with them.")
+            description = "Stops listing the changes that only this computer has, once you have dealt with them.")
     static final class Dismiss extends SavedEventCommand {
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {

@@ -18,10 +18,10 @@ import org.gavel.protocol.auction.HistoryPage;
  * @param saleTimeMs returns the sale's clock at a bid's seq, or 0 if this node does not know it
  */
 public record LotHistory(HistoryPage shared, HistoryPage own, LongUnaryOperator saleTimeMs) {
-    /** Returns the public lines and the reader's refusals, newest first. */
+    /** Returns the public lines and the reader's refusals and maxima, newest first. */
     public List<HistoryLine> lines() {
-        List<HistoryLine> lines = new ArrayList<>(shared.lines());
-        ownLines().filter(line -> line.kind().isRefusal()).forEach(lines::add);
+        List<HistoryLine> lines = new ArrayList<>(ownLines().toList());
+        lines.addAll(shared.lines());
         lines.sort(Comparator.comparingLong(HistoryLine::seq));
         Collections.reverse(lines);
         return lines;
@@ -54,6 +54,14 @@ public record LotHistory(HistoryPage shared, HistoryPage own, LongUnaryOperator 
     public boolean isProvisional() {
         return shared.status() == HistoryPage.Status.PROVISIONAL
                 || own != null && own.status() == HistoryPage.Status.PROVISIONAL;
+    }
+
+    /** Returns true if a clerk may have struck one of the reader's maxima since the private lines were read. */
+    boolean mayHaveStruckMaximum() {
+        return ownLines().anyMatch(line -> line.kind() == HistoryLine.Kind.MAXIMUM && !line.struck())
+                && !isProvisional()
+                && own.revision() != shared.revision()
+                && own.seq() < shared.seq();
     }
 
     private Stream<HistoryLine> ownLines() {

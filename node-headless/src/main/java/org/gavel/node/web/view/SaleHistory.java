@@ -77,8 +77,18 @@ final class SaleHistory {
                         ? known
                         : new Own(lot, cache(lot, guest, line -> line.kind().isPrivate())));
         return shared.thenCombine(
-                inTime(own.lines(), PRIVATE_AGE_MS_MAX),
-                (page, ofGuest) -> new LotHistory(page, ofGuest, this::saleTimeMs));
+                        inTime(own.lines(), PRIVATE_AGE_MS_MAX),
+                        (page, ofGuest) -> new LotHistory(page, ofGuest, this::saleTimeMs))
+                .thenCompose(history -> withCurrentMaxima(history, own.lines()));
+    }
+
+    private CompletableFuture<LotHistory> withCurrentMaxima(LotHistory history, CachedHistory own) {
+        if (!history.mayHaveStruckMaximum()) {
+            return CompletableFuture.completedFuture(history);
+        }
+        own.outdate();
+        return inTime(own, PRIVATE_AGE_MS_MAX)
+                .thenApply(page -> new LotHistory(history.shared(), page, this::saleTimeMs));
     }
 
     private long saleTimeMs(long seq) {

@@ -1,23 +1,31 @@
 package org.gavel.node.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.node.TestProfile;
+import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.BidHistory;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,6 +173,77 @@ class BidHistoryTest {
 
     private static boolean isTieWon(List<Offer> offers, int paddle, long amount) {
         return offers.stream().filter(one -> one.amount >= amount).findFirst().orElseThrow().paddle == paddle;
+    }
+
+    @Test
+    void shouldKeepTheNameUnderWhichAClerkGaveEachCommand() throws MalformedException {
+        sale.apply(SaleOnPaper.CLERK, SaleWord.bid("1", 40_00, ANNA).toBytesSignedBy("root"));
+        sale.apply(SaleOnPaper.CLERK, AuctionCommand.join("Clara"));
+        sale.apply(SaleOnPaper.CLERK, UNDO.toBytesSignedBy("Olga"));
+        sale.say(SaleWord.paddle(ANNA, "Anna"));
+        HistoryPage page = sale.firstLot();
+
+        assertThat(HistoryPage.fromJson(page.query(), JsonFields.parse(JsonFields.bytes(page.toJson()), "the page"))
+                        .lines())
+                .extracting(HistoryWords::how, line -> line.bidder().name())
+                .containsExactly(tuple("clerk root", "Anna"), tuple("clerk Olga", "Anna"));
+
+        BidHistory history = sale.machine.state().history();
+        history.eraseNames(person -> person.name().isEmpty() ? "" : "Guest");
+
+        assertThat(new String(Base64.getDecoder().decode(history.encode()), StandardCharsets.ISO_8859_1))
+                .doesNotContain("root", "Olga", "Clara", "Anna");
+        assertThat(BidHistory.decode(history.encode()).lines()).isEqualTo(history.lines());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 100})
+    void shouldReadTheSameLinesInPagesOfAnySize(int limit) throws MalformedException {
+        sale.maximum(ANNA, 300);
+        sale.withBids(2, 300);
+        IntStream.range(0, 50).forEach(attempt -> sale.bid(JOKER, 1));
+        sale.say(SaleWord.closeLots(""));
+        BidHistory history = BidHistory.decode(sale.machine.state().history().encode());
+
+        for (boolean isStaff : List.of(true, false)) {
+            List<HistoryLine> read = new ArrayList<>();
+            HistoryQuery query = HistoryQuery.of("fair-1", "").limitedTo(limit);
+            for (boolean hasEarlier = true;
+                    hasEarlier;
+                    query = query.before(read.get(0).seq())) {
+                HistoryPage page = history.page(query, Uid.NOBODY, isStaff, HistoryPage.Status.RUNNING, 0);
+                read.addAll(0, page.lines());
+                hasEarlier = page.hasEarlier();
+            }
+            assertThat(read)
+                    .hasSizeGreaterThan(200)
+                    .isEqualTo(sale.page("", HistoryQuery.LIMIT_MAX, isStaff).lines());
+        }
+    }
+
+    @Test
+    void shouldExplainCommandsSecretAmountsAndStruckAutomaticBids() {
+        sale.maximum(ANNA, 100);
+        sale.bid(JOKER, 90);
+        sale.say(REMOVAL);
+
+        assertThat(sale.page("", 100, true).lines())
+                .extracting(HistoryWords::what, line -> HistoryWords.why(line, Long::toString))
+                .contains(
+                        tuple("lots listed", "2 lots"),
+                        tuple("maximum set", "the amount is secret"),
+                        tuple("bid", "no longer needed after other bids were taken back"));
+    }
+
+    @Test
+    void shouldRefuseARemovalForAPaddleThatTwoBiddersHold() {
+        sale.bid(503, 40);
+        sale.apply(new Uid(2), new RelayedBid(new Uid(3), "Bernd", 503, 1, BidKind.BID, "1", 50_00).toBytes());
+
+        assertThatThrownBy(() -> sale.machine.state().previewRemoval(503))
+                .hasMessageContaining("two bidders have paddle 503");
+        assertThat(sale.say(SaleWord.removeBids(503, "")).why().code()).isEqualTo("paddle-shared");
+        assertThat(sale.firstLot().ranking()).hasSize(2);
     }
 
     @Test

@@ -353,6 +353,9 @@ final class ReferenceSale {
     }
 
     private Ruling removeBids(int paddle, long nowMs) {
+        if (participants.isShared(paddle)) {
+            return REFUSED;
+        }
         boolean found = false;
         for (LotModel lot : running(nowMs)) {
             offers -= lot.bids();

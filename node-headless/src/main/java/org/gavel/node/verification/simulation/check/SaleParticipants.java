@@ -76,6 +76,10 @@ final class SaleParticipants {
                 .orElse(new Uid(ROOM_BIDDER_PREFIX | paddle));
     }
 
+    boolean isShared(int paddle) {
+        return people.values().stream().filter(one -> one.paddle == paddle).count() > 1;
+    }
+
     /** Returns a participant's paddle, or 0 for anybody else. */
     int paddleOf(Uid who) {
         return people.containsKey(who) ? people.get(who).paddle : 0;
