@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
@@ -95,12 +97,14 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     private static CompletableFuture<StandingBids> in(AuctionHouse house, AuctionInfo auction, String guest) {
         String id = auction.auctionId();
         StandingBids unknown = new StandingBids(List.of(), List.of(id));
-        if (auction.status() != AuctionStatus.RUNNING || !auction.isReported()) {
+        if (auction.status() != AuctionStatus.RUNNING) {
             return CompletableFuture.completedFuture(unknown);
         }
         if (!auction.isSale()) {
             Bid winning = new Bid(Role.HIGH_BIDDER, id, "", auction.title());
-            return CompletableFuture.completedFuture(guest.equals(auction.leaderId()) ? of(Stream.of(winning)) : NONE);
+            // The list's high bidder may be a heartbeat old.
+return house.histories().all(HistoryQuery.of(id, "")).thenApply(page -> page.status() == HistoryPage.Status.PROVISIONAL ? unknown
+ : of(page.ranking().stream().limit(1).filter(bid -> bid.bidder().id().toString().equals(guest)).map(bid -> winning))).exceptionally(failure -> unknown);
         }
         return house.sale(id)
                 .thenApply(

@@ -121,7 +121,6 @@ class BlockedMaximumsTest {
         maximum(joker, lamp, "1", MILLION);
         maximum(anna, SALE, "2", 20_00);
         GuestView idle = evening.checkIn(node, "Idle");
-        cluster.run(3_000);
         AuctionHouse house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
 
         assertThat(evening.await(StandingBids.of(house, joker.paddle())).bids())
