@@ -35,8 +35,6 @@ import org.gavel.protocol.seal.Operators;
 
 /** A real cluster: a watcher and a client of its own, each on its own thread, and the nodes that were started from here. */
 public final class LiveFeed implements ClusterFeed {
-    /** Pause between two questions for items and auctions. */
-    public static final long MARKET_MS = 1_000;
     private static final long FIRST_MARKET_MS = 100;
     /** A node that has not acknowledged a fault within this time is reported. */
     private static final long FAULT_MS = 5_000;
@@ -260,15 +258,15 @@ public final class LiveFeed implements ClusterFeed {
 
     // ---------------------------------------------------------------- the market, on the host's thread
 
-    /** Two questions a second apart from the last answers, never two of a kind under way: an INM that is away is not flooded. */
+    /** Two questions at the watcher's pace, never two of a kind under way: an INM that is away is not flooded. */
     private void askMarket() {
         if (watcher.nodes().isEmpty() || !asking.compareAndSet(0, 2)) {
-            host.schedule(MARKET_MS, this::askMarket);
+            host.schedule(watcher.pace().pollMs(), this::askMarket);
             return;
         }
         house.list().whenComplete(answered((AuctionList list, Market market) -> new Market(list, market.status(), host.wallClockMs(), "")));
         house.status().whenComplete(answered((ClusterStatus status, Market market) -> new Market(market.list(), status, host.wallClockMs(), "")));
-        host.schedule(MARKET_MS, this::askMarket);
+        host.schedule(watcher.pace().pollMs(), this::askMarket);
     }
 
     private interface Answer<T> {
@@ -302,6 +300,11 @@ public final class LiveFeed implements ClusterFeed {
         @Override
         public void onMemory(NodeRef node, List<TraceEvent> events) {
             buffer.remember(events);
+        }
+
+        @Override
+        public void onRefusal(String sentence) {
+            buffer.trouble(sentence);
         }
 
         @Override

@@ -430,6 +430,7 @@ public final class AuctionClient {
                     direct.onReply((Message.Reply) message);
                     censuses.onReply((Message.Reply) message);
                 }
+                case CROWD_REPLY -> calls.onCrowdReply(from, (Message.CrowdReply) message);
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
                 case REFUSED -> {
                     censuses.onOtherVersion(address);

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
@@ -15,6 +18,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
@@ -26,13 +30,13 @@ import org.gavel.protocol.wire.Message;
 public final class ClusterWatcher {
     /** Nodes watched at once: a cluster has up to 100, and some may restart meanwhile. */
     public static final int NODES_MAX = 256;
-    /** A subscription lasts so long without renewal. */
+    /** A node is lost after this much silence. Among few watchers, a subscription lasts equally long. */
     public static final long LEASE_MS = 10_000;
     public static final long RENEW_MS = 3_000;
-    /** Pause between two lookups while nodes are being found, and after. */
+    /** The intervals between lookups while nodes are being found, and afterwards. */
     public static final long SEARCH_MS = 250;
     public static final long REFRESH_MS = 1_000;
-    /** A lost node is not taken in again for so long on the mere word of others, who may not have noticed yet. */
+    /** For this long, a lost node is ignored when others name it, because they may not have noticed the loss. */
     private static final long LOST_MS = 4_000;
 
     private static final class Watched {
@@ -42,6 +46,17 @@ public final class ClusterWatcher {
         private NodeRef node;
         private long heardMs;
         private long subscribedMs;
+private long renewAtMs;
+private long statusMs;
+private WatchPace pace = WatchPace.PROMPT;
+
+/** The JSON of its last status, against which the next one is compressed. */
+private String json = "";
+
+private NodeStatus status;
+
+/** Why it refuses the subscription, or null. */
+private String refusal;
 
         private Watched(NodeRef node, long nowMs) {
             this.node = node;
@@ -65,16 +80,19 @@ public final class ClusterWatcher {
     private final Map<PeerId, NodeRef> silent = BoundedCollections.map(NODES_MAX);
     private final HistoryFetcher memories;
     private Host.Cancellable next;
-    /** Numbers lookups one by one: an answer names a few members only, and with the next number the next few. */
+    /** Numbers the lookups. Consecutive numbers get consecutive pages of the members. */
     private long lookups;
-    /** Who answered last: the INM, or who stands in for it. */
+    /** The node that last answered a lookup. */
     private NodeRef answerer;
-    /** The last answers named a node that was not known: others may follow, they are asked for at once. */
+    /** Whether a node has just been found, so that more are likely to follow. */
     private boolean fresh;
     private boolean recalls;
     private boolean closed;
+private boolean lookupAnswered;
+private long broadcastMs;
+private String refusal = "";
 
-    /** @param traces events too, not only statuses */
+    /** Creates a watcher of statuses, and of events too if {@code traces} is true. */
     public ClusterWatcher(Host host, AuctionClient.LinksFactory factory, WatchListener listener, boolean traces) {
         NodeRef here = new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), "watcher", ProcessIdentity.UNKNOWN);
         this.host = host;
@@ -83,15 +101,16 @@ public final class ClusterWatcher {
         this.traces = traces;
         this.links = factory.create(here, new Incoming());
         this.lookups = host.random();
+this.broadcastMs = host.nowMs();
         this.memories = new HistoryFetcher(host, links, this::onMemory);
     }
 
-    /** Starts to look for nodes, and goes on for ever. */
+    /** Looks for nodes until the watcher is closed. */
     public void start() {
         beat();
     }
 
-    /** Asks each node once, now and as soon as it is found, for what it remembers of before: it comes by {@link WatchListener#onMemory}. */
+    /** Fetches the history of each present and future node, for {@link WatchListener#onMemory}. */
     public void recall() {
         recalls = true;
         nodes.values().stream().filter(watched -> watched.clock.isKnown()).forEach(watched -> memories.call(watched.node));
@@ -115,18 +134,62 @@ public final class ClusterWatcher {
         return nodes.values().stream().map(w -> w.node).toList();
     }
 
-    private void beat() {
-        // The same number until somebody is found: a seed passes on only what it hears again.
-        Message lookup = new Message.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
-        links.broadcast(Links.NODE_GROUP, lookup);
-        if (answerer != null && nodes.containsKey(answerer.peer())) {
-            links.sendUnreliable(answerer, Links.NODE_GROUP, lookup); // the broadcast may reach seeds only, who answer nothing
-        }
-        long now = host.nowMs();
+    /** Returns the pace of the node that has the most watchers. */
+public WatchPace pace() {
+return new WatchPace(nodes.values().stream().mapToInt(watched -> watched.pace.watchers()).max().orElse(0));
+}
+
+/** In a crowd, a watcher that misses no node rarely asks, and one that misses some avoids broadcasts. */
+private void lookUp() {
+boolean routine = host.nowMs() - broadcastMs >= pace().broadcastMs();
+if (!routine && hearsWholeRing()) {
+return;
+}
+// The number stays the same until a node is found, because a seed forwards only repeated lookups.
+Message lookup = new Message.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
+boolean hasAnswerer = answerer != null && nodes.containsKey(answerer.peer());
+if (routine || !hasAnswerer || !lookupAnswered) {
+broadcastMs = host.nowMs();
+links.broadcast(Links.NODE_GROUP, lookup);
+}
+if (hasAnswerer) {
+// The broadcast may reach only seeds, which do not answer.
+links.sendUnreliable(answerer, Links.NODE_GROUP, lookup);
+}
+lookupAnswered = false;
+}
+
+private boolean hearsWholeRing() {
+List<NodeStatus> heard = nodes.values().stream().filter(watched ->  !isQuiet(watched)).map(watched -> watched.status).toList();
+Set<String> uids = heard.stream().map(NodeStatus::uid).collect(Collectors.toSet());
+return !heard.isEmpty() && heard.stream().allMatch(status -> uids.contains(status.successor()));
+}
+
+private boolean isQuiet(Watched watched) {
+return watched.status == null || host.nowMs() - watched.statusMs >= RENEW_MS;
+}
+
+/** A node that sends no statuses may have refused or dropped the subscription. */
+private boolean needsRenewal(Watched watched) {
+return host.nowMs() >= watched.renewAtMs || isQuiet(watched) && host.nowMs() - watched.subscribedMs >= RENEW_MS;
+}
+
+private void reportRefusal() {
+String current = nodes.values().stream().map(watched -> watched.refusal).filter(Objects::nonNull).findFirst().orElse("");
+if (!current.equals(refusal)) {
+refusal = current;
+listener.onRefusal(current);
+}
+}
+
+private void beat() {
+lookUp();
+reportRefusal();
+long now = host.nowMs();
         for (Watched watched : new ArrayList<>(nodes.values())) {
             if (now - watched.heardMs > LEASE_MS) {
                 loseSilent(watched.node.peer(), "no response for " + LEASE_MS / 1_000 + " s");
-            } else if (now - watched.subscribedMs >= RENEW_MS) {
+            } else if (needsRenewal(watched)) {
                 subscribe(watched);
             }
         }
@@ -139,8 +202,9 @@ public final class ClusterWatcher {
 
     private void subscribe(Watched watched) {
         watched.subscribedMs = host.nowMs();
+watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
         watched.clock.onSubscribed(host.wallClockMs());
-        links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(LEASE_MS, traces));
+        links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(watched.pace.leaseMs(), traces));
     }
 
     private void found(NodeRef node) {
@@ -189,11 +253,12 @@ public final class ClusterWatcher {
 
     private void onLookupReply(Message.LookupReply reply) {
         answerer = reply.answerer();
+lookupAnswered = true;
         reply.servers().forEach(this::found);
         found(reply.answerer());
     }
 
-    /** What a node of another version says may not be readable here; then it is counted, and nothing else is lost. */
+    /** Hands a report to the listener. One that cannot be read is traced and skipped. */
     private void read(PeerId from, Message message) {
         Watched watched = nodes.get(from);
         if (watched == null) {
@@ -201,18 +266,15 @@ public final class ClusterWatcher {
         }
         try {
             if (message instanceof Message.Status status) {
-                NodeStatus read = MonitorJson.readStatus(status.status());
-                boolean first = !watched.clock.isKnown();
-                watched.clock.onStatus(read.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
-                listener.onStatus(watched.node, read);
-                if (first && recalls) {
-                    memories.call(watched.node);
-                }
+                onStatus(watched, status);
             } else if (message instanceof Message.Traces traced) {
-                listener.onTraces(watched.node, MonitorJson.readEvents(traced.events()).stream().map(watched.clock::toLocalTime).toList(), traced.dropped());
+                listener.onTraces(watched.node, EventBatches.decode(traced.bytes()).stream().map(watched.clock::toLocalTime).toList(), traced.dropped());
             } else if (message instanceof Message.Recalled recalled) {
                 memories.onRecalled(from, recalled);
-            }
+            } else if (message instanceof Message.Refused refused && refused.code().equals(Message.Refused.TOO_MANY_WATCHERS)) {
+watched.refusal = refused.sentence();
+watched.pace = new WatchPace(Watchers.WATCHERS_MAX);
+}
         } catch (MalformedException e) {
             if (host.tracing()) {
                 host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "monitor", TraceKind.UNREADABLE.word(), Links.NODE_GROUP, from.uid(), e.getMessage()));
@@ -220,7 +282,27 @@ public final class ClusterWatcher {
         }
     }
 
-    private final class Incoming implements LinkListener {
+    private void onStatus(Watched watched, Message.Status message) throws MalformedException {
+try {
+watched.json = Compression.expand(message.bytes(), watched.json);
+} catch (MalformedException e) {
+// The previous status was lost with its link. A renewal is answered with a whole one.
+watched.renewAtMs = host.nowMs();
+throw e;
+}
+watched.status = MonitorJson.readStatus(watched.json);
+watched.pace = new WatchPace(message.watchers());
+watched.refusal = null;
+watched.statusMs = host.nowMs();
+boolean first = !watched.clock.isKnown();
+watched.clock.onStatus(watched.status.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
+listener.onStatus(watched.node, watched.status);
+if (first && recalls) {
+memories.call(watched.node);
+}
+}
+
+private final class Incoming implements LinkListener {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
             Watched watched = nodes.get(from);
@@ -231,7 +313,7 @@ public final class ClusterWatcher {
                 case LOOKUP_REPLY -> onLookupReply((Message.LookupReply) message);
                 case ANNOUNCE -> found(((Message.Announce) message).inm());
                 case HELLO -> found(((Message.Hello) message).node());
-                case STATUS, TRACES, RECALLED -> read(from, message);
+                case STATUS, TRACES, RECALLED, REFUSED -> read(from, message);
                 case GOODBYE -> lose(((Message.Goodbye) message).leaver(), "shut down");
                 case PROBE_REPLY -> Optional.ofNullable(silent.get(from)).ifPresent(ClusterWatcher.this::found);
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);

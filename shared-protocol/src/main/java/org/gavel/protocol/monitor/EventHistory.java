@@ -35,7 +35,7 @@ public final class EventHistory {
     static final int SENTENCE_CHARS_MAX = 1_000;
     /** The number of failed elections that are kept for each group. */
     static final int TRIES_MAX = 20;
-    /** The number of events in one answer, which takes under 1 ms to write and about twenty datagrams to send. */
+    /** The number of events in one answer, which takes under 1 ms to write and a few datagrams to send. */
     static final int PIECE_MAX = 100;
 
     private static final int GAPS_MAX = 64;

@@ -95,7 +95,7 @@ final class HistoryFetcher {
         if (call == null || answer.before() != call.before) {
             return; // This is a duplicate answer to a repeated request.
         }
-        List<TraceEvent> page = MonitorJson.readEvents(answer.events());
+        List<TraceEvent> page = EventBatches.decode(answer.bytes());
         call.pages.add(page);
         call.events += page.size();
         eventsHeld += page.size();

@@ -3,23 +3,24 @@ package org.gavel.protocol.monitor;
 import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 
-/** What a {@link ClusterWatcher} hands out, on the host's thread. Events have their times by the wall clock of that host, whatever the nodes' own clocks say. */
+/** Receives what a {@link ClusterWatcher} learns, on its host's thread. Events are dated by that host's wall clock. */
 public interface WatchListener {
-    /** The newest of what this node says of itself. */
+    /** Receives a node's newest status. */
     void onStatus(NodeRef node, NodeStatus status);
 
     /**
-     * What happened inside this node, in its own order.
+     * Receives a node's events in their order.
      *
-     * @param dropped events that it did not send since the last batch, because it had better things to do
+     * @param dropped how many events the node has left out since its last batch
      */
     void onTraces(NodeRef node, List<TraceEvent> events, long dropped);
 
-    /**
-     * What this start of a node remembers of the time before it was watched, in its own order: once, if {@link ClusterWatcher#recall} was called and it answers.
-     */
-    default void onMemory(NodeRef node, List<TraceEvent> events) { }
+    /** Receives a node's events from before it was watched, once, if {@link ClusterWatcher#recall} was called. */
+    default void onMemory(NodeRef node, List<TraceEvent> events) {}
 
-    /** This start of a node is not heard any more: it ended, or it is cut off. Should it come back, its statuses simply go on. */
+    /** Receives the reason why some node refuses this watcher, and an empty string once none does. */
+    default void onRefusal(String sentence) {}
+
+    /** Reports that a node has exited or is cut off. If it returns, its statuses resume. */
     void onLost(NodeRef node, String why);
 }

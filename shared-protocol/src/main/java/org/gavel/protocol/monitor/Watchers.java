@@ -1,138 +1,256 @@
 package org.gavel.protocol.monitor;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Whoever watches this node (protocol.md section 11): a subscription lapses without renewal; statuses are the newest, events are dropped, and
- * counted, before anything else suffers. Whoever comes later may ask what it has missed.
+ * Holds the subscriptions to this node, and sends them its statuses and events (protocol.md section 11). Each message
+ * is encoded once for all its receivers, and {@link WatchPace} decides how often messages leave.
  */
 public final class Watchers {
-    public static final int WATCHERS_MAX = 64;
-    /** Events waiting for the next batch. */
+    /** The limit is above a lecture hall, and keeps one round of sending within a few milliseconds. */
+    public static final int WATCHERS_MAX = 256;
+
+    /** The most events that wait for the next batch. Beyond it, those that belong to no election are dropped. */
     public static final int EVENTS_MAX = 512;
+
     /** A subscription lasts at most this long without renewal. */
     public static final long LEASE_MS_MAX = 30_000;
-    private static final long BATCH_MS = 50;
-    private static final int BATCH_EVENTS = 40;
 
-    /** @param before events below that number were not sent to it, as it came later; 0: it wants none */
-    private record Watcher(NodeRef node, long untilMs, boolean traces, long before) { }
+    /** In a crowd, pages of the history leave this far apart, so that the last in the queue does not time out. */
+    private static final long RECALL_MS = HistoryFetcher.TIMEOUT_MS / WATCHERS_MAX;
+
+    private static final class Subscription {
+        private NodeRef node;
+        private long untilMs;
+        private boolean traces;
+
+        /** The number of the first event that it gets as it occurs. */
+        private long firstEvent;
+
+        private long droppedEvents;
+
+        /** The JSON of the last status that it was sent; empty while its subscription is unanswered. */
+        private String status = "";
+    }
 
     private final Host host;
     private final Links links;
-    private final Map<PeerId, Watcher> watchers = new LinkedHashMap<>();
-    private final Deque<TraceEvent> events = new ArrayDeque<>();
-    private final EventHistory memory = new EventHistory();
-    private long dropped;
-    private long statusNumber;
     private final Consumer<Boolean> onWatched;
-    private boolean flushing;
-    private boolean watched;
+    private final Map<PeerId, Subscription> subscriptions = new LinkedHashMap<>();
+    private final Map<PeerId, Runnable> recalls = BoundedCollections.map(WATCHERS_MAX);
+    private final List<TraceEvent> events = new ArrayList<>();
+    private final EventHistory history = new EventHistory();
+    private final Gathering nextBatch;
+    private final Gathering nextRecall;
 
-    /** @param onWatched told when the first subscriber to traces has come, and when the last one has gone */
+    /** The source of the status that leaves with the next batch; null if none is due. */
+    private Supplier<NodeStatus> dueStatus;
+
+    private long droppedEvents;
+    private boolean traced;
+
+    /**
+     * Creates an empty set of subscriptions.
+     *
+     * @param onWatched is told when the first subscriber to events has come, and when the last one has gone
+     */
     public Watchers(Host host, Links links, Consumer<Boolean> onWatched) {
-        this.onWatched = onWatched;
         this.host = host;
         this.links = links;
+        this.onWatched = onWatched;
+        nextBatch = new Gathering(host, this::flush);
+        nextRecall = new Gathering(host, this::answerOldestRecall);
     }
 
     public boolean isEmpty() {
-        return watchers.isEmpty();
+        return subscriptions.isEmpty();
     }
 
-    public boolean wantTraces() {
-        return watchers.values().stream().anyMatch(Watcher::traces);
+    public WatchPace pace() {
+        return new WatchPace(subscriptions.size());
     }
 
-    /** A new watcher, or one that renews; beyond {@link #WATCHERS_MAX} it is not taken. */
-    public void subscribe(NodeRef node, Message.Subscribe subscribe) {
-        if (watchers.size() < WATCHERS_MAX || watchers.containsKey(node.peer())) {
-            long lease = Math.max(0, Math.min(subscribe.forMs(), LEASE_MS_MAX));
-            Watcher known = watchers.get(node.peer());
-            long before = !subscribe.traces() ? 0 : known != null && known.traces() ? known.before() : memory.last() + 1 - events.size();
-            watchers.put(node.peer(), new Watcher(node, host.nowMs() + lease, subscribe.traces(), before));
-            noteWatched();
+    /** Begins, renews, ends or refuses a subscription. Returns true if the watcher now awaits an {@link #answer}. */
+    public boolean subscribe(NodeRef node, Message.Subscribe request) {
+        if (request.forMs() <= 0) {
+            remove(node.peer());
+            return false;
         }
+        if (subscriptions.size() >= WATCHERS_MAX && !subscriptions.containsKey(node.peer())) {
+            links.sendUnreliable(node, Links.NODE_GROUP, Message.Refused.tooManyWatchers(WATCHERS_MAX));
+            return false;
+        }
+        Subscription subscription = subscriptions.computeIfAbsent(node.peer(), peer -> new Subscription());
+        if (!subscription.traces) {
+            subscription.firstEvent = history.last() + 1 - events.size() - droppedEvents;
+        }
+        subscription.node = node;
+        subscription.untilMs = host.nowMs() + Math.min(request.forMs(), LEASE_MS_MAX);
+        subscription.traces = request.traces();
+        subscription.status = "";
+        updateTraced();
+        return true;
     }
 
     public void remove(PeerId peer) {
-        watchers.remove(peer);
-        noteWatched();
+        subscriptions.remove(peer);
+        recalls.remove(peer);
+        updateTraced();
     }
 
-    private void noteWatched() {
-        if (watched != wantTraces()) {
-            watched = !watched;
-            onWatched.accept(watched);
+    private void updateTraced() {
+        if (traced != subscriptions.values().stream().anyMatch(subscription -> subscription.traces)) {
+            traced = !traced;
+            onWatched.accept(traced);
         }
     }
 
-    /** Sends a status to all; one that could not go is simply replaced by the next. */
+    // ---------------------------------------------------------------- Statuses
+
+    /** Sends the whole status to those who have just subscribed or renewed, and to nobody else. */
+    public void answer(NodeStatus status) {
+        send(status, subscription -> subscription.status.isEmpty());
+    }
+
+    /** Sends a status to all watchers at once. A crowd also gets the events that have been gathered for it. */
     public void publish(NodeStatus status) {
-        if (watchers.values().removeIf(w -> w.untilMs() < host.nowMs())) {
-            noteWatched();
+        dueStatus = null;
+        if (subscriptions.values().removeIf(subscription -> subscription.untilMs < host.nowMs())) {
+            updateTraced();
         }
-        if (!watchers.isEmpty()) {
-            Message message = new Message.Status(++statusNumber, MonitorJson.write(status));
-            watchers.values().forEach(w -> links.send(w.node(), Links.NODE_GROUP, message));
+        send(status, subscription -> true);
+        if (pace().isCrowd()) {
+            sendEvents();
         }
     }
 
-    /** Tells what happened before: one piece an answer, so that whoever asks sets the pace. */
-    public void recall(NodeRef node, Message.Recall recall) {
-        Watcher watcher = watchers.get(node.peer());
-        long newest = watcher != null && watcher.traces() ? watcher.before() : Long.MAX_VALUE;
-        EventHistory.Piece piece = memory.before(recall.before() == 0 ? newest : Math.min(newest, recall.before()));
-        links.send(node, Links.NODE_GROUP, new Message.Recalled(recall.before(), piece.next(), MonitorJson.write(piece.events())));
+    /** Publishes the status with the next batch, as it is then. */
+    public void publishGathered(Supplier<NodeStatus> status) {
+        dueStatus = status;
+        nextBatch.runWithin(pace().gatherMs());
+    }
+
+    /** Publishes the status as soon as no election is in progress. */
+    public void publishSoon(Supplier<NodeStatus> status) {
+        dueStatus = status;
+        nextBatch.runWithin(0);
+    }
+
+    private void send(NodeStatus status, Predicate<Subscription> isReceiver) {
+        String json = MonitorJson.write(status);
+        Map<String, Message> byPrevious = new HashMap<>();
+        for (Subscription subscription : subscriptions.values()) {
+            if (isReceiver.test(subscription)) {
+                Message message = byPrevious.computeIfAbsent(subscription.status,
+                        previous -> new Message.Status(subscriptions.size(), Compression.compress(json, previous)));
+                if (links.send(subscription.node, Links.NODE_GROUP, message)) {
+                    subscription.status = json;
+                }
+            }
+        }
+    }
+
+    // ---------------------------------------------------------------- Events
+
+    /** Remembers an event, and adds it to the next batch if anybody wants events. */
+    public void offer(TraceEvent event) {
+        history.add(event);
+        if (isOfFailover(event) && pace().isCrowd()) {
+            nextBatch.onElectionEvent();
+            nextRecall.onElectionEvent();
+        }
+        if (traced) {
+            if (events.size() >= EVENTS_MAX) {
+                makeRoom();
+            }
+            events.add(event);
+// A watcher explains an election 400 ms after it, and needs all its events by then.
+nextBatch.runWithin((isOfFailover(event) ? WatchPace.PROMPT : pace()).gatherMs());
+        }
+    }
+
+    private static boolean isOfFailover(TraceEvent event) {
+return event.isOfLeadership() || event.is(TraceKind.SUSPECTED) || event.is(TraceKind.DEAD);
+}
+
+private void makeRoom() {
+        for (int i = 0; i < events.size(); i++) {
+            if (!isOfFailover(events.get(i))) {
+                events.remove(i);
+                droppedEvents++;
+                return;
+            }
+        }
+        sendEvents();
+    }
+
+    private void flush() {
+        if (dueStatus != null) {
+            publish(dueStatus.get());
+        }
+        sendEvents();
+    }
+
+    private void sendEvents() {
+        if (events.isEmpty()) {
+            return;
+        }
+        byte[] batch = EventBatches.encode(events);
+        Map<Long, Message> byDropped = new HashMap<>();
+        for (Subscription subscription : subscriptions.values()) {
+            if (subscription.traces) {
+                long dropped = subscription.droppedEvents + droppedEvents;
+                Message message = byDropped.computeIfAbsent(dropped, count -> new Message.Traces(count, batch));
+                boolean sent = links.send(subscription.node, Links.NODE_GROUP, message);
+                subscription.droppedEvents = sent ? 0 : dropped + events.size();
+            }
+        }
+        events.clear();
+        droppedEvents = 0;
+    }
+
+    // ---------------------------------------------------------------- History
+
+    /** Sends one page of the events from before the subscription. The members of a crowd take turns. */
+    public void recall(NodeRef node, Message.Recall request) {
+        if (pace().isCrowd()) {
+            recalls.put(node.peer(), () -> sendPage(node, request.before()));
+            nextRecall.runWithin(RECALL_MS);
+        } else {
+            sendPage(node, request.before());
+        }
+    }
+
+    private void answerOldestRecall() {
+        if (!recalls.isEmpty()) {
+            recalls.remove(recalls.keySet().iterator().next()).run();
+            nextRecall.runWithin(RECALL_MS);
+        }
+    }
+
+    private void sendPage(NodeRef node, long before) {
+        Subscription subscription = subscriptions.get(node.peer());
+        long end = subscription != null && subscription.traces ? subscription.firstEvent : Long.MAX_VALUE;
+        EventHistory.Piece page = history.before(before == 0 ? end : Math.min(end, before));
+        links.send(node, Links.NODE_GROUP, new Message.Recalled(before, page.next(), EventBatches.encode(page.events())));
     }
 
     /** Drops the remembered events that may name a bidder. */
     public void forgetAllButElections() {
-        memory.keepOnlyElections();
-    }
-
-    /** Remembers an event, and keeps it for the next batch if anybody watches; the oldest goes when the queue is full. */
-    public void offer(TraceEvent event) {
-        memory.add(event);
-        if (!wantTraces()) {
-            return;
-        }
-        if (events.size() >= EVENTS_MAX) {
-            events.poll();
-            dropped++;
-        }
-        events.add(event);
-        if (!flushing) {
-            flushing = true;
-            host.schedule(BATCH_MS, this::flush);
-        }
-    }
-
-    private void flush() {
-        flushing = false;
-        while (!events.isEmpty()) {
-            List<TraceEvent> batch = new ArrayList<>();
-            while (batch.size() < BATCH_EVENTS && !events.isEmpty()) {
-                batch.add(events.poll());
-            }
-            Message message = new Message.Traces(dropped, MonitorJson.write(batch));
-            dropped = 0;
-            for (Watcher watcher : watchers.values()) {
-                if (watcher.traces() && !links.send(watcher.node(), Links.NODE_GROUP, message)) {
-                    dropped += batch.size();
-                }
-            }
-        }
+        history.keepOnlyElections();
     }
 }

@@ -63,6 +63,12 @@ public sealed interface Message {
 
         /** The receiver's incarnation is confirmed dead, so its data was rolled back or cloned. */
         public static final String SUPERSEDED = "superseded";
+        /** The node takes no further subscription. */
+        public static final String TOO_MANY_WATCHERS = "too-many-watchers";
+
+        public static Refused tooManyWatchers(int limit) {
+            return new Refused(TOO_MANY_WATCHERS, "Some nodes are not shown, because " + limit + " apps already watch them. They will appear when another app closes. You can still bid.");
+        }
 
         public static Refused uidTaken(NodeRef by) {
             return new Refused("uid-taken", "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another --uid");
@@ -320,6 +326,11 @@ public sealed interface Message {
     /** {@code code}: ok, refused, not-inm, read-only, undecided (it may yet take effect). {@code body}: JSON on ok, else a sentence. */
     record Reply(long requestId, String code, String body) implements Message { }
 
+    /** The compressed body of a successful {@code list} or {@code status}. Its sender is a manager with a quorum and many watchers, and wants the next one without a lookup. */
+    record CrowdReply(long requestId, byte[] bytes) implements Carrier {
+        @Override public CrowdReply withBytes(byte[] b) { return new CrowdReply(requestId, b); }
+    }
+
     /** Opens (or reopens, after a crash) the stream of one participant from the first index it has not seen; 0: send a snapshot. */
     record Attach(String auctionId, Uid client, String name, long fromIndex) implements Message { }
 
@@ -362,11 +373,15 @@ public sealed interface Message {
     /** Renews a watcher's subscription for {@code forMs}; {@code traces}: events too, not only statuses. */
     record Subscribe(long forMs, boolean traces) implements Message { }
 
-    /** {@code status}: JSON of {@code protocol.monitor.NodeStatus}. */
-    record Status(long number, String status) implements Message { }
+    /** The JSON of a {@code NodeStatus}, compressed against the previous one unless it answers {@link Subscribe}. {@code watchers} counts the node's subscriptions. */
+    record Status(int watchers, byte[] bytes) implements Carrier {
+        @Override public Status withBytes(byte[] b) { return new Status(watchers, b); }
+    }
 
-    /** {@code events}: JSON array of {@code protocol.monitor.TraceEvent}; {@code dropped}: how many were not sent since the last batch. */
-    record Traces(long dropped, String events) implements Message { }
+    /** {@code bytes}: a compressed JSON array of {@code protocol.monitor.TraceEvent}; {@code dropped}: how many were not sent since the last batch. */
+    record Traces(long dropped, byte[] bytes) implements Carrier {
+        @Override public Traces withBytes(byte[] b) { return new Traces(dropped, b); }
+    }
 
     /**
      * Asks a node for what it remembers of before (protocol.monitor.EventHistory): the newest events below that number; 0: the newest of all. Whoever subscribed to
@@ -374,8 +389,10 @@ public sealed interface Message {
      */
     record Recall(long before) implements Message { }
 
-    /** One piece of it: {@code events} as in {@link Traces}, in their order. {@code next}: ask so for the piece before this one; 0: it was the last. */
-    record Recalled(long before, long next, String events) implements Message { }
+    /** One piece of it: {@code bytes} as in {@link Traces}, in their order. {@code next}: ask so for the piece before this one; 0: it was the last. */
+    record Recalled(long before, long next, byte[] bytes) implements Carrier {
+        @Override public Recalled withBytes(byte[] b) { return new Recalled(before, next, b); }
+    }
 
     /** Asks one incarnation of a node for an {@link InjectedFault}. {@code fault} is the word of its kind. */
     record Fault(long requestId, PeerId target, String fault, long forMs, List<Uid> peers, int percent, long delayMs) implements Message {

@@ -273,12 +273,12 @@ class LinkFaultsTest {
 
     @Test
     void shouldSendUnnumberedMessagesOnceEvenLargeOnesAndBroadcastThem() {
-        Message large = new Message.Status(1, "x".repeat(20_000));
+        Message large = new Message.Notice("large", "x".repeat(20_000));
         a.host.execute(() -> {
             a.links.sendUnreliable(b.ref, 3, number(1));
             a.links.sendUnreliable(b.host.address(), PeerId.UNKNOWN, 3, large);
             a.links.broadcast(3, number(2));
-            a.links.sendUnreliable(b.ref, 3, new Message.Status(1, "x".repeat(70_000)));
+            a.links.sendUnreliable(b.ref, 3, new Message.Notice("large", "x".repeat(70_000)));
         });
         network.run(100);
 

@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,8 @@ class WatchersTest {
             watchers.offer(event("token-sent"));
         });
 
-        assertThat(MonitorJson.readStatus(((Message.Status) received.get(0)).status())).isEqualTo(status());
-        assertThat(MonitorJson.readEvents(((Message.Traces) received.get(1)).events())).containsExactly(event("token-sent"));
+        assertThat(MonitorJson.readStatus(Compression.expand(((Message.Status) received.get(0)).bytes()))).isEqualTo(status());
+        assertThat(EventBatches.decode(((Message.Traces) received.get(1)).bytes())).containsExactly(event("token-sent"));
         assertThat(watched).containsExactly(true);
     }
 
@@ -64,6 +65,23 @@ class WatchersTest {
 
         long dropped = received.stream().mapToLong(m -> ((Message.Traces) m).dropped()).sum();
         assertThat(dropped).isEqualTo(7);
+    }
+
+    @Test
+    void shouldNeverDropTheEventsOfAnElection() throws MalformedException {
+        onNode(() -> {
+            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true));
+            for (int i = 0; i < 2 * Watchers.EVENTS_MAX; i++) {
+                watchers.offer(event("token-sent").with(1, 1, i, null));
+                watchers.offer(event("other"));
+            }
+        });
+
+        List<TraceEvent> events = new ArrayList<>();
+        for (Message message : received) {
+            events.addAll(EventBatches.decode(((Message.Traces) message).bytes()));
+        }
+        assertThat(events).filteredOn(TraceEvent::isOfLeadership).hasSize(2 * Watchers.EVENTS_MAX);
     }
 
     @Test

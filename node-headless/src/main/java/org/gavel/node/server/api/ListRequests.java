@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueException;
 import org.gavel.node.server.catalogue.ItemPage;
@@ -27,10 +28,12 @@ final class ListRequests {
     private final NodeContext context;
     private final CurrentRing current;
     private final ClusterReporter reporter;
+private final BiFunction<Message.Request, String, Message> success;
     /** The requests whose search is in flight, so that a client's repetition does not add to a slow store's load. */
     private final Set<Long> searching = new HashSet<>();
 
-    ListRequests(NodeContext context, CurrentRing current, ClusterReporter reporter) {
+    ListRequests(NodeContext context, CurrentRing current, ClusterReporter reporter, BiFunction<Message.Request, String, Message> success) {
+this.success = success;
         this.context = context;
         this.current = current;
         this.reporter = reporter;
@@ -61,7 +64,7 @@ final class ListRequests {
             }
             String body = reporter.list(page, catalogue.status().orElse(null));
             if (page.items().size() <= 1 || ItemCalls.fitsInMessage(body)) {
-                reply(client, request, ReplyCode.OK, body);
+                context.links().send(client, Links.NODE_GROUP, success.apply(request, body));
             } else {
                 search(
                         client,

@@ -15,7 +15,9 @@ import org.gavel.protocol.client.requests.SurvivorReport;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Member;
+import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -38,6 +40,7 @@ public final class RequestHandler {
     private final HistoryRequests histories;
     private final DiskEraser eraser;
     private final QueryQueue queries;
+private final Watchers watchers;
 
     RequestHandler(
             NodeContext context,
@@ -46,7 +49,8 @@ public final class RequestHandler {
             RingHealth health,
             ClusterReporter reporter,
             DiskEraser eraser,
-            QueryQueue queries) {
+            QueryQueue queries, Watchers watchers) {
+this.watchers = watchers;
         this.queries = queries;
         this.eraser = eraser;
         this.context = context;
@@ -56,7 +60,7 @@ public final class RequestHandler {
         this.reporter = reporter;
         ledgerPages = new LedgerPages(current, health, reporter);
         webPages = new WebPages(context, current);
-        lists = new ListRequests(context, current, reporter);
+        lists = new ListRequests(context, current, reporter, this::pollReply);
         items = new ItemRequests(context, current);
         backups = new BackupRequests(context, current, auctions);
         histories = new HistoryRequests(context, current, auctions);
@@ -109,7 +113,7 @@ public final class RequestHandler {
         switch (kind) {
             case LIST -> lists.onList(client, request);
             case ITEM_ADD, ITEM_EDIT, ITEM_REMOVE, ITEM_IMPORT -> items.onChange(kind, client, request);
-            case STATUS -> reply(client, request, ReplyCode.OK, reporter.status());
+            case STATUS -> context.links().send(client, Links.NODE_GROUP, pollReply(request, reporter.status()));
             case AUCTIONS ->
                 reply(
                         client,
@@ -154,7 +158,13 @@ public final class RequestHandler {
         }
     }
 
-    private StaffQueries staffQueries() {
+    /** Returns the reply to one of the two requests that every app repeats. */
+private Message pollReply(Message.Request request, String body) {
+return watchers.pace().isCrowd() && hasQuorum() && health.otherRingNotice() == null
+? new Message.CrowdReply(request.requestId(), Compression.compress(body)) : ReplyCode.OK.reply(request.requestId(), body);
+}
+
+private StaffQueries staffQueries() {
         return new StaffQueries(context, current.ring());
     }
 

@@ -34,6 +34,7 @@ public final class StatusPublisher {
     private final FaultHandler faults;
     private final EntrySummaries summaries = new EntrySummaries();
     private boolean publishScheduled;
+private boolean answerScheduled;
 
     StatusPublisher(
             NodeContext context,
@@ -50,7 +51,7 @@ public final class StatusPublisher {
         this.watchers = watchers;
 
         this.links = links;
-        faults = new FaultHandler(context, current, links, control, this::changed);
+        faults = new FaultHandler(context, current, links, control, this::publishAtEndOfPass);
     }
 
     FaultHandler faults() {
@@ -58,24 +59,41 @@ public final class StatusPublisher {
     }
 
     public void onSubscribe(NodeRef monitor, Message.Subscribe subscribe) {
-        watchers.subscribe(monitor, subscribe);
-        changed();
+        if (watchers.subscribe(monitor, subscribe) && !answerScheduled) {
+answerScheduled = true;
+context.host().atEndOfPass(() -> {
+answerScheduled = false;
+watchers.answer(snapshot());
+});
+}
     }
 
-    /** Sends the current status to all monitors. */
-    public void publish() {
+    /** Sends the status of a heartbeat to all monitors. */
+public void publish() {
+if (watchers.pace().isCrowd()) {
+watchers.publishSoon(this::snapshot);
+} else
         if (!watchers.isEmpty()) {
             watchers.publish(snapshot());
         }
     }
 
-    /** Schedules one publication for the end of this event-loop iteration. */
-    public void changed() {
+    /** Publishes a change at the end of this event-loop iteration, or to a crowd with the next batch. */
+public void changed() {
+if (watchers.pace().isCrowd()) {
+watchers.publishGathered(this::snapshot);
+} else {
+publishAtEndOfPass();
+}
+}
+
+/** Even a crowd learns of an injected fault at once, because the node may be about to die. */
+private void publishAtEndOfPass() {
         if (!publishScheduled && !watchers.isEmpty()) {
             publishScheduled = true;
             context.host().atEndOfPass(() -> {
                 publishScheduled = false;
-                publish();
+watchers.publish(snapshot());
             });
         }
     }

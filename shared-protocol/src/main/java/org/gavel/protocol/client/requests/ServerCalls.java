@@ -20,6 +20,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.ClusterListing;
+import org.gavel.protocol.wire.Compression;
+import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Worded;
 
@@ -48,6 +50,10 @@ public final class ServerCalls {
     private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions", "contacts", "short-codes", "history");
     /** The reads that every web node repeats all evening. */
     private static final Set<String> POLLS = Set.of("ledger", "web", "auctions", "history");
+    /** The reads that every app repeats. */
+    private static final Set<String> APP_POLLS = Set.of("list", "status");
+    /** For this long after a {@link Message.CrowdReply}, all polls go straight to its sender. It exceeds an app's longest interval. */
+    private static final long CROWD_MS = 10_000;
 
     /** A reply names only a few nodes, so those of the latest replies are all kept as relays. */
     private static final int RELAYS_MAX = 16;
@@ -63,6 +69,9 @@ public final class ServerCalls {
     /** Null if the latest answer named none, or if it has since failed to acknowledge. */
     private NodeRef lastInm;
     private long lastInmNamedMs;
+    /** The sender of the last reply to an app's poll if that was a {@link Message.CrowdReply}, or else null. */
+    private PeerId crowdedManager;
+    private long crowdedAtMs;
     /** The manager that was named last, whatever has become of it. */
     private NodeRef awaitedInm;
     /** Of the ring that was asked last; 0: none was. */
@@ -152,13 +161,20 @@ public final class ServerCalls {
         if (timeoutMs > 0) {
             call.deadline = host.schedule(timeoutMs, () -> onDeadline(call));
         }
-        if (POLLS.contains(kind) && foundation != 0 && lastInm != null && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS + 4 * lookup.latenessMs()) {
+        if (foundation != 0 && lastInm != null && needsNoLookup(kind)) {
             place(call, lastInm, List.of(lastInm), foundation);
         }
         if (!call.placed) {
             lookup.start(false);
         }
         return call.answer;
+    }
+
+    private boolean needsNoLookup(String kind) {
+        if (lastInm.peer().equals(crowdedManager) && host.nowMs() - crowdedAtMs < CROWD_MS) {
+            return POLLS.contains(kind) || APP_POLLS.contains(kind);
+        }
+        return POLLS.contains(kind) && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS + 4 * lookup.latenessMs();
     }
 
     public List<NodeRef> servers() {
@@ -293,6 +309,22 @@ public final class ServerCalls {
         return (settings.timeoutMs() > 0 ? settings.timeoutMs() : ClientSettings.TIMEOUT_MS) - (host.nowMs() - call.sinceMs);
     }
 
+    /** Handles a compressed reply. If it cannot be read, the request is repeated as after silence. */
+    public void onCrowdReply(PeerId from, Message.CrowdReply reply) {
+        try {
+            onReply(from, new Message.Reply(reply.requestId(), "ok", Compression.expand(reply.bytes())));
+        } catch (MalformedException e) {
+            return;
+        }
+        crowdedManager = from;
+        crowdedAtMs = host.nowMs();
+        if (lastInm != null && lastInm.peer().equals(from)) {
+            // The reply proves as much as the lookup that it saves.
+            ownHeardMs = host.nowMs();
+            preference.onOwnQuorum();
+        }
+    }
+
     public void onReply(PeerId from, Message.Reply reply) {
         compatibleAtMs = host.nowMs();
         Call call = calls.get(reply.requestId());
@@ -301,6 +333,9 @@ public final class ServerCalls {
         }
         if (POLLS.contains(call.kind) && call.expected != null && call.expected.peer().equals(from)) {
             lookup.onAnswerAfter(host.nowMs() - call.sinceMs);
+        }
+        if (APP_POLLS.contains(call.kind)) {
+            crowdedManager = null;
         }
         call.formingReason = reply.code().equals("forming") ? reply.body() : null;
         switch (reply.code()) {
