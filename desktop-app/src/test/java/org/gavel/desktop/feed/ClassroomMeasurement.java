@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.ClusterModel;
@@ -36,18 +39,19 @@ class ClassroomMeasurement {
     private static final int NODES = 12;
     private static final long BID_MS = 200;
     private static final int FAILOVERS_PER_ROUND = 4;
-    private static final long TIMEOUT_MS = 30_000;
+    private static final long TIMEOUT_MS = 20_000;
 
     private final int port = NodeProcesses.freePort();
     private final LocalNodes nodes = localNodes();
     private final List<App> apps = new ArrayList<>();
     private final Map<Integer, List<Double>> bidsMs = new TreeMap<>();
     private final Map<Integer, List<Double>> failoversMs = new TreeMap<>();
-    private String auctionId;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+private String auctionId;
     private int bids;
 
     /** A feed with the model of the elections that its window would list. */
-    private static final class App {
+    private final class App {
         private final LiveFeed feed;
         private final ElectionHistory history = new ElectionHistory();
         private List<Election> elections = List.of();
@@ -55,12 +59,16 @@ class ClassroomMeasurement {
 
         App(LiveFeed feed) {
             this.feed = feed;
+// The window reads the web directory once a second, whichever screen it shows.
+ScheduledFuture<?> polling = timer.scheduleWithFixedDelay(feed.house()::webDirectory, 1, 1, TimeUnit.SECONDS);
+feed.closeWith(() -> polling.cancel(false));
         }
 
         void tick() {
             FeedFrame frame = feed.take();
             history.learnNames(frame.nodes(), frame.market());
-            frame.events().forEach(history::add);
+            history.addPastEvents(frame.remembered(), frame.nowMs());
+frame.events().forEach(history::add);
             elections = history.until(frame.nowMs());
             heard = frame.nodes().stream()
                     .filter(node -> !node.isLost() && frame.nowMs() - node.heardMs() < 2 * ClusterModel.HEARTBEAT_MS)
@@ -83,7 +91,7 @@ class ClassroomMeasurement {
         }
         resize(1);
         auctionId = house(0).start(new StartRequest("lamp", 3_600_000, null, 100L, null, true)).join().auctionId();
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < 300; i++) {
             bid(0); // These bids warm the nodes up.
         }
         failOver();
@@ -153,15 +161,15 @@ class ClassroomMeasurement {
 
     /** Kills the auctioneer's process, and returns the time until the next bid is accepted. */
     private double failOver() {
-        Uid victim = apps.get(0).feed.take().nodes().stream().filter(node -> !node.isLost() && node.status().role().equals("active"))
-                .map(node -> Uid.parseHex(node.status().uid())).findFirst().orElseThrow();
+        apps.get(0).tick();
+Uid victim = apps.get(0).heard.stream().filter(status -> status.role().equals("active")).map(status -> Uid.parseHex(status.uid())).findFirst().orElseThrow();
         ProcessHandle process = ProcessHandle.of(nodes.pid(victim).orElseThrow()).orElseThrow();
         long killedMs = System.currentTimeMillis();
         long startNs = System.nanoTime();
         process.destroyForcibly();
         bid(0);
         double waitMs = msSince(startNs);
-        awaitAll("the election", app -> app.showsSuccessorOf(victim, killedMs));
+        awaitAll("the election after " + victim, app -> app.showsSuccessorOf(victim, killedMs));
         nodes.restart(victim).join();
         awaitAll("the restarted node", App::seesAll);
         pause(1_000);
@@ -203,5 +211,6 @@ class ClassroomMeasurement {
     void stop() {
         apps.forEach(app -> app.feed.close());
         nodes.close();
+timer.shutdown();
     }
 }

@@ -56,11 +56,16 @@ final class SimulatedApp implements WatchListener {
         for (SimulatedApp app : apps) {
             app.watcher.recall();
             app.bidder.host.execute(app::poll);
+app.bidder.host.execute(app::pollWebDirectory);
         }
         return apps;
     }
 
-    private void poll() {
+    private void pollWebDirectory() {
+bidder.client.web().directory().whenComplete((directory, failure) -> bidder.host.schedule(1_000, this::pollWebDirectory));
+}
+
+private void poll() {
         if (poll.isDone() && !watcher.nodes().isEmpty()) {
             poll = CompletableFuture.allOf(bidder.client.list(), bidder.client.status().thenAccept(status -> polled = status));
         }

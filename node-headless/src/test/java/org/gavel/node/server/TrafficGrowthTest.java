@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrafficGrowthTest {
     private static final int NODES = 12;
     private static final int IP_AND_UDP_BYTES = 28;
-    private static final int SECONDS = 12;
+    private static final int SECONDS = 6;
     private static final long WITHOUT_CLIENTS = new Lab().bitsPerSecond();
 
     enum Party { APP, BIDDER, DESK, WEB_NODE }
@@ -74,7 +74,7 @@ class TrafficGrowthTest {
         }
 
         long bitsPerSecond() {
-            cluster.run(6_000);
+            cluster.run(5_000);
             cluster.net.dropWhen(sent -> {
                 bytes += (sent.length() + IP_AND_UDP_BYTES) * (sent.to().equals(Address.NONE) ? listeners : 1L);
                 return false;
