@@ -47,7 +47,7 @@ class ClassroomMeasurement {
     private final Map<Integer, List<Double>> bidsMs = new TreeMap<>();
     private final Map<Integer, List<Double>> failoversMs = new TreeMap<>();
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-private String auctionId;
+    private String auctionId;
     private int bids;
 
     /** A feed with the model of the elections that its window would list. */
@@ -59,20 +59,23 @@ private String auctionId;
 
         App(LiveFeed feed) {
             this.feed = feed;
-// The window reads the web directory once a second, whichever screen it shows.
-ScheduledFuture<?> polling = timer.scheduleWithFixedDelay(feed.house()::webDirectory, 1, 1, TimeUnit.SECONDS);
-feed.closeWith(() -> polling.cancel(false));
+            // The window reads the web directory once a second, whichever screen it shows.
+            ScheduledFuture<?> polling =
+                    timer.scheduleWithFixedDelay(feed.house()::webDirectory, 1, 1, TimeUnit.SECONDS);
+            feed.closeWith(() -> polling.cancel(false));
         }
 
         void tick() {
             FeedFrame frame = feed.take();
             history.learnNames(frame.nodes(), frame.market());
             history.addPastEvents(frame.remembered(), frame.nowMs());
-frame.events().forEach(history::add);
+            frame.events().forEach(history::add);
             elections = history.until(frame.nowMs());
             heard = frame.nodes().stream()
                     .filter(node -> !node.isLost() && frame.nowMs() - node.heardMs() < 2 * ClusterModel.HEARTBEAT_MS)
-                    .map(NodeReport::status).filter(status -> status.phase().equals("member")).toList();
+                    .map(NodeReport::status)
+                    .filter(status -> status.phase().equals("member"))
+                    .toList();
         }
 
         boolean seesAll() {
@@ -80,7 +83,9 @@ frame.events().forEach(history::add);
         }
 
         boolean showsSuccessorOf(Uid former, long sinceMs) {
-            return elections.stream().anyMatch(election -> election.atMs() >= sinceMs && former.equals(election.account().former()));
+            return elections.stream()
+                    .anyMatch(election -> election.atMs() >= sinceMs
+                            && former.equals(election.account().former()));
         }
     }
 
@@ -90,7 +95,9 @@ frame.events().forEach(history::add);
             nodes.startNode(new Uid((long) i << 56), "node-" + i).join();
         }
         resize(1);
-        auctionId = house(0).start(new StartRequest("lamp", 3_600_000, null, 100L, null, true)).join().auctionId();
+        auctionId = house(0).start(new StartRequest("lamp", 3_600_000, null, 100L, null, true))
+                .join()
+                .auctionId();
         for (int i = 0; i < 300; i++) {
             bid(0); // These bids warm the nodes up.
         }
@@ -127,7 +134,10 @@ frame.events().forEach(history::add);
             apps.remove(count).feed.close();
         }
         for (int i = apps.size(); i < count; i++) {
-            apps.add(new App(LiveFeed.open(new FeedSettings(CLUSTER, port, FeedSettings.LOOPBACK, List.of(), new Uid(i + 1), "student-" + i, null), localNodes())));
+            apps.add(new App(LiveFeed.open(
+                    new FeedSettings(
+                            CLUSTER, port, FeedSettings.LOOPBACK, List.of(), new Uid(i + 1), "student-" + i, null),
+                    localNodes())));
             if (auctionId != null) {
                 house(i).join(auctionId, event -> {}).join();
             }
@@ -147,7 +157,9 @@ frame.events().forEach(history::add);
         double megabits = (loopbackBytes() - bytesBefore) * 8 / msSince(startNs) / 1_000;
         double rate = count * 1_000 / msSince(startNs);
         apps.forEach(App::tick);
-        System.out.printf("%d apps: %.2f Mbit/s at %.1f bids a second; %d see every node%n", apps.size(), megabits, rate, apps.stream().filter(App::seesAll).count());
+        System.out.printf(
+                "%d apps: %.2f Mbit/s at %.1f bids a second; %d see every node%n",
+                apps.size(), megabits, rate, apps.stream().filter(App::seesAll).count());
         return megabits;
     }
 
@@ -162,8 +174,13 @@ frame.events().forEach(history::add);
     /** Kills the auctioneer's process, and returns the time until the next bid is accepted. */
     private double failOver() {
         apps.get(0).tick();
-Uid victim = apps.get(0).heard.stream().filter(status -> status.role().equals("active")).map(status -> Uid.parseHex(status.uid())).findFirst().orElseThrow();
-        ProcessHandle process = ProcessHandle.of(nodes.pid(victim).orElseThrow()).orElseThrow();
+        Uid victim = apps.get(0).heard.stream()
+                .filter(status -> status.role().equals("active"))
+                .map(status -> Uid.parseHex(status.uid()))
+                .findFirst()
+                .orElseThrow();
+        ProcessHandle process =
+                ProcessHandle.of(nodes.pid(victim).orElseThrow()).orElseThrow();
         long killedMs = System.currentTimeMillis();
         long startNs = System.nanoTime();
         process.destroyForcibly();
@@ -179,14 +196,18 @@ Uid victim = apps.get(0).heard.stream().filter(status -> status.role().equals("a
     private void awaitAll(String what, Predicate<App> condition) {
         long startNs = System.nanoTime();
         do {
-            assertThat(msSince(startNs)).as("the wait until all apps show " + what).isLessThan(TIMEOUT_MS);
+            assertThat(msSince(startNs))
+                    .as("the wait until all apps show " + what)
+                    .isLessThan(TIMEOUT_MS);
             pause(100);
             apps.forEach(App::tick);
         } while (!apps.stream().allMatch(condition));
     }
 
     private static void pause(long ms) {
-        new CompletableFuture<Void>().completeOnTimeout(null, ms, TimeUnit.MILLISECONDS).join();
+        new CompletableFuture<Void>()
+                .completeOnTimeout(null, ms, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     private static double msSince(long startNs) {
@@ -194,8 +215,11 @@ Uid victim = apps.get(0).heard.stream().filter(status -> status.role().equals("a
     }
 
     private static long loopbackBytes() throws IOException {
-        return Files.readAllLines(Path.of("/proc/net/dev")).stream().map(line -> line.strip().split("[: ]+"))
-                .filter(fields -> fields[0].equals("lo")).mapToLong(fields -> Long.parseLong(fields[1])).sum();
+        return Files.readAllLines(Path.of("/proc/net/dev")).stream()
+                .map(line -> line.strip().split("[: ]+"))
+                .filter(fields -> fields[0].equals("lo"))
+                .mapToLong(fields -> Long.parseLong(fields[1]))
+                .sum();
     }
 
     private static double median(List<Double> values) {
@@ -204,13 +228,14 @@ Uid victim = apps.get(0).heard.stream().filter(status -> status.role().equals("a
     }
 
     private static void print(String label, List<Double> ms) {
-        System.out.printf("%s: median %.1f ms (%.1f to %.1f)%n", label, median(ms), Collections.min(ms), Collections.max(ms));
+        System.out.printf(
+                "%s: median %.1f ms (%.1f to %.1f)%n", label, median(ms), Collections.min(ms), Collections.max(ms));
     }
 
     @AfterEach
     void stop() {
         apps.forEach(app -> app.feed.close());
         nodes.close();
-timer.shutdown();
+        timer.shutdown();
     }
 }

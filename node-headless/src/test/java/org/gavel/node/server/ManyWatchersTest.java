@@ -72,10 +72,10 @@ class ManyWatchersTest {
 
         victim.host.execute(() -> victim.node.inject(new InjectedFault(InjectedFault.Kind.KILL, 0, List.of(), 0, 0)));
         cluster.await("a new manager", () -> election.stream().anyMatch(event -> event.is(TraceKind.SERVING)), 5_000);
-List<TraceEvent> untilServing = List.copyOf(election);
-cluster.run(ElectionAccounts.SETTLE_MS);
-apps.forEach(app -> assertThat(app.events).containsAll(untilServing));
-cluster.run(3_000);
+        List<TraceEvent> untilServing = List.copyOf(election);
+        cluster.run(ElectionAccounts.SETTLE_MS);
+        apps.forEach(app -> assertThat(app.events).containsAll(untilServing));
+        cluster.run(3_000);
 
         for (SimulatedApp app : apps) {
             assertThat(app.statuses.get(victim.uid()).details().faults()).hasSize(1);
@@ -94,14 +94,22 @@ cluster.run(3_000);
         cluster.start(1).run(cutMs);
         long backMs = app.host.wallClockMs();
 
-        cluster.await("a new status of every node", () -> app.statuses.values().stream().filter(status -> status.sentAtMs() > backMs).count() == 5, 8_000);
+        cluster.await(
+                "a new status of every node",
+                () -> app.statuses.values().stream()
+                                .filter(status -> status.sentAtMs() > backMs)
+                                .count()
+                        == 5,
+                8_000);
     }
 
     @Tag("full")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeTheClassWithoutANeedlessFailover(boolean allAtOnce) {
-        List<Item> items = IntStream.range(0, 7).mapToObj(i -> new Item("item" + i, "Item " + i, "", 100, 100, null)).toList();
+        List<Item> items = IntStream.range(0, 7)
+                .mapToObj(i -> new Item("item" + i, "Item " + i, "", 100, 100, null))
+                .toList();
         List<TraceEvent> deaths = new ArrayList<>();
         cluster.net.onTrace(event -> event.is(TraceKind.DEAD), deaths::add);
         cluster.items(items).start(30);
@@ -112,17 +120,26 @@ cluster.run(3_000);
         cluster.settle();
         cluster.run(5_000);
         List<TraceEvent> elections = recordElections();
-        List<CompletableFuture<StartResult>> starts = items.stream().map(item -> cluster.start("seller-" + item.id(), item.id())).toList();
-        List<String> auctions = starts.stream().map(start -> cluster.await("a start", start, 30_000).auctionId()).toList();
+        List<CompletableFuture<StartResult>> starts = items.stream()
+                .map(item -> cluster.start("seller-" + item.id(), item.id()))
+                .toList();
+        List<String> auctions = starts.stream()
+                .map(start -> cluster.await("a start", start, 30_000).auctionId())
+                .toList();
 
         for (int i = 0; i < 100; i++) {
             int student = i % apps.size();
-            assertThat(cluster.bid(apps.get(student).bidder, auctions.get(student % 7), 100L * (i + 1)).accepted()).isTrue();
+            assertThat(cluster.bid(apps.get(student).bidder, auctions.get(student % 7), 100L * (i + 1))
+                            .accepted())
+                    .isTrue();
             cluster.run(200);
         }
 
         assertThat(deaths).isEmpty();
-        assertThat(elections).filteredOn(event -> event.is(TraceKind.SERVING)).as("each auction's first leader").hasSize(7);
+        assertThat(elections)
+                .filteredOn(event -> event.is(TraceKind.SERVING))
+                .as("each auction's first leader")
+                .hasSize(7);
         for (SimulatedApp app : apps) {
             assertThat(app.statuses).hasSize(30);
             assertThat(app.recalled).hasSize(30);

@@ -37,17 +37,23 @@ final class SimulatedApp implements WatchListener {
         host = cluster.net.newHost("app-" + name);
         bidder = cluster.bidder(name);
         bidder.host.hearBroadcasts(false);
-        watcher = new ClusterWatcher(host, (self, listener) -> {
-            LinkLayer links = new LinkLayer(host, self, SimulatedCluster.NAME, listener);
-            host.start(links);
-            return links;
-        }, this, true);
+        watcher = new ClusterWatcher(
+                host,
+                (self, listener) -> {
+                    LinkLayer links = new LinkLayer(host, self, SimulatedCluster.NAME, listener);
+                    host.start(links);
+                    return links;
+                },
+                this,
+                true);
         host.execute(watcher::start);
     }
 
     /** Opens apps that only watch. */
     static List<SimulatedApp> watching(SimulatedCluster cluster, int count) {
-        return IntStream.range(0, count).mapToObj(i -> new SimulatedApp(cluster, "student-" + i)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> new SimulatedApp(cluster, "student-" + i))
+                .toList();
     }
 
     /** Opens apps that also fetch the history and poll. */
@@ -56,18 +62,22 @@ final class SimulatedApp implements WatchListener {
         for (SimulatedApp app : apps) {
             app.watcher.recall();
             app.bidder.host.execute(app::poll);
-app.bidder.host.execute(app::pollWebDirectory);
+            app.bidder.host.execute(app::pollWebDirectory);
         }
         return apps;
     }
 
     private void pollWebDirectory() {
-bidder.client.web().directory().whenComplete((directory, failure) -> bidder.host.schedule(1_000, this::pollWebDirectory));
-}
+        bidder.client
+                .web()
+                .directory()
+                .whenComplete((directory, failure) -> bidder.host.schedule(1_000, this::pollWebDirectory));
+    }
 
-private void poll() {
+    private void poll() {
         if (poll.isDone() && !watcher.nodes().isEmpty()) {
-            poll = CompletableFuture.allOf(bidder.client.list(), bidder.client.status().thenAccept(status -> polled = status));
+            poll = CompletableFuture.allOf(
+                    bidder.client.list(), bidder.client.status().thenAccept(status -> polled = status));
         }
         bidder.host.schedule(watcher.pace().pollMs(), this::poll);
     }
@@ -80,7 +90,9 @@ private void poll() {
 
     @Override
     public void onTraces(NodeRef node, List<TraceEvent> batch, long dropped) {
-        batch.stream().filter(event -> event.isOfLeadership() || event.is(TraceKind.FAULT_INJECTED)).forEach(events::add);
+        batch.stream()
+                .filter(event -> event.isOfLeadership() || event.is(TraceKind.FAULT_INJECTED))
+                .forEach(events::add);
     }
 
     @Override

@@ -22,7 +22,12 @@ class TrafficGrowthTest {
     private static final int SECONDS = 6;
     private static final long WITHOUT_CLIENTS = new Lab().bitsPerSecond();
 
-    enum Party { APP, BIDDER, DESK, WEB_NODE }
+    enum Party {
+        APP,
+        BIDDER,
+        DESK,
+        WEB_NODE
+    }
 
     @ParameterizedTest
     @CsvSource({"APP,3", "APP,10", "BIDDER,10", "DESK,3", "WEB_NODE,3"})
@@ -38,7 +43,8 @@ class TrafficGrowthTest {
     private static final class Lab {
         private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
         private final WebEvening evening = new WebEvening(cluster);
-        private final List<SimulatedCluster.Bidder> bidders = new ArrayList<>(List.of(cluster.bidder("anna"), cluster.bidder("ben")));
+        private final List<SimulatedCluster.Bidder> bidders =
+                new ArrayList<>(List.of(cluster.bidder("anna"), cluster.bidder("ben")));
 
         /** A broadcast counts once for each of these listeners. */
         private int listeners = NODES;
@@ -80,7 +86,8 @@ class TrafficGrowthTest {
                 return false;
             });
             for (int i = 0; i < 5 * SECONDS; i++) {
-                CompletableFuture<BidResult> bid = bidders.get(i % 2).client.say(WebEvening.SALE, SaleWord.bid("1", 10_00L * (i + 1), 0));
+                CompletableFuture<BidResult> bid =
+                        bidders.get(i % 2).client.say(WebEvening.SALE, SaleWord.bid("1", 10_00L * (i + 1), 0));
                 cluster.run(200);
                 assertThat(bid).isCompletedWithValueMatching(BidResult::accepted);
             }

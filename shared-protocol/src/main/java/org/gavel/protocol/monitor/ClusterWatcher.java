@@ -23,40 +23,45 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Watches a whole cluster from outside (protocol.md section 11): finds its nodes by {@code Lookup}, {@code Announce} and {@code Hello},
- * subscribes to each and renews while it is heard. Single-threaded on its host. A host that hears broadcasts finds nodes even before they
- * are members of a ring.
+ * Watches a whole cluster from outside (protocol.md section 11): finds its nodes by {@code Lookup}, {@code Announce}
+ * and {@code Hello}, subscribes to each and renews while it is heard. Single-threaded on its host. A host that hears
+ * broadcasts finds nodes even before they are members of a ring.
  */
 public final class ClusterWatcher {
     /** Nodes watched at once: a cluster has up to 100, and some may restart meanwhile. */
     public static final int NODES_MAX = 256;
     /** A node is lost after this much silence. Among few watchers, a subscription lasts equally long. */
     public static final long LEASE_MS = 10_000;
+
     public static final long RENEW_MS = 3_000;
     /** The intervals between lookups while nodes are being found, and afterwards. */
     public static final long SEARCH_MS = 250;
+
     public static final long REFRESH_MS = 1_000;
     /** For this long, a lost node is ignored when others name it, because they may not have noticed the loss. */
     private static final long LOST_MS = 4_000;
 
     private static final class Watched {
         private final RemoteClock clock = new RemoteClock();
-        /** Its address when it was found. Crash hints may still concern this one after it has restarted on another port. */
+        /**
+         * Its address when it was found. Crash hints may still concern this one after it has restarted on another port.
+         */
         private final Address foundAt;
+
         private NodeRef node;
         private long heardMs;
         private long subscribedMs;
-private long renewAtMs;
-private long statusMs;
-private WatchPace pace = WatchPace.PROMPT;
+        private long renewAtMs;
+        private long statusMs;
+        private WatchPace pace = WatchPace.PROMPT;
 
-/** The JSON of its last status, against which the next one is compressed. */
-private String json = "";
+        /** The JSON of its last status, against which the next one is compressed. */
+        private String json = "";
 
-private NodeStatus status;
+        private NodeStatus status;
 
-/** Why it refuses the subscription, or null. */
-private String refusal;
+        /** Why it refuses the subscription, or null. */
+        private String refusal;
 
         private Watched(NodeRef node, long nowMs) {
             this.node = node;
@@ -67,7 +72,7 @@ private String refusal;
     }
 
     /** When a node was lost, and at which address. */
-    private record Loss(long atMs, Address address) { }
+    private record Loss(long atMs, Address address) {}
 
     private final Host host;
     private final Links links;
@@ -76,8 +81,11 @@ private String refusal;
     private final boolean traces;
     private final Map<PeerId, Watched> nodes = new LinkedHashMap<>();
     private final Map<PeerId, Loss> losses = new LinkedHashMap<>();
-    /** The nodes that fell silent. They are probed, because nobody names a node that has been evicted and cannot rejoin. */
+    /**
+     * The nodes that fell silent. They are probed, because nobody names a node that has been evicted and cannot rejoin.
+     */
     private final Map<PeerId, NodeRef> silent = BoundedCollections.map(NODES_MAX);
+
     private final HistoryFetcher memories;
     private Host.Cancellable next;
     /** Numbers the lookups. Consecutive numbers get consecutive pages of the members. */
@@ -86,22 +94,24 @@ private String refusal;
     private NodeRef answerer;
     /** Whether a node has just been found, so that more are likely to follow. */
     private boolean fresh;
+
     private boolean recalls;
     private boolean closed;
-private boolean lookupAnswered;
-private long broadcastMs;
-private String refusal = "";
+    private boolean lookupAnswered;
+    private long broadcastMs;
+    private String refusal = "";
 
     /** Creates a watcher of statuses, and of events too if {@code traces} is true. */
     public ClusterWatcher(Host host, AuctionClient.LinksFactory factory, WatchListener listener, boolean traces) {
-        NodeRef here = new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), "watcher", ProcessIdentity.UNKNOWN);
+        NodeRef here = new NodeRef(
+                new Uid(host.random() | 1), host.wallClockMs(), host.address(), "watcher", ProcessIdentity.UNKNOWN);
         this.host = host;
         this.self = here.peer();
         this.listener = listener;
         this.traces = traces;
         this.links = factory.create(here, new Incoming());
         this.lookups = host.random();
-this.broadcastMs = host.nowMs();
+        this.broadcastMs = host.nowMs();
         this.memories = new HistoryFetcher(host, links, this::onMemory);
     }
 
@@ -113,7 +123,9 @@ this.broadcastMs = host.nowMs();
     /** Fetches the history of each present and future node, for {@link WatchListener#onMemory}. */
     public void recall() {
         recalls = true;
-        nodes.values().stream().filter(watched -> watched.clock.isKnown()).forEach(watched -> memories.call(watched.node));
+        nodes.values().stream()
+                .filter(watched -> watched.clock.isKnown())
+                .forEach(watched -> memories.call(watched.node));
     }
 
     /** Ends all subscriptions. */
@@ -135,57 +147,67 @@ this.broadcastMs = host.nowMs();
     }
 
     /** Returns the pace of the node that has the most watchers. */
-public WatchPace pace() {
-return new WatchPace(nodes.values().stream().mapToInt(watched -> watched.pace.watchers()).max().orElse(0));
-}
+    public WatchPace pace() {
+        return new WatchPace(nodes.values().stream()
+                .mapToInt(watched -> watched.pace.watchers())
+                .max()
+                .orElse(0));
+    }
 
-/** In a crowd, a watcher that misses no node rarely asks, and one that misses some avoids broadcasts. */
-private void lookUp() {
-boolean routine = host.nowMs() - broadcastMs >= pace().broadcastMs();
-if (!routine && hearsWholeRing()) {
-return;
-}
-// The number stays the same until a node is found, because a seed forwards only repeated lookups.
-Message lookup = new Message.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
-boolean hasAnswerer = answerer != null && nodes.containsKey(answerer.peer());
-if (routine || !hasAnswerer || !lookupAnswered) {
-broadcastMs = host.nowMs();
-links.broadcast(Links.NODE_GROUP, lookup);
-}
-if (hasAnswerer) {
-// The broadcast may reach only seeds, which do not answer.
-links.sendUnreliable(answerer, Links.NODE_GROUP, lookup);
-}
-lookupAnswered = false;
-}
+    /** In a crowd, a watcher that misses no node rarely asks, and one that misses some avoids broadcasts. */
+    private void lookUp() {
+        boolean routine = host.nowMs() - broadcastMs >= pace().broadcastMs();
+        if (!routine && hearsWholeRing()) {
+            return;
+        }
+        // The number stays the same until a node is found, because a seed forwards only repeated lookups.
+        Message lookup = new Message.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
+        boolean hasAnswerer = answerer != null && nodes.containsKey(answerer.peer());
+        if (routine || !hasAnswerer || !lookupAnswered) {
+            broadcastMs = host.nowMs();
+            links.broadcast(Links.NODE_GROUP, lookup);
+        }
+        if (hasAnswerer) {
+            // The broadcast may reach only seeds, which do not answer.
+            links.sendUnreliable(answerer, Links.NODE_GROUP, lookup);
+        }
+        lookupAnswered = false;
+    }
 
-private boolean hearsWholeRing() {
-List<NodeStatus> heard = nodes.values().stream().filter(watched ->  !isQuiet(watched)).map(watched -> watched.status).toList();
-Set<String> uids = heard.stream().map(NodeStatus::uid).collect(Collectors.toSet());
-return !heard.isEmpty() && heard.stream().allMatch(status -> uids.contains(status.successor()));
-}
+    private boolean hearsWholeRing() {
+        List<NodeStatus> heard = nodes.values().stream()
+                .filter(watched -> !isQuiet(watched))
+                .map(watched -> watched.status)
+                .toList();
+        Set<String> uids = heard.stream().map(NodeStatus::uid).collect(Collectors.toSet());
+        return !heard.isEmpty() && heard.stream().allMatch(status -> uids.contains(status.successor()));
+    }
 
-private boolean isQuiet(Watched watched) {
-return watched.status == null || host.nowMs() - watched.statusMs >= RENEW_MS;
-}
+    private boolean isQuiet(Watched watched) {
+        return watched.status == null || host.nowMs() - watched.statusMs >= RENEW_MS;
+    }
 
-/** A node that sends no statuses may have refused or dropped the subscription. */
-private boolean needsRenewal(Watched watched) {
-return host.nowMs() >= watched.renewAtMs || isQuiet(watched) && host.nowMs() - watched.subscribedMs >= RENEW_MS;
-}
+    /** A node that sends no statuses may have refused or dropped the subscription. */
+    private boolean needsRenewal(Watched watched) {
+        return host.nowMs() >= watched.renewAtMs || isQuiet(watched) && host.nowMs() - watched.subscribedMs >= RENEW_MS;
+    }
 
-private void reportRefusal() {
-String current = nodes.values().stream().map(watched -> watched.refusal).filter(Objects::nonNull).findFirst().orElse("");
-if (!current.equals(refusal)) {
-refusal = current;
-listener.onRefusal(current);
-}
-}
+    private void reportRefusal() {
+        String current = nodes.values().stream()
+                .map(watched -> watched.refusal)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse("");
+        if (!current.equals(refusal)) {
+            refusal = current;
+            listener.onRefusal(current);
+        }
+    }
 
-private void beat() {
-lookUp();
-reportRefusal();
-long now = host.nowMs();
+    private void beat() {
+        lookUp();
+        reportRefusal();
+        long now = host.nowMs();
         for (Watched watched : new ArrayList<>(nodes.values())) {
             if (now - watched.heardMs > LEASE_MS) {
                 loseSilent(watched.node.peer(), "no response for " + LEASE_MS / 1_000 + " s");
@@ -202,7 +224,7 @@ long now = host.nowMs();
 
     private void subscribe(Watched watched) {
         watched.subscribedMs = host.nowMs();
-watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
+        watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
         watched.clock.onSubscribed(host.wallClockMs());
         links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(watched.pace.leaseMs(), traces));
     }
@@ -210,7 +232,8 @@ watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
     private void found(NodeRef node) {
         PeerId peer = node.peer();
         Watched known = nodes.get(peer);
-        // A node that restarts from its disk keeps its incarnation. Only its new address shows that it has forgotten the subscription.
+        // A node that restarts from its disk keeps its incarnation. Only its new address shows that it has forgotten
+        // the subscription.
         boolean lost = losses.containsKey(peer) && losses.get(peer).address().equals(node.address());
         if (known != null) {
             boolean moved = !known.node.address().equals(node.address());
@@ -230,7 +253,8 @@ watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
 
     private void onMemory(PeerId peer, List<TraceEvent> events) {
         Watched watched = nodes.get(peer);
-        listener.onMemory(watched.node, events.stream().map(watched.clock::toLocalTime).toList());
+        listener.onMemory(
+                watched.node, events.stream().map(watched.clock::toLocalTime).toList());
     }
 
     private void loseSilent(PeerId peer, String why) {
@@ -253,7 +277,7 @@ watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
 
     private void onLookupReply(Message.LookupReply reply) {
         answerer = reply.answerer();
-lookupAnswered = true;
+        lookupAnswered = true;
         reply.servers().forEach(this::found);
         found(reply.answerer());
     }
@@ -268,41 +292,54 @@ lookupAnswered = true;
             if (message instanceof Message.Status status) {
                 onStatus(watched, status);
             } else if (message instanceof Message.Traces traced) {
-                listener.onTraces(watched.node, EventBatches.decode(traced.bytes()).stream().map(watched.clock::toLocalTime).toList(), traced.dropped());
+                listener.onTraces(
+                        watched.node,
+                        EventBatches.decode(traced.bytes()).stream()
+                                .map(watched.clock::toLocalTime)
+                                .toList(),
+                        traced.dropped());
             } else if (message instanceof Message.Recalled recalled) {
                 memories.onRecalled(from, recalled);
-            } else if (message instanceof Message.Refused refused && refused.code().equals(Message.Refused.TOO_MANY_WATCHERS)) {
-watched.refusal = refused.sentence();
-watched.pace = new WatchPace(Watchers.WATCHERS_MAX);
-}
+            } else if (message instanceof Message.Refused refused
+                    && refused.code().equals(Message.Refused.TOO_MANY_WATCHERS)) {
+                watched.refusal = refused.sentence();
+                watched.pace = new WatchPace(Watchers.WATCHERS_MAX);
+            }
         } catch (MalformedException e) {
             if (host.tracing()) {
-                host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "monitor", TraceKind.UNREADABLE.word(), Links.NODE_GROUP, from.uid(), e.getMessage()));
+                host.trace(new TraceEvent(
+                        host.wallClockMs(),
+                        self.uid(),
+                        "monitor",
+                        TraceKind.UNREADABLE.word(),
+                        Links.NODE_GROUP,
+                        from.uid(),
+                        e.getMessage()));
             }
         }
     }
 
     private void onStatus(Watched watched, Message.Status message) throws MalformedException {
-try {
-watched.json = Compression.expand(message.bytes(), watched.json);
-} catch (MalformedException e) {
-// The previous status was lost with its link. A renewal is answered with a whole one.
-watched.renewAtMs = host.nowMs();
-throw e;
-}
-watched.status = MonitorJson.readStatus(watched.json);
-watched.pace = new WatchPace(message.watchers());
-watched.refusal = null;
-watched.statusMs = host.nowMs();
-boolean first = !watched.clock.isKnown();
-watched.clock.onStatus(watched.status.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
-listener.onStatus(watched.node, watched.status);
-if (first && recalls) {
-memories.call(watched.node);
-}
-}
+        try {
+            watched.json = Compression.expand(message.bytes(), watched.json);
+        } catch (MalformedException e) {
+            // The previous status was lost with its link. A renewal is answered with a whole one.
+            watched.renewAtMs = host.nowMs();
+            throw e;
+        }
+        watched.status = MonitorJson.readStatus(watched.json);
+        watched.pace = new WatchPace(message.watchers());
+        watched.refusal = null;
+        watched.statusMs = host.nowMs();
+        boolean first = !watched.clock.isKnown();
+        watched.clock.onStatus(watched.status.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
+        listener.onStatus(watched.node, watched.status);
+        if (first && recalls) {
+            memories.call(watched.node);
+        }
+    }
 
-private final class Incoming implements LinkListener {
+    private final class Incoming implements LinkListener {
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {
             Watched watched = nodes.get(from);
@@ -317,7 +354,7 @@ private final class Incoming implements LinkListener {
                 case GOODBYE -> lose(((Message.Goodbye) message).leaver(), "shut down");
                 case PROBE_REPLY -> Optional.ofNullable(silent.get(from)).ifPresent(ClusterWatcher.this::found);
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);
-                default -> { }
+                default -> {}
             }
         }
 

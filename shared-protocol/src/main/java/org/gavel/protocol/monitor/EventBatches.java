@@ -7,7 +7,8 @@ import org.gavel.protocol.wire.MalformedException;
 /** Encodes trace events for the wire. Each batch can be read by itself, so a lost one does not affect the next. */
 final class EventBatches {
     /** Text that most batches contain. It is part of the wire format. */
-    private static final String DICTIONARY = """
+    private static final String DICTIONARY =
+            """
             "protocol":"election","kind":"token-sent","facts":{"log":1,"epoch":1,"index":0,"parties":["\
             committed entry (bid of accepted); is winning at "bid":{"amountCents":100,"accepted":true},\
             "highBid":{"name":"","priceCents":100}}},"kind":"append-received","kind":"held-sent",\

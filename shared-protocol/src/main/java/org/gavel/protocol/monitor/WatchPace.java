@@ -1,8 +1,8 @@
 package org.gavel.protocol.monitor;
 
 /**
- * Says how often nodes and watchers talk, given how many watchers a node has. A few watchers get everything at once.
- * In a crowd the intervals grow with its size, so that watchers wait before bidders do.
+ * Says how often nodes and watchers talk, given how many watchers a node has. A few watchers get everything at once. In
+ * a crowd the intervals grow with its size, so that watchers wait before bidders do.
  */
 public record WatchPace(int watchers) {
     /** Up to this many watchers cost too little to be slowed down. */

@@ -155,7 +155,8 @@ public final class Watchers {
         Map<String, Message> byPrevious = new HashMap<>();
         for (Subscription subscription : subscriptions.values()) {
             if (isReceiver.test(subscription)) {
-                Message message = byPrevious.computeIfAbsent(subscription.status,
+                Message message = byPrevious.computeIfAbsent(
+                        subscription.status,
                         previous -> new Message.Status(subscriptions.size(), Compression.compress(json, previous)));
                 if (links.send(subscription.node, Links.NODE_GROUP, message)) {
                     subscription.status = json;
@@ -178,16 +179,16 @@ public final class Watchers {
                 makeRoom();
             }
             events.add(event);
-// A watcher explains an election 400 ms after it, and needs all its events by then.
-nextBatch.runWithin((isOfFailover(event) ? WatchPace.PROMPT : pace()).gatherMs());
+            // A watcher explains an election 400 ms after it, and needs all its events by then.
+            nextBatch.runWithin((isOfFailover(event) ? WatchPace.PROMPT : pace()).gatherMs());
         }
     }
 
     private static boolean isOfFailover(TraceEvent event) {
-return event.isOfLeadership() || event.is(TraceKind.SUSPECTED) || event.is(TraceKind.DEAD);
-}
+        return event.isOfLeadership() || event.is(TraceKind.SUSPECTED) || event.is(TraceKind.DEAD);
+    }
 
-private void makeRoom() {
+    private void makeRoom() {
         for (int i = 0; i < events.size(); i++) {
             if (!isOfFailover(events.get(i))) {
                 events.remove(i);
@@ -246,7 +247,8 @@ private void makeRoom() {
         Subscription subscription = subscriptions.get(node.peer());
         long end = subscription != null && subscription.traces ? subscription.firstEvent : Long.MAX_VALUE;
         EventHistory.Piece page = history.before(before == 0 ? end : Math.min(end, before));
-        links.send(node, Links.NODE_GROUP, new Message.Recalled(before, page.next(), EventBatches.encode(page.events())));
+        links.send(
+                node, Links.NODE_GROUP, new Message.Recalled(before, page.next(), EventBatches.encode(page.events())));
     }
 
     /** Drops the remembered events that may name a bidder. */

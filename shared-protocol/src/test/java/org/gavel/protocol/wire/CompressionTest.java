@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CompressionTest {
-    private static final String TEXT = new Random(1).longs(200).mapToObj(Long::toString).collect(Collectors.joining("€"));
+    private static final String TEXT =
+            new Random(1).longs(200).mapToObj(Long::toString).collect(Collectors.joining("€"));
 
     @Test
     void shouldHoldLittleMoreThanTheDifference() throws MalformedException {
@@ -22,7 +23,11 @@ class CompressionTest {
 
     @Test
     void shouldRefuseAnotherDictionaryATruncatedTextAndAnOversizedOne() {
-        for (byte[] bad : List.of(new byte[0], Compression.compress(TEXT, TEXT), Arrays.copyOf(Compression.compress(TEXT), 300), Compression.compress("x".repeat(MessageCodec.MESSAGE_BYTES_MAX + 1)))) {
+        for (byte[] bad : List.of(
+                new byte[0],
+                Compression.compress(TEXT, TEXT),
+                Arrays.copyOf(Compression.compress(TEXT), 300),
+                Compression.compress("x".repeat(MessageCodec.MESSAGE_BYTES_MAX + 1)))) {
             assertThatThrownBy(() -> Compression.expand(bad)).isInstanceOf(MalformedException.class);
             assertThatThrownBy(() -> Compression.expand(bad, "other")).isInstanceOf(MalformedException.class);
         }

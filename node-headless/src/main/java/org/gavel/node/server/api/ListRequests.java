@@ -28,12 +28,16 @@ final class ListRequests {
     private final NodeContext context;
     private final CurrentRing current;
     private final ClusterReporter reporter;
-private final BiFunction<Message.Request, String, Message> success;
+    private final BiFunction<Message.Request, String, Message> success;
     /** The requests whose search is in flight, so that a client's repetition does not add to a slow store's load. */
     private final Set<Long> searching = new HashSet<>();
 
-    ListRequests(NodeContext context, CurrentRing current, ClusterReporter reporter, BiFunction<Message.Request, String, Message> success) {
-this.success = success;
+    ListRequests(
+            NodeContext context,
+            CurrentRing current,
+            ClusterReporter reporter,
+            BiFunction<Message.Request, String, Message> success) {
+        this.success = success;
         this.context = context;
         this.current = current;
         this.reporter = reporter;

@@ -40,7 +40,7 @@ public final class RequestHandler {
     private final HistoryRequests histories;
     private final DiskEraser eraser;
     private final QueryQueue queries;
-private final Watchers watchers;
+    private final Watchers watchers;
 
     RequestHandler(
             NodeContext context,
@@ -49,8 +49,9 @@ private final Watchers watchers;
             RingHealth health,
             ClusterReporter reporter,
             DiskEraser eraser,
-            QueryQueue queries, Watchers watchers) {
-this.watchers = watchers;
+            QueryQueue queries,
+            Watchers watchers) {
+        this.watchers = watchers;
         this.queries = queries;
         this.eraser = eraser;
         this.context = context;
@@ -159,12 +160,13 @@ this.watchers = watchers;
     }
 
     /** Returns the reply to one of the two requests that every app repeats. */
-private Message pollReply(Message.Request request, String body) {
-return watchers.pace().isCrowd() && hasQuorum() && health.otherRingNotice() == null
-? new Message.CrowdReply(request.requestId(), Compression.compress(body)) : ReplyCode.OK.reply(request.requestId(), body);
-}
+    private Message pollReply(Message.Request request, String body) {
+        return watchers.pace().isCrowd() && hasQuorum() && health.otherRingNotice() == null
+                ? new Message.CrowdReply(request.requestId(), Compression.compress(body))
+                : ReplyCode.OK.reply(request.requestId(), body);
+    }
 
-private StaffQueries staffQueries() {
+    private StaffQueries staffQueries() {
         return new StaffQueries(context, current.ring());
     }
 

@@ -34,7 +34,7 @@ public final class StatusPublisher {
     private final FaultHandler faults;
     private final EntrySummaries summaries = new EntrySummaries();
     private boolean publishScheduled;
-private boolean answerScheduled;
+    private boolean answerScheduled;
 
     StatusPublisher(
             NodeContext context,
@@ -60,40 +60,39 @@ private boolean answerScheduled;
 
     public void onSubscribe(NodeRef monitor, Message.Subscribe subscribe) {
         if (watchers.subscribe(monitor, subscribe) && !answerScheduled) {
-answerScheduled = true;
-context.host().atEndOfPass(() -> {
-answerScheduled = false;
-watchers.answer(snapshot());
-});
-}
+            answerScheduled = true;
+            context.host().atEndOfPass(() -> {
+                answerScheduled = false;
+                watchers.answer(snapshot());
+            });
+        }
     }
 
     /** Sends the status of a heartbeat to all monitors. */
-public void publish() {
-if (watchers.pace().isCrowd()) {
-watchers.publishSoon(this::snapshot);
-} else
-        if (!watchers.isEmpty()) {
+    public void publish() {
+        if (watchers.pace().isCrowd()) {
+            watchers.publishSoon(this::snapshot);
+        } else if (!watchers.isEmpty()) {
             watchers.publish(snapshot());
         }
     }
 
     /** Publishes a change at the end of this event-loop iteration, or to a crowd with the next batch. */
-public void changed() {
-if (watchers.pace().isCrowd()) {
-watchers.publishGathered(this::snapshot);
-} else {
-publishAtEndOfPass();
-}
-}
+    public void changed() {
+        if (watchers.pace().isCrowd()) {
+            watchers.publishGathered(this::snapshot);
+        } else {
+            publishAtEndOfPass();
+        }
+    }
 
-/** Even a crowd learns of an injected fault at once, because the node may be about to die. */
-private void publishAtEndOfPass() {
+    /** Even a crowd learns of an injected fault at once, because the node may be about to die. */
+    private void publishAtEndOfPass() {
         if (!publishScheduled && !watchers.isEmpty()) {
             publishScheduled = true;
             context.host().atEndOfPass(() -> {
                 publishScheduled = false;
-watchers.publish(snapshot());
+                watchers.publish(snapshot());
             });
         }
     }
