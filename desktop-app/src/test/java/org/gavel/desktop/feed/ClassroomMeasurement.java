@@ -38,7 +38,7 @@ class ClassroomMeasurement {
     private static final String CLUSTER = "classroom";
     private static final int NODES = 12;
     private static final long BID_MS = 200;
-    private static final int FAILOVERS_PER_ROUND = 4;
+    private static final int FAILOVERS_PER_ROUND = 5;
     private static final long TIMEOUT_MS = 20_000;
 
     private final int port = NodeProcesses.freePort();
@@ -82,7 +82,12 @@ class ClassroomMeasurement {
             return heard.size() == NODES;
         }
 
-        boolean showsSuccessorOf(Uid former, long sinceMs) {
+        boolean seesWholeGroup() {
+return heard.stream().filter(status -> status.role().equals("active")).flatMap(status -> status.details().auctionLog().holders().stream())
+.filter(holder -> holder.acceptor() && holder.up() && holder.lag() == 0).count() >= 2;
+}
+
+boolean showsSuccessorOf(Uid former, long sinceMs) {
             return elections.stream()
                     .anyMatch(election -> election.atMs() >= sinceMs
                             && former.equals(election.account().former()));
@@ -98,24 +103,24 @@ class ClassroomMeasurement {
         auctionId = house(0).start(new StartRequest("lamp", 3_600_000, null, 100L, null, true))
                 .join()
                 .auctionId();
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 200; i++) {
             bid(0); // These bids warm the nodes up.
         }
-        failOver();
-        // This order gives neither size the warmer nodes.
-        for (int count : List.of(1, 30, 30, 1)) {
-            resize(count);
+        resize(100);
+double megabits = measureBids(120);
+boolean allSeeAll = apps.stream().allMatch(App::seesAll);
+// The single app comes last, so that the comparison is with the warmer nodes.
+for (int count : List.of(30, 1)) {
+resize(count);
             measureBids(40);
             for (int i = 0; i < FAILOVERS_PER_ROUND; i++) {
                 failoversMs.computeIfAbsent(count, key -> new ArrayList<>()).add(failOver());
             }
         }
-        resize(100);
-        double megabits = measureBids(120);
         bidsMs.forEach((count, times) -> print(count + " apps, bids", times));
         failoversMs.forEach((count, times) -> print(count + " apps, failovers", times));
 
-        assertThat(apps).allMatch(App::seesAll);
+        assertThat(allSeeAll).isTrue();
         assertThat(megabits).isLessThan(20);
         assertThat(median(failoversMs.get(30))).isLessThan(2 * median(failoversMs.get(1)));
         assertThat(median(bidsMs.get(30))).isLessThan(3 * median(bidsMs.get(1)));
@@ -143,7 +148,8 @@ class ClassroomMeasurement {
             }
         }
         awaitAll("every node", App::seesAll);
-        pause(3_000);
+        pause(7_000); // The histories arrive, and the nodes give up the apps that have closed.
+apps.forEach(App::tick);
     }
 
     /** Lets the apps bid in turn, and returns the traffic in Mbit/s. */
@@ -173,7 +179,7 @@ class ClassroomMeasurement {
 
     /** Kills the auctioneer's process, and returns the time until the next bid is accepted. */
     private double failOver() {
-        apps.get(0).tick();
+        awaitAll("a group that can lose its auctioneer", App::seesWholeGroup);
         Uid victim = apps.get(0).heard.stream()
                 .filter(status -> status.role().equals("active"))
                 .map(status -> Uid.parseHex(status.uid()))
@@ -186,7 +192,8 @@ class ClassroomMeasurement {
         process.destroyForcibly();
         bid(0);
         double waitMs = msSince(startNs);
-        awaitAll("the election after " + victim, app -> app.showsSuccessorOf(victim, killedMs));
+        System.out.printf("%d apps: failover in %.0f ms%n", apps.size(), waitMs);
+awaitAll("the election after " + victim, app -> app.showsSuccessorOf(victim, killedMs));
         nodes.restart(victim).join();
         awaitAll("the restarted node", App::seesAll);
         pause(1_000);
