@@ -83,11 +83,15 @@ class ClassroomMeasurement {
         }
 
         boolean seesWholeGroup() {
-return heard.stream().filter(status -> status.role().equals("active")).flatMap(status -> status.details().auctionLog().holders().stream())
-.filter(holder -> holder.acceptor() && holder.up() && holder.lag() == 0).count() >= 2;
-}
+            return heard.stream()
+                            .filter(status -> status.role().equals("active"))
+                            .flatMap(status -> status.details().auctionLog().holders().stream())
+                            .filter(holder -> holder.acceptor() && holder.up() && holder.lag() == 0)
+                            .count()
+                    >= 2;
+        }
 
-boolean showsSuccessorOf(Uid former, long sinceMs) {
+        boolean showsSuccessorOf(Uid former, long sinceMs) {
             return elections.stream()
                     .anyMatch(election -> election.atMs() >= sinceMs
                             && former.equals(election.account().former()));
@@ -107,11 +111,11 @@ boolean showsSuccessorOf(Uid former, long sinceMs) {
             bid(0); // These bids warm the nodes up.
         }
         resize(100);
-double megabits = measureBids(120);
-boolean allSeeAll = apps.stream().allMatch(App::seesAll);
-// The single app comes last, so that the comparison is with the warmer nodes.
-for (int count : List.of(30, 1)) {
-resize(count);
+        double megabits = measureBids(120);
+        boolean allSeeAll = apps.stream().allMatch(App::seesAll);
+        // The single app comes last, so that the comparison is with the warmer nodes.
+        for (int count : List.of(30, 1)) {
+            resize(count);
             measureBids(40);
             for (int i = 0; i < FAILOVERS_PER_ROUND; i++) {
                 failoversMs.computeIfAbsent(count, key -> new ArrayList<>()).add(failOver());
@@ -149,7 +153,7 @@ resize(count);
         }
         awaitAll("every node", App::seesAll);
         pause(7_000); // The histories arrive, and the nodes give up the apps that have closed.
-apps.forEach(App::tick);
+        apps.forEach(App::tick);
     }
 
     /** Lets the apps bid in turn, and returns the traffic in Mbit/s. */
@@ -193,7 +197,7 @@ apps.forEach(App::tick);
         bid(0);
         double waitMs = msSince(startNs);
         System.out.printf("%d apps: failover in %.0f ms%n", apps.size(), waitMs);
-awaitAll("the election after " + victim, app -> app.showsSuccessorOf(victim, killedMs));
+        awaitAll("the election after " + victim, app -> app.showsSuccessorOf(victim, killedMs));
         nodes.restart(victim).join();
         awaitAll("the restarted node", App::seesAll);
         pause(1_000);

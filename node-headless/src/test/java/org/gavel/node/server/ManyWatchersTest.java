@@ -149,24 +149,26 @@ class ManyWatchersTest {
     }
 
     @Tag("full")
-@Test
-void shouldFailOverAgainAndAgainInFrontOfACrowd() {
-cluster.onOneMachine().lasting().sellLamp(7, 600_000, cluster.bidder("anna"));
-List<SimulatedApp> apps = SimulatedApp.open(cluster, 10);
-apps.forEach(app -> cluster.join(app.bidder, "lamp-1"));
-for (SimulatedApp app : apps) {
-cluster.await("a whole group", () -> cluster.isWhole("lamp-1"), 20_000);
-long cents = cluster.minimumCents("lamp-1");
-SimulatedCluster.Running victim = cluster.active("lamp-1");
-victim.host.crash();
+    @Test
+    void shouldFailOverAgainAndAgainInFrontOfACrowd() {
+        cluster.onOneMachine().lasting().sellLamp(7, 600_000, cluster.bidder("anna"));
+        List<SimulatedApp> apps = SimulatedApp.open(cluster, 10);
+        apps.forEach(app -> cluster.join(app.bidder, "lamp-1"));
+        for (SimulatedApp app : apps) {
+            cluster.await("a whole group", () -> cluster.isWhole("lamp-1"), 20_000);
+            long cents = cluster.minimumCents("lamp-1");
+            SimulatedCluster.Running victim = cluster.active("lamp-1");
+            victim.host.crash();
 
-assertThat(cluster.await("a bid", app.bidder.client.bid("lamp-1", cents, ""), 1_000).accepted()).isTrue();
-cluster.restartWithDisk(victim);
-cluster.run(2_000);
-}
-}
+            assertThat(cluster.await("a bid", app.bidder.client.bid("lamp-1", cents, ""), 1_000)
+                            .accepted())
+                    .isTrue();
+            cluster.restartWithDisk(victim);
+            cluster.run(2_000);
+        }
+    }
 
-private List<TraceEvent> recordElections() {
+    private List<TraceEvent> recordElections() {
         List<TraceEvent> events = new ArrayList<>();
         cluster.net.traces(event -> {
             if (event.isOfLeadership()) {
