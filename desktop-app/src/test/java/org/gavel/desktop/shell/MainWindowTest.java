@@ -90,6 +90,18 @@ class MainWindowTest {
     }
 
     @Test
+    void shouldKeepTheLiveClustersWarningsOffALesson() {
+        for (int i = 0; i < 6; i++) {
+            feed.lose(Statuses.member(i, 6), "its port is gone");
+        }
+        Node banners = window.find(Ids.BANNERS, Node.class);
+        TestWindow.run(() -> window.window().open(ScreenId.CHARTS));
+        TestWindow.await("the warning", () -> TestWindow.call(banners::isVisible));
+        TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+        TestWindow.await("no warning", () -> !TestWindow.call(banners::isVisible));
+    }
+
+    @Test
     void shouldTellTheProtocolsWordsOnRequestAlone() {
         for (int i = 0; i < 4; i++) {
             feed.lose(Statuses.member(i, 6), "its port is gone");

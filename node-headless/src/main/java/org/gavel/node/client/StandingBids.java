@@ -26,7 +26,7 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     public static final String UNKNOWN = "placed bids stand, but the guest's lots could not be looked up";
 
     private static final Set<AuctionStatus> UNDER_WAY =
-            Set.of(AuctionStatus.ELECTING, AuctionStatus.RUNNING, AuctionStatus.PAUSED);
+            Set.of(AuctionStatus.PENDING, AuctionStatus.ELECTING, AuctionStatus.RUNNING, AuctionStatus.PAUSED);
     private static final StandingBids NONE = new StandingBids(List.of(), List.of());
 
     /** Says what the guest's bid has done to a lot. */
@@ -97,14 +97,22 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     private static CompletableFuture<StandingBids> in(AuctionHouse house, AuctionInfo auction, String guest) {
         String id = auction.auctionId();
         StandingBids unknown = new StandingBids(List.of(), List.of(id));
-        if (auction.status() != AuctionStatus.RUNNING) {
+        // An auction is listed as pending for up to a heartbeat after it has opened.
+        if (auction.status() != AuctionStatus.RUNNING && auction.status() != AuctionStatus.PENDING) {
             return CompletableFuture.completedFuture(unknown);
         }
         if (!auction.isSale()) {
             Bid winning = new Bid(Role.HIGH_BIDDER, id, "", auction.title());
             // The list's high bidder may be a heartbeat old.
-return house.histories().all(HistoryQuery.of(id, "")).thenApply(page -> page.status() == HistoryPage.Status.PROVISIONAL ? unknown
- : of(page.ranking().stream().limit(1).filter(bid -> bid.bidder().id().toString().equals(guest)).map(bid -> winning))).exceptionally(failure -> unknown);
+            return house.histories()
+                    .all(HistoryQuery.of(id, ""))
+                    .thenApply(page -> page.status() == HistoryPage.Status.PROVISIONAL
+                            ? unknown
+                            : of(page.ranking().stream()
+                                    .limit(1)
+                                    .filter(bid -> bid.bidder().id().toString().equals(guest))
+                                    .map(bid -> winning)))
+                    .exceptionally(failure -> unknown);
         }
         return house.sale(id)
                 .thenApply(

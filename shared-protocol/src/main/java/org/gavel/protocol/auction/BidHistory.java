@@ -172,6 +172,17 @@ public final class BidHistory {
         return find(lot).map(LotLines::gapSeq).orElse(0L);
     }
 
+    /** Returns true if the last bid of this amount on a lot has been taken back since. */
+    public boolean hasStruck(String number, long cents) {
+        return find(number).stream()
+                .flatMap(lot -> lot.lines().stream())
+                .filter(line -> (line.kind() == HistoryLine.Kind.BID || line.kind() == HistoryLine.Kind.PURCHASE)
+                        && line.amountCents() == cents)
+                .reduce((earlier, later) -> later)
+                .filter(HistoryLine::struck)
+                .isPresent();
+    }
+
     /** Returns all lines in their order. While the auction runs, they include the secret amounts of maxima. */
     public List<HistoryLine> lines() {
         return lots().flatMap(lot -> lot.lines().stream())

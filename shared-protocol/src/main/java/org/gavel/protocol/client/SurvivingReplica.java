@@ -10,7 +10,8 @@ import org.gavel.protocol.text.Money;
  * @param node the node that has the replica
  * @param epoch the epoch of the replica's last entry, or of a later recovery that the replica lacks
  * @param bids the number of accepted bids in the replica
- * @param lastBid the outcome of the last of them, unless there is none or a snapshot has replaced it
+ * @param lastBid the outcome of the last of them, unless there is none, it was taken back, or a snapshot has replaced
+ *     it
  * @param currency the currency of a sale, or an empty string
  */
 public record SurvivingReplica(
@@ -30,9 +31,13 @@ public record SurvivingReplica(
                 + (bids == 0 ? "" : "later ") + "bid is lost and must be placed again.";
     }
 
+    /** Returns the amount of an accepted bid, or the price of a buy-now. */
+    public static long centsOf(Outcome bid) {
+        return bid.isBuyNow() ? bid.priceCents() : bid.amountCents();
+    }
+
     private String describe(Outcome bid) {
-        long cents = bid.isBuyNow() ? bid.priceCents() : bid.amountCents();
-        return Money.display(cents, currency)
+        return Money.display(centsOf(bid), currency)
                 + (bid.name().isEmpty() ? "" : " by " + bid.name())
                 + (bid.lot().isEmpty() ? "" : " for lot " + bid.lot());
     }

@@ -162,7 +162,7 @@ final class Captions {
     Caption request(Uid nominee) {
         return new Caption(
                 name(nominee) + " asks for promises",
-                "It needs a majority, so that two nodes can never lead at the same time.");
+                "It needs a majority, so that two nodes can never lead in the same epoch.");
     }
 
     /** Words the promises of the other nodes, which older nodes do not report. */

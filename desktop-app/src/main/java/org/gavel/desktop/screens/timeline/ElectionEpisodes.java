@@ -132,7 +132,7 @@ final class ElectionEpisodes {
                 };
         if (account.messages() > 0) {
             detail += " · " + (account.isWhole() ? "" : "at least ") + account.messages()
-                    + (account.messages() == 1 ? " election message" : " election messages");
+                    + (account.messages() == 1 ? " LCR message" : " LCR messages") + ", then promises";
         }
         boolean noLoss = !account.isOfRing()
                 && account.cause() != ElectionAccount.Cause.FIRST

@@ -97,6 +97,7 @@ public final class Bars extends VBox {
             // The Cluster screen has a slot for news. In full screen, only the banner can restore the power.
             boolean hasSlot = front == ScreenId.CLUSTER && !view.nodes().isEmpty();
             banners.show(Stream.concat(view.banners().stream(), labDoubt(front, view).stream())
+                    .filter(banner -> front != ScreenId.LEARN)
                     .filter(banner ->
                             !hasSlot || banner.kind() == Banner.Kind.POWER_OFF && !Visibility.isVisible(controls))
                     .toList());

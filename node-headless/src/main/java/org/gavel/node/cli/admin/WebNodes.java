@@ -1,7 +1,10 @@
 package org.gavel.node.cli.admin;
 
 import com.google.gson.JsonArray;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gavel.node.cli.command.ClientCommand;
@@ -32,9 +35,19 @@ record WebNodes(List<WebAddress> addresses, List<String> living) {
     List<String> lines() {
         return addresses.isEmpty()
                 ? List.of()
-                : List.of(addresses.stream()
+                : List.of(onePerMachine().stream()
                         .map(one -> one.url() + (living.contains(one.url()) ? "" : " (not responding)"))
                         .collect(Collectors.joining(", ", "phones bid at ", "; 'web-address' shows a QR code")));
+    }
+
+    /** Prefers an address that answers. */
+    private Collection<WebAddress> onePerMachine() {
+        Map<String, WebAddress> chosen = new LinkedHashMap<>();
+        addresses.forEach(one -> chosen.merge(
+                one.url().substring(0, one.url().lastIndexOf(':')),
+                one,
+                (first, later) -> living.contains(first.url()) || !living.contains(later.url()) ? first : later));
+        return chosen.values();
     }
 
     /** Returns the array for programs, or null if no node serves phones. */

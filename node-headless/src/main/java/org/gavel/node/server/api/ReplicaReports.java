@@ -2,10 +2,12 @@ package org.gavel.node.server.api;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
@@ -56,6 +58,9 @@ public final class ReplicaReports {
     /** The latest report of each replica. */
     private final Map<Replica, Received> reports = new HashMap<>();
 
+    /** The replicas of this node that had no working leader at the last heartbeat. */
+    private Set<AuctionGroup> waiting = Set.of();
+
     ReplicaReports(NodeContext context, CurrentRing current, Auctions auctions, RingHealth health) {
         this.context = context;
         this.current = current;
@@ -68,7 +73,18 @@ public final class ReplicaReports {
         NodeRef responder = health.responder();
         long staleMs = context.host().nowMs() - VALID_BEATS * context.settings().heartbeatMs();
         reports.values().removeIf(report -> report.atMs < staleMs);
+        Set<AuctionGroup> waitingBefore = waiting;
+        waiting = new HashSet<>();
         for (AuctionGroup auction : auctions.all()) {
+            if (auction.reporter().isWaiting()) {
+                waiting.add(auction);
+                if (!waitingBefore.contains(auction)
+                        && !auction.isOver()
+                        && !auction.isAuctioneer()
+                        && auction.group().isQuorumReachable()) {
+                    continue; // This is probably an ordinary failover, which writing a report would delay.
+                }
+            }
             // A node that has lost the ring's log knows only the nodes of its auctions.
             List<NodeRef> receivers = current.view() == null
                     ? auction.members()

@@ -4,6 +4,7 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.ReplicaSummary;
 
 /** Describes a replica to an operator who considers continuing the auction from it. */
@@ -31,7 +32,9 @@ final class ReplicaSummaries {
                 log.lastEpoch(),
                 log.lastIndex(),
                 state.standing().bids(),
-                lastBid[0] == null ? null : lastBid[0].json(),
+                lastBid[0] == null || state.history().hasStruck(lastBid[0].lot(), SurvivingReplica.centsOf(lastBid[0]))
+                        ? null
+                        : lastBid[0].json(),
                 item.sale() == null ? "" : item.sale().currency());
     }
 

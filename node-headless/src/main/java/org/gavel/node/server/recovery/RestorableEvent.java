@@ -29,6 +29,7 @@ import org.gavel.protocol.auction.SaleSnapshot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
@@ -161,12 +162,15 @@ public final class RestorableEvent {
         return saved;
     }
 
-    /** Returns the last bid of an unfinished auction, if its log has shown one. */
+    /** Returns the last bid of an unfinished auction, if its log has shown one that still stands. */
     Optional<Outcome> lastBid(DirectoryEntry auction) {
         return Optional.ofNullable(sources.get(auction.assignment().group()))
                 .map(EventCopy.Log::lastBid)
                 .filter(json -> !json.isEmpty())
-                .map(Outcome::of);
+                .map(Outcome::of)
+                .filter(bid -> !histories
+                        .getOrDefault(auction.auctionId(), new BidHistory())
+                        .hasStruck(bid.lot(), SurvivingReplica.centsOf(bid)));
     }
 
     Optional<AuctionSnapshot> stateOf(String id) throws MalformedException {

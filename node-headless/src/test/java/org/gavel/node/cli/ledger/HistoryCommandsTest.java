@@ -16,6 +16,7 @@ import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
@@ -77,6 +78,21 @@ class HistoryCommandsTest {
                 .contains("\"amountCents\":10000", "\"atMs\":")
                 .doesNotContain("Late");
         assertThat(run("bids", "sale-1/9")).contains("there is no lot '9' in sale-1");
+    }
+
+    @Test
+    void shouldNotNameAnUndoneBidAsTheLastOneOfASurvivingCopy() {
+        clerk("undo");
+        world.run(1_000);
+        world.livingNodes().stream()
+                .filter(node ->
+                        node.inside().auctionId() != null && !node.inside().isActive())
+                .limit(2)
+                .toList()
+                .forEach(SimulatedNode::powerOff);
+        world.run(15_000);
+
+        assertThat(answering("no", "recover", "sale-1")).contains("has 3 bids").doesNotContain("400");
     }
 
     @Test

@@ -109,9 +109,10 @@ class PhoneCommandsTest {
         assertThat(terminal.run("web-address eve --json"))
                 .startsWith("{\"url\":\"" + second + "/#sale=eve-1\",\"address\":\"" + second + "\",\"addresses\":[\""
                         + second + "\"]}");
-        assertThat(terminal.run("status")).contains("phones bid at " + first + " (not responding), " + second + ";");
+        assertThat(terminal.run("status")).contains("phones bid at " + second + ";");
         assertThat(terminal.run("status --json")).containsSubsequence(first, "\"reachable\":false", second, "true");
         servers.get(1).stop(0);
+        assertThat(terminal.run("status")).contains("phones bid at " + first + " (not responding);");
         assertThat(terminal.run(4, "web-address")).contains("does not answer at " + first + " or " + second);
     }
 
