@@ -27,17 +27,15 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
                 : List.of(rows.stream().filter(Row::acceptor).map(Row::uid).toList());
     }
 
-    /** Describes the nodes of a group, of which it is only known how many vote, and that some have no log. */
-    public static Replicas unheard(List<NodeRef> nodes, int voters, Predicate<NodeRef> hasNoLog) {
+    /** Describes the nodes of a group, of which it is only known how many vote, which are up, and which have no log. */
+    public static Replicas unheard(List<NodeRef> nodes, int voters, Predicate<NodeRef> isUp, Predicate<NodeRef> hasNoLog) {
         List<Row> rows = nodes.stream()
                 .map(node -> new Row(
                         node.uid().toString(),
                         "0",
                         true,
                         hasNoLog.test(node) ? Log.LOST : Log.TRUSTED,
-                        false,
-                        false,
-                        -1,
+                        false, isUp.test(node), -1,
                         !node.process().isLasting(),
                         Owner.of(node, false)))
                 .toList();

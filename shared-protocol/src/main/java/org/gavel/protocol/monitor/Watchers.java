@@ -54,8 +54,8 @@ public final class Watchers {
     private final Map<PeerId, Runnable> recalls = BoundedCollections.map(WATCHERS_MAX);
     private final List<TraceEvent> events = new ArrayList<>();
     private final EventHistory history = new EventHistory();
-    private final Gathering nextBatch;
-    private final Gathering nextRecall;
+    private final BatchTimer nextBatch;
+    private final BatchTimer nextRecall;
 
     /** The source of the status that leaves with the next batch; null if none is due. */
     private Supplier<NodeStatus> dueStatus;
@@ -72,8 +72,8 @@ public final class Watchers {
         this.host = host;
         this.links = links;
         this.onWatched = onWatched;
-        nextBatch = new Gathering(host, this::flush);
-        nextRecall = new Gathering(host, this::answerOldestRecall);
+        nextBatch = new BatchTimer(host, this::flush);
+        nextRecall = new BatchTimer(host, this::answerOldestRecall);
     }
 
     public boolean isEmpty() {

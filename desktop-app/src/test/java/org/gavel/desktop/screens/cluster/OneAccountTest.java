@@ -101,6 +101,18 @@ class OneAccountTest {
     }
 
     @Test
+void shouldNotWaitForTheOnlyRunningVoterIfItHasLostItsLog() {
+cluster.stop("kill", cluster.world.nodes().stream().filter(node -> FaultyCluster.replica(node, LAMP).isPresent()).toList(), SimulatedNode::kill);
+user.watch(1_000);
+cluster.damage(twoVoters.get(0), true);
+cluster.restart(twoVoters.subList(0, 1));
+
+assertThat(ask().statements()).isNotEmpty().allMatch(one -> one.state() == GroupState.PAUSED);
+user.obey(Statement.of(Witness.APP, user.view().accounts().inFocus(LAMP)));
+user.requireBid(LAMP);
+}
+
+@Test
     void shouldAdviseARecoveryIfMostLogsAreLost() {
         cluster.stop("kill", twoVoters, SimulatedNode::kill);
         twoVoters.forEach(node -> cluster.damage(node, true));

@@ -3,7 +3,7 @@ package org.gavel.protocol.monitor;
 import org.gavel.protocol.host.Host;
 
 /** Runs a task once for many requests, and keeps it out of the way of an election. */
-final class Gathering {
+final class BatchTimer {
     /** An election counts as over when its last event is this old. */
     static final long QUIET_MS = 100;
 
@@ -16,7 +16,7 @@ final class Gathering {
     private long dueMs;
     private long quietAtMs = Long.MIN_VALUE;
 
-    Gathering(Host host, Runnable task) {
+    BatchTimer(Host host, Runnable task) {
         this.host = host;
         this.task = task;
     }

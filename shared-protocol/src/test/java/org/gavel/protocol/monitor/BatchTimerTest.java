@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class GatheringTest {
+class BatchTimerTest {
     private final SimulatedNetwork network = new SimulatedNetwork(1);
     private final SimulatedHost host = network.newHost("node");
     private final long startMs = host.nowMs();
     private final List<Long> runsMs = new ArrayList<>();
-    private final Gathering gathering = new Gathering(host, () -> runsMs.add(host.nowMs() - startMs));
+    private final BatchTimer gathering = new BatchTimer(host, () -> runsMs.add(host.nowMs() - startMs));
 
     @Test
     void shouldRunOnceAtTheEarliestRequestedTime() {
