@@ -35,11 +35,11 @@ import org.junit.jupiter.api.Test;
 class DesktopArchitectureTest {
     /** Every package, from the bottom up. A package may import only those before it. The last is the root package. */
     private static final List<String> LAYERS = List.of(
-        "feed", "model.election", "model", "model.preferences", "model.replay", "model.event",
+        "feed.steps", "feed", "model.election", "model", "model.preferences", "model.replay", "model.event",
         "ui", "ui.glossary", "export",
         "screens.bidform", "screens.ledger", "screens.phones", "screens.hosting", "screens.overview", "screens.sale", "screens.auctions", "screens.checkout",
         "screens.ring", "screens.election",
-        "screens.power", "screens.cluster", "screens.timeline", "screens.charts",
+        "screens.power", "screens.steps", "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.start", "screens.learn.lesson", "screens.learn",
         "shell.bars", "shell.help", "shell.snapshot", "shell", "launch", "");
     /** The sale and the bid form are parts of the Auctions screen. */
@@ -63,7 +63,7 @@ class DesktopArchitectureTest {
         Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
         Map.entry("text.language", List.of("screens.sale", "screens.ledger")),
         Map.entry("tools.recording", List.of("model", "model.replay")),
-        Map.entry("verification.simulation", List.of("feed", "screens.learn..")),
+        Map.entry("verification.simulation", List.of("feed..", "screens.learn..")),
         Map.entry("server", List.of("screens.learn.lesson")),
         Map.entry("server.replication", List.of("screens.learn.lesson")),
         Map.entry("verification.mutation", List.of("screens.learn")));

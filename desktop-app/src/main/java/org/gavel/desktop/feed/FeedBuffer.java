@@ -152,6 +152,13 @@ public final class FeedBuffer {
         reset = true;
     }
 
+    /** Makes the next frame replace all earlier ones, with the gathered events as its past. */
+    synchronized void jumped() {
+        past = events.size();
+        dropped = 0;
+        reset = true;
+    }
+
     /** Hands out the frame, and begins the next one. */
     public synchronized FeedFrame take(long nowMs) {
         List<String> overdue = startedMs.keySet().stream().filter(uid -> nowMs - startedMs.get(uid) > STARTING_MAX_MS).toList();

@@ -5,52 +5,51 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** Faults, starts and restarts of simulated nodes. What is alive is looked up on the simulation's thread, where the command acts. */
 final class SimulatedCommands implements NodeCommands {
-    private final SimulatedFeed feed;
+    private final SimulatedCalls calls;
     private final AuctionHouse house;
-    private final FeedBuffer buffer;
     private final Random uids = new Random();
 
-    SimulatedCommands(SimulatedFeed feed, AuctionHouse house, FeedBuffer buffer) {
-        this.buffer = buffer;
-        this.feed = feed;
+    SimulatedCommands(SimulatedCalls calls, AuctionHouse house) {
+        this.calls = calls;
         this.house = house;
     }
 
     @Override
     public CompletableFuture<Void> kill(Uid node) {
-        return onNode(node, SimulatedNode::isAlive, "is already dead", found -> {
-            found.kill();
-            return null;
-        });
+        return onNode(node, SimulatedNode::isAlive, "is already dead", "killed", (run, found) -> found.kill());
     }
 
     @Override
     public CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan) {
-        return onSimulation(() -> {
-            feed.world().livingNodes().stream().filter(node -> plan.containsKey(node.uid())).forEach(node -> node.inject(plan.get(node.uid())));
+        return onSimulation(run -> "You injected a fault.", run -> {
+            run.world().livingNodes().stream().filter(node -> plan.containsKey(node.uid())).forEach(node -> node.inject(plan.get(node.uid())));
             return null;
         });
     }
 
     @Override
     public CompletableFuture<Void> healAll() {
-        return onSimulation(() -> {
-            for (SimulatedNode node : List.copyOf(feed.world().nodes())) {
+        return onSimulation(run -> "You healed all faults.", run -> {
+            // A cluster from a lesson may have faults in the network itself.
+            run.world().heal();
+            run.world().faults(Faults.NONE);
+            for (SimulatedNode node : List.copyOf(run.world().nodes())) {
                 if (node.isAlive()) {
                     node.inject(InjectedFault.HEAL);
                 } else {
-                    restart(node.uid());
+                    restart(run, node);
                 }
             }
             return null;
@@ -65,29 +64,30 @@ final class SimulatedCommands implements NodeCommands {
     @Override
     public CompletableFuture<Uid> startNode() {
         Uid uid = new Uid(uids.nextLong() | 1);
-        return onSimulation(() -> {
-            if (feed.world().nodes().size() >= SimulatedFeed.NODES_MAX) {
+        return onSimulation(run -> "You started a node.", run -> {
+            if (run.world().nodes().size() >= SimulatedFeed.NODES_MAX) {
                 throw new RefusedException("the simulation already has " + SimulatedFeed.NODES_MAX + " nodes, which is the maximum");
             }
-            return feed.world().startNode(uid).uid();
+            return run.world().startNode(uid).uid();
         });
     }
 
     @Override
     public CompletableFuture<Void> restart(Uid node) {
-        return onNode(node, found -> !found.isAlive(), "is still running", found -> {
-            buffer.starting(node.toString(), feed.wallClockMs());
-            feed.world().restart(found, false, true);
-            return null;
-        });
+        return onNode(node, found -> !found.isAlive(), "is still running", "restarted", SimulatedCommands::restart);
+    }
+
+    private static void restart(SimulatedRun run, SimulatedNode node) {
+        run.buffer().starting(node.uid().toString(), run.wallClockMs());
+        run.world().restart(node, false, true);
     }
 
     @Override
     public CompletableFuture<Void> cutPower() {
-        return onSimulation(() -> {
-            synchronized (buffer) { // No frame shows only some of the nodes without power.
-                for (SimulatedNode node : feed.world().livingNodes()) {
-                    buffer.poweredOff(node.uid().toString(), feed.wallClockMs());
+        return onSimulation(run -> "You cut the power.", run -> {
+            synchronized (run.buffer()) { // No frame shows only some of the nodes without power.
+                for (SimulatedNode node : run.world().livingNodes()) {
+                    run.buffer().poweredOff(node.uid().toString(), run.wallClockMs());
                     node.powerOff();
                 }
             }
@@ -110,34 +110,25 @@ final class SimulatedCommands implements NodeCommands {
         return Optional.empty();
     }
 
-    private CompletableFuture<Void> onNode(Uid uid, Predicate<SimulatedNode> fit, String unfit, Function<SimulatedNode, Void> act) {
-        return onSimulation(() -> {
-            SimulatedNode node = feed.world().nodes().stream().filter(n -> n.uid().equals(uid)).findFirst()
+    private CompletableFuture<Void> onNode(Uid uid, Predicate<SimulatedNode> fit, String unfit, String verb, BiConsumer<SimulatedRun, SimulatedNode> act) {
+        return onSimulation(run -> "You " + verb + " " + run.world().nameOf(uid) + ".", run -> {
+            SimulatedNode node = run.world().nodes().stream().filter(n -> n.uid().equals(uid)).findFirst()
                 .orElseThrow(() -> new RefusedException(uid.shortForm() + " is not in this simulation"));
             if (!fit.test(node)) {
                 throw new RefusedException(node.name() + " " + unfit);
             }
-            return act.apply(node);
+            act.accept(run, node);
+            return null;
         });
     }
 
-    private interface Work<T> {
-        T run();
-    }
-
-    private <T> CompletableFuture<T> onSimulation(Work<T> work) {
-        CompletableFuture<T> done = new CompletableFuture<>();
-        try {
-            feed.post(() -> {
-                try {
-                    done.complete(work.run());
-                } catch (RefusedException e) {
-                    done.completeExceptionally(e);
-                }
-            });
-        } catch (RejectedExecutionException e) {
-            done.completeExceptionally(new RefusedException("the simulation has ended"));
-        }
-        return done;
+    private <T> CompletableFuture<T> onSimulation(Function<SimulatedRun, String> sentence, Function<SimulatedRun, T> work) {
+        return calls.call(sentence, run -> {
+            try {
+                return CompletableFuture.completedFuture(work.apply(run));
+            } catch (RefusedException e) {
+                return CompletableFuture.failedFuture(e);
+            }
+        });
     }
 }

@@ -1,31 +1,22 @@
 package org.gavel.desktop.feed;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.gavel.desktop.feed.steps.DatagramAction;
+import org.gavel.desktop.feed.steps.PausedInstant;
+import org.gavel.desktop.feed.steps.StepFilter;
+import org.gavel.desktop.feed.steps.StepReport;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.ConfinedClient;
-import org.gavel.node.verification.simulation.SimulatedClient;
-import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
-import org.gavel.node.verification.simulation.WorldSettings;
-import org.gavel.protocol.client.AuctionClient;
-import org.gavel.protocol.client.RefusedException;
-import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.link.LinkLayer;
-import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.WatchListener;
 
 /**
  * A whole cluster inside the window: production nodes on the simulated network, watched over that network as a real one would be, on a clock
@@ -37,69 +28,45 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     public static final int NODES_MAX = 100;
     /** Tasks waiting for the simulation's thread; beyond, further ones are refused. */
     static final int TASKS_MAX = 4_096;
-    private static final long MARKET_MS = 1_000;
-    private static final long CALL_TIMEOUT_MS = 15_000;
     /** How long the thread works before it looks at its queue again, and how long it rests when it is ahead. */
     private static final long SLICE_MS = 8;
     /** A machine too slow for the dial falls behind by at most this, then the clock waits for it. */
     private static final double LAG_MS = 100;
-    /** Instants looked through for one that traces something, when stepping. */
-    private static final int STEP_INSTANTS_MAX = 200_000;
-    private static final long RESTART_AFTER_MS = 10_000;
     private static final double NS_PER_MS = 1e6;
-    private static final String ENDED = "the simulation has ended";
+    static final String ENDED = "the simulation has ended";
 
     private final long seed;
-    private final World world;
-    private final FeedBuffer buffer = new FeedBuffer();
+    private final String cluster;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(TASKS_MAX);
-    private final BidJournal journal = new BidJournal(() -> this.nowMs, buffer);
-    private final Random random;
-    private final SimulatedHost watcherHost;
-    private final SimulatedBidders room;
-    private final ClusterWatcher watcher;
-    private final RenamableClient renamable;
+    private final SteppedRun steps;
+    private final SimulatedCalls calls;
     private final AuctionHouse house;
     private final NodeCommands commands;
     private final Thread thread;
+    /** A step holds this lock, so that no frame shows half of it. */
+    private final Object frameLock = new Object();
     private volatile boolean closed;
     private volatile Dials dials = new Dials(false, 1, 0);
-    private volatile long nowMs;
-    private Uid speaker;
-    private String speakerName;
-    private long traced;
-    private int asking;
-    private int readers;
-    private long nextCrashMs = Long.MAX_VALUE;
-    private final List<Restart> restarts = new ArrayList<>();
+    private volatile StepFilter filter = StepFilter.DEFAULT;
+    private volatile SimulatedRun.User user;
+    private volatile Published published;
+    private volatile PausedInstant taken;
+    /** A lesson or a test drives this simulation, and its pauses are not the user's. */
+    private boolean staged;
 
-    private record Restart(SimulatedNode node, long atMs) { }
+    /** What other threads may see. The instant and its reports are null unless the user is stepping. */
+    private record Published(SimulatedRun run, long nowMs, PausedInstant instant, List<NodeReport> reports) { }
 
     private SimulatedFeed(long seed, int nodes, Uid bidder, String bidderName) {
         this.seed = seed;
-        random = new Random(seed);
-        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
-        world.network().withoutDetours(); // A link that a lesson cuts is meant to keep two nodes apart.
-        world.clientTimeoutMs(CALL_TIMEOUT_MS);
-        world.traces(this::onTrace);
-        world.traceMessages();
-        world.startNodes(nodes);
-        watcherHost = world.newHost("window");
-        room = new SimulatedBidders(world, watcherHost, new Random(seed));
-        watcher = new ClusterWatcher(watcherHost, (self, listener) -> {
-            LinkLayer links = new LinkLayer(watcherHost, self, world.settings().cluster(), listener);
-            watcherHost.start(links);
-            return links;
-        }, new Listener(), false);
-        watcherHost.execute(watcher::start);
-        AuctionClient client = userClient(world, bidderName, bidder);
-        renamable = new RenamableClient(journal.observe(new ConfinedClient(this::post, client, ENDED)));
-        house = renamable.house();
-        speaker = bidder;
-        speakerName = bidderName;
-        commands = new SimulatedCommands(this, house, buffer);
-        nowMs = watcherHost.wallClockMs();
-        watcherHost.schedule(MARKET_MS, () -> askMarket(client));
+        SimulatedRun.User first = new SimulatedRun.User(bidder, bidderName, System.currentTimeMillis());
+        user = first;
+        steps = new SteppedRun(() -> new SimulatedRun(seed, nodes, first));
+        cluster = world().settings().cluster();
+        calls = new SimulatedCalls(this::post, steps);
+        house = calls.house(() -> user.bidder());
+        commands = new SimulatedCommands(calls, house);
+        publish();
         thread = new Thread(this::run, "simulation");
         thread.setDaemon(true);
     }
@@ -115,6 +82,16 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         return feed;
     }
 
+    /** Opens a simulation that is paused where {@code setUp} leaves it. The set-up must be repeatable, as for {@link #script}. */
+    public static SimulatedFeed openPaused(long seed, Consumer<World> setUp, Uid bidder, String bidderName) {
+        SimulatedFeed feed = new SimulatedFeed(seed, 0, bidder, bidderName);
+        feed.script(setUp);
+        feed.post(() -> feed.steps.run().buffer().jumped());
+        feed.paused(true);
+        feed.thread.start();
+        return feed;
+    }
+
     // ---------------------------------------------------------------- the feed
 
     @Override
@@ -124,7 +101,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public String cluster() {
-        return world.settings().cluster();
+        return cluster;
     }
 
     @Override
@@ -134,12 +111,18 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public FeedFrame take() {
-        return buffer.take(nowMs);
+        synchronized (frameLock) {
+            Published now = published;
+            FeedFrame frame = now.run().buffer().take(now.nowMs());
+            taken = now.instant();
+            return now.instant() == null ? frame : new FeedFrame(frame.nowMs(), frame.reset(), now.reports(), frame.events(), frame.remembered(), frame.past(),
+                frame.eventsTotal(), frame.eventsDropped(), frame.market(), frame.trouble());
+        }
     }
 
     /** Keeps the simulated bidders out of the sales that start from now on. */
     public void dismissBidders() {
-        stage(any -> room.stayAway());
+        post(() -> steps.perform(run -> run.room().stayAway()));
     }
 
     @Override
@@ -149,33 +132,21 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public synchronized void introduce(Uid bidder, String name) {
-        if (!bidder.equals(speaker) || !name.equals(speakerName)) {
-            boolean otherBidder = !bidder.equals(speaker);
-            speaker = bidder;
-            speakerName = name;
-            post(() -> renamable.switchTo(journal.observe(new ConfinedClient(this::post, userClient(world, name, bidder), ENDED)), otherBidder));
+        if (!bidder.equals(user.bidder()) || !name.equals(user.name())) {
+            SimulatedRun.User next = new SimulatedRun.User(bidder, name, System.currentTimeMillis());
+            user = next;
+            post(() -> steps.perform(run -> run.introduce(next)));
         }
     }
 
     @Override
     public List<SentBid> sentBids(String auctionId) {
-        return journal.of(auctionId);
+        return published.run().journal().of(auctionId);
     }
 
     @Override
     public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
-        try {
-            return CompletableFuture.completedFuture(auctioneer).thenComposeAsync(this::readOnNewHost, this::post);
-        } catch (RejectedExecutionException e) {
-            return CompletableFuture.failedFuture(new RefusedException(ENDED));
-        }
-    }
-
-    private CompletableFuture<AuctionLog> readOnNewHost(NodeStatus auctioneer) {
-        SimulatedHost own = world.newHost("log-reader-" + ++readers);
-        AuctionLogReader reader = new AuctionLogReader(own, cluster(), auctioneer);
-        own.start(reader.links());
-        return reader.read(own::execute).whenComplete((log, failure) -> own.atFlush(own::crash));
+        return calls.call(run -> "", run -> run.readLog(auctioneer));
     }
 
     @Override
@@ -190,7 +161,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public void dismiss(String uid) {
-        buffer.dismiss(uid);
+        calls.call(run -> "", run -> {
+            run.buffer().dismiss(uid);
+            return CompletableFuture.completedFuture(null);
+        });
     }
 
     @Override
@@ -208,21 +182,40 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         }
     }
 
-    /** Returns the feed's clock. Called on the simulation's thread. */
-    long wallClockMs() {
-        return watcherHost.wallClockMs();
-    }
-
-    World world() {
-        return world;
-    }
-
-    /** Does something to the cluster that is more than a command, between two instants of it and on its own thread. */
+    /** Does something to the cluster between two instants, on its own thread. The work is done only once, so <i>Back</i> is unavailable afterwards. */
     public void stage(Consumer<World> work) {
         post(() -> {
-            work.accept(world);
-            nowMs = watcherHost.wallClockMs();
+            staged = true;
+            steps.performOnce(run -> work.accept(run.world()));
         });
+    }
+
+    /** Does something to the cluster that every replay repeats. The work must depend on nothing but the world that it is given. */
+    public void script(Consumer<World> work) {
+        post(() -> steps.perform(run -> work.accept(run.world())));
+    }
+
+    /** Answers a question on the simulation's thread, after everything that was requested before. */
+    <T> CompletableFuture<T> inspect(Function<SteppedRun, T> question) {
+        return CompletableFuture.supplyAsync(() -> question.apply(steps), this::post);
+    }
+
+    /** Returns the world on show. Only the simulation's thread may call this. */
+    World world() {
+        return steps.run().world();
+    }
+
+    private void publish() {
+        SimulatedRun run = steps.run();
+        PausedInstant instant = steps.instant().orElse(null);
+        published = new Published(run, run.wallClockMs(), instant, instant == null ? null : run.exactReports());
+    }
+
+    /** Waits for a task for one slice at most, and gives that time to the spare runs if they need it. */
+    private Runnable nextTask() throws InterruptedException {
+        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS);
+        steps.prepareSpares(() -> !tasks.isEmpty() || System.nanoTime() - endNs > 0);
+        return tasks.poll(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
     private void run() {
@@ -230,9 +223,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         double owedMs = 0;
         try {
             while (!closed) {
-                Runnable task = tasks.poll(SLICE_MS, TimeUnit.MILLISECONDS);
+                Runnable task = nextTask();
                 while (task != null && !closed) {
                     task.run();
+                    publish();
                     task = tasks.poll();
                 }
                 long ns = System.nanoTime();
@@ -250,11 +244,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private double advance(double owedMs, long sinceNs) {
         double owed = owedMs;
         while (owed >= 1 && tasks.isEmpty() && System.nanoTime() - sinceNs < SLICE_MS * NS_PER_MS * 4) {
-            world.run(1);
+            world().run(1);
             // A frame may be taken at any moment, and its time must not lag behind its events.
-            nowMs = watcherHost.wallClockMs();
+            publish();
             owed -= 1;
-            crashAndRestart();
         }
         return owed;
     }
@@ -268,18 +261,67 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public void paused(boolean still) {
-        post(() -> dials = new Dials(still, dials.speed(), dials.crashesPerMinute()));
+        post(() -> {
+            dials = new Dials(still, dials.speed(), dials.crashesPerMinute());
+            if (!still) {
+                steps.endStepping();
+            } else if (!staged) {
+                steps.beginStepping();
+            }
+        });
+    }
+
+    @Override
+    public Optional<PausedInstant> instant() {
+        return Optional.ofNullable(taken);
+    }
+
+    @Override
+    public void filter(StepFilter shown) {
+        filter = shown;
     }
 
     @Override
     public void step() {
+        postStep(steps::step);
+    }
+
+    @Override
+    public void awaitTimer() {
+        postStep(steps::awaitTimer);
+    }
+
+    @Override
+    public void handle(DatagramAction action, long datagram) {
+        postStep(shown -> steps.handle(action, datagram, shown));
+    }
+
+    private void postStep(Consumer<StepFilter> step) {
+        StepFilter shown = filter;
         post(() -> {
             dials = new Dials(true, dials.speed(), dials.crashesPerMinute());
-            long before = traced;
-            for (int i = 0; i < STEP_INSTANTS_MAX && traced == before && !closed; i++) {
-                world.step();
+            synchronized (frameLock) {
+                step.accept(shown);
+                publish();
             }
-            nowMs = watcherHost.wallClockMs();
+        });
+    }
+
+    @Override
+    public void back() {
+        post(() -> {
+            if (!steps.canGoBack()) {
+                return;
+            }
+            Published now = published;
+            published = new Published(now.run(), now.nowMs(), now.run().stepper().instant(new StepReport.Rewinding(), true), now.reports());
+            if (steps.back(() -> closed)) {
+                SimulatedRun.User current = user;
+                steps.perform(run -> run.introduce(current));
+                steps.run().buffer().jumped();
+                calls.afterBack();
+                applyCrashes();
+            }
         });
     }
 
@@ -294,85 +336,14 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         double bounded = Math.max(0, perMinute);
         post(() -> {
             dials = new Dials(dials.paused(), dials.speed(), bounded);
-            nextCrashMs = bounded == 0 ? Long.MAX_VALUE : world.nowMs() + untilNextCrashMs();
+            applyCrashes();
         });
     }
 
-    private long untilNextCrashMs() {
-        double mean = TimeUnit.MINUTES.toMillis(1) / dials.crashesPerMinute();
-        return (long) (mean * (0.5 + random.nextDouble()));
-    }
-
-    /** A majority stays alive, so that there is something to see. */
-    private void crashAndRestart() {
-        if (world.nowMs() >= nextCrashMs) {
-            List<SimulatedNode> living = world.livingNodes();
-            if (living.size() - 1 > world.nodes().size() / 2) {
-                SimulatedNode victim = living.get(random.nextInt(living.size()));
-                victim.kill();
-                restarts.add(new Restart(victim, world.nowMs() + RESTART_AFTER_MS));
-            }
-            nextCrashMs = world.nowMs() + untilNextCrashMs();
+    private void applyCrashes() {
+        double perMinute = dials.crashesPerMinute();
+        if (perMinute != steps.run().crashesPerMinute()) {
+            steps.perform(run -> run.crashes(perMinute));
         }
-        restarts.removeIf(restart -> {
-            boolean due = world.nowMs() >= restart.atMs;
-            if (due && world.nodes().contains(restart.node)) {
-                world.restart(restart.node, false, true);
-            }
-            return due;
-        });
-    }
-
-    // ---------------------------------------------------------------- what is heard
-
-    /** Nodes' events only: what the window's own client and watcher do is no news of the cluster. */
-    private void onTrace(TraceEvent event) {
-        if (!event.protocol().equals("client") && !event.protocol().equals("monitor") && !event.node().isNobody()) {
-            traced++;
-            buffer.events(List.of(event), 0);
-        }
-    }
-
-    private void askMarket(AuctionClient client) {
-        if (asking == 0 && !watcher.nodes().isEmpty()) {
-            asking = 2;
-            client.list().whenComplete((list, failure) -> answered(failure, failure != null ? null
-                : new Market(list, buffer.market().status(), watcherHost.wallClockMs(), "")));
-            client.status().whenComplete((status, failure) -> answered(failure, failure != null ? null
-                : new Market(buffer.market().list(), status, watcherHost.wallClockMs(), "")));
-        }
-        watcherHost.schedule(MARKET_MS, () -> askMarket(client));
-    }
-
-    private void answered(Throwable failure, Market market) {
-        asking--;
-        buffer.market(failure == null ? market : buffer.market().withTrouble(failure.getMessage()));
-        if (failure == null && market.list() != null) {
-            room.joinNewSales(market.list());
-        }
-    }
-
-    private final class Listener implements WatchListener {
-        @Override
-        public void onStatus(NodeRef node, NodeStatus status) {
-            buffer.status(status, watcherHost.wallClockMs());
-        }
-
-        @Override
-        public void onTraces(NodeRef node, List<TraceEvent> events, long dropped) {
-            // Not subscribed to: the simulation tells every event itself, none dropped.
-        }
-
-        @Override
-        public void onLost(NodeRef node, String why) {
-            buffer.lost(node.uid().toString(), node.incarnation(), why, watcherHost.wallClockMs());
-        }
-    }
-
-    /** The user types a closing time by the real clock, which the user's client therefore has to share. */
-    private static AuctionClient userClient(World world, String name, Uid bidder) {
-        SimulatedClient user = world.newClient(name, bidder);
-        user.host().jumpWallClock(System.currentTimeMillis() - user.host().wallClockMs());
-        return user.client();
     }
 }

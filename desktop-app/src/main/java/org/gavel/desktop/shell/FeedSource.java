@@ -49,8 +49,8 @@ public interface FeedSource {
     /** A whole cluster inside this window. */
     default ClusterFeed simulation(FeedSettings settings, SimulationSize size) {
         SimulatedFeed feed = SimulatedFeed.open(Math.floorMod(System.nanoTime(), SEEDS), 0, settings.bidder(), settings.name());
-        feed.stage(size::startIn);
-        feed.stage(RivalBidder::join);
+        feed.script(size::startIn);
+        feed.script(RivalBidder::join);
         return feed;
     }
 

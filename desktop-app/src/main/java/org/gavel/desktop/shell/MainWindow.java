@@ -201,6 +201,8 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         if (closed) {
             return;
         }
+        // A step back resets the screens, but the user still looks at the same auction.
+        String keptAuction = tick.reset() && phoneWatcher != null && phoneWatcher.watches(feed()) && feed().simulation().isPresent() ? selectedAuction().get() : "";
         if (tick.reset()) {
             selectedNode().set(Uid.NOBODY);
             selectedAuction().set("");
@@ -215,6 +217,9 @@ public final class MainWindow extends ScreenHost implements Keys.Window {
         lookBack.record(tick);
         showTitle();
         dispatch(tick);
+        if (tick.view().group(keptAuction).isPresent()) {
+            selectedAuction().set(keptAuction);
+        }
         rail.arrange(event().isPresent(), tick.view().market().hasSale());
         if (start == null) {
             connection.askForPassphrase();

@@ -82,7 +82,8 @@ abstract class ScreenHost implements Desk {
 
     private void updateBars() {
         if (inFront != null) {
-            bars.show(inFront.id(), view.get());
+            bars.hideSimulation(inFront.controlsSimulation());
+        bars.show(inFront.id(), view.get());
             loading.update(inFront.id(), event(), view.get());
         }
     }

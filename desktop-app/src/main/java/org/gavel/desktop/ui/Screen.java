@@ -55,4 +55,9 @@ public interface Screen {
 
     /** Ends what runs for this screen; the window closes. */
     default void close() { }
+
+    /** Returns whether the screen shows its own controls for the simulation, which replace the bar. */
+    default boolean controlsSimulation() {
+        return false;
+    }
 }

@@ -10,10 +10,14 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.geometry.Dimension2D;
 import javafx.scene.Scene;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.feed.PausedAuction;
+import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +32,7 @@ class LegibleScreensTest {
     private static final int WIDTH = 1_366;
     private static final int HEIGHT = 768;
     private static final int LAYOUT_PASSES = 3;
+private static final int STEPS_INTO_ELECTION = 16;
 
     private final List<Dimension2D> sizes =
             Arrays.asList(new Dimension2D(WIDTH, HEIGHT), new Dimension2D(1_920, 1_080));
@@ -67,6 +72,30 @@ class LegibleScreensTest {
     }
 
     @Test
+void shouldFitTheSteps() {
+try (PausedAuction auction = new PausedAuction(7, Sample.LONG.name("Sam"));
+TestWindow window = TestWindow.open(auction.feed(), TestWindow.preferences().withReducedMotion(true), WIDTH, HEIGHT)) {
+SimulatedFeed feed = auction.feed();
+AtomicLong ticks = new AtomicLong();
+TestWindow.run(() -> window.window().afterEachTick(ticks::incrementAndGet));
+Runnable awaitUpdate = () -> {
+long wanted = auction.look(world -> ticks.get() + 2);
+TestWindow.await("the window is updated", () -> ticks.get() >= wanted);
+};
+Consumer<String> camera = state -> { awaitUpdate.run(); check("steps-" + state, window.window().scene(), awaitUpdate); };
+feed.house().bid(PausedAuction.ID, Sample.LONG.cents(50), null);
+camera.accept("bid");
+feed.step();
+feed.step();
+camera.accept("append");
+feed.nodes().kill(auction.look(world -> world.active(PausedAuction.ID).uid()));
+for (int i = 0; i < STEPS_INTO_ELECTION; i++) { feed.step(); }
+feed.back();
+camera.accept("election");
+}
+}
+
+@Test
     void shouldFitTwelveNodes() {
         lab(12);
     }

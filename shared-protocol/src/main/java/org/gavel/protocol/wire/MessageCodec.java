@@ -14,8 +14,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -84,6 +86,22 @@ public final class MessageCodec {
             throw new MalformedException(type + " has " + (end - carried) + " extra bytes after its end");
         }
         return new Envelope((long) LONGS.get(from, offset + 1), message);
+    }
+
+    /**
+     * Decodes the messages of a well-framed datagram that is not a fragment.
+     *
+     * @throws MalformedException if one of them is malformed
+     */
+    public List<Envelope> decodeAll(byte[] datagram, int length) throws MalformedException {
+        List<Envelope> messages = new ArrayList<>();
+        int at = DatagramHeader.BYTES;
+        while (at < length) {
+            int frameLength = DatagramCodec.shortAt(datagram, at);
+            messages.add(decode(datagram, at + Short.BYTES, frameLength));
+            at += Short.BYTES + frameLength;
+        }
+        return messages;
     }
 
     private static byte[] bytes(long[] numbers) {

@@ -8,12 +8,16 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.SimulationControls;
+import org.gavel.desktop.feed.steps.PausedInstant;
+import org.gavel.desktop.feed.steps.StepReport;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.election.ElectionPanel;
 import org.gavel.desktop.screens.power.PowerPanel;
 import org.gavel.desktop.screens.ring.RingPane;
+import org.gavel.desktop.screens.steps.StepPanel;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
@@ -23,7 +27,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * The Cluster screen. A slot of fixed height is above the ring, and the side panel is beside it. The slot shows a power
+ * The Cluster screen. A slot of fixed height is above the ring, and the side panel is beside it. The slot shows a step, a power
  * cut, an election, the news or the guide.
  */
 public final class ClusterScreen implements Screen {
@@ -55,6 +59,11 @@ public final class ClusterScreen implements Screen {
     private RingPane ring;
     private SidePanel side;
     private EmptyState empty;
+/** This is built when a simulation is first paused. */
+private StepPanel steps;
+/** This is null unless the screen shows the steps of a paused simulation. */
+private PausedInstant instant;
+
     private StackPane root;
     private ClusterView presented = ClusterView.EMPTY;
     private int alive;
@@ -117,7 +126,7 @@ public final class ClusterScreen implements Screen {
         boolean low = root.getHeight() < LOW_BELOW_EM * em;
         root.pseudoClassStateChanged(NARROW, root.getWidth() < NARROW_BELOW_EM * em);
         root.pseudoClassStateChanged(LOW, low);
-        bids.compact(low);
+        bids.compact(low || instant != null);
         election.setFontSize(em);
         power.setFontSize(em);
     }
@@ -139,14 +148,13 @@ public final class ClusterScreen implements Screen {
     public void onTick(Tick tick) {
         if (tick.reset()) {
             election.reset();
-            guide.reset();
-            ringCard.reset();
+            guide.reset(); if (instant == null) { ringCard.reset(); }
         }
         power.onTick(tick);
         check.onTick(tick);
         side.absorb(tick);
         if (visible) {
-            ring.absorb(tick);
+            if (instant == null) { ring.absorb(tick); } else { ring.observe(tick); }
             present(tick.view());
         } else {
             ring.observe(tick);
@@ -159,15 +167,35 @@ public final class ClusterScreen implements Screen {
         presented = election.present(live);
         // The manager of a starting cluster hands over to each higher ID that joins, which must not hide the guide.
         boolean startingUp = guide.isAtStart() && election.isWithoutFailure();
-        if ((power.isWanted() || startingUp) && election.wantsSlot()) {
+        boolean wasStepping = instant != null;
+followSimulation();
+if ((power.isWanted() || startingUp || instant != null) && election.wantsSlot()) {
             // Another card covers the captions, so the ring must not play the election.
             election.skip();
             election.dismissResult();
             presented = election.present(live);
         }
-        guide.update(presented);
-        draw();
-    }
+        guide.update(presented); draw();
+if (instant != null && !wasStepping) { slot.applyCss(); steps.focus(); }
+}
+
+/** A pause leaves an election's replay on show until it ends, or until the user makes a step. */
+private void followSimulation() {
+boolean wasStepping = instant != null;
+instant = desk.feed().simulation().flatMap(SimulationControls::instant)
+.filter(now -> !presented.nodes().isEmpty())
+.filter(now -> wasStepping || !election.isPresenting() || !(now.report() instanceof StepReport.Paused)).orElse(null);
+if (wasStepping != (instant != null)) {
+if (steps == null) { steps = new StepPanel(desk, ring); }
+steps.hide();
+side.showInFlight(wasStepping ? null : steps.side());
+ring.rest();
+fit();
+}
+}
+
+@Override
+public boolean controlsSimulation() { return instant != null; }
 
     private void draw() {
         boolean nobody = presented.nodes().isEmpty();
@@ -177,9 +205,10 @@ public final class ClusterScreen implements Screen {
             empty.refresh();
             return;
         }
-        slot.show(slotCard(), root);
-        ringCard.show(presented, bids.auctionId());
-        side.show(presented, ringCard.chosen());
+        slot.show(instant == null ? slotCard() : steps.slot(), root);
+ringCard.show(presented, bids.auctionId());
+side.show(presented, ringCard.chosen());
+if (instant != null) { steps.show(instant, presented, ringCard.chosen()); }
     }
 
     private Node slotCard() {
@@ -255,7 +284,7 @@ public final class ClusterScreen implements Screen {
         if (presented.nodes().isEmpty()) {
             return false;
         }
-        if (election.onKey(event)) {
+        if (instant == null ? election.onKey(event) : steps.onKey(event)) {
             return true;
         }
         if (event.isShiftDown()) {
@@ -264,7 +293,7 @@ public final class ClusterScreen implements Screen {
         Node focus = root.getScene().getFocusOwner();
         Uid selected = desk.selectedNode().get();
         boolean onFigure = focus != null && focus == ring.figure(selected);
-        boolean walks = focus == root || Visibility.isWithin(focus, ringCard.node());
+        boolean walks = focus == root || instant != null && (Visibility.isWithin(focus, steps.slot()) || Visibility.isWithin(focus, steps.side())) || Visibility.isWithin(focus, ringCard.node());
         return switch (event.getCode()) {
             case RIGHT, DOWN -> when(walks, () -> ring.walk(1));
             case LEFT, UP -> when(walks, () -> ring.walk(-1));
@@ -274,7 +303,8 @@ public final class ClusterScreen implements Screen {
             case ENTER -> when(onFigure, this::enterInspector);
             case ESCAPE -> when(!selected.isNobody(), side::closeInspector);
             case B -> when(takesBids(), bids::focusAmount);
-            case G -> when(guide.isPossible(), this::openGuide);
+            case P -> when(desk.feed().simulation().isPresent(), () -> desk.feed().simulation().ifPresent(controls -> controls.paused(true)));
+case G -> when(guide.isPossible(), this::openGuide);
             default -> false;
         };
     }

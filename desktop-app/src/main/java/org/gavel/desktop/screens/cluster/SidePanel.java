@@ -31,6 +31,7 @@ final class SidePanel extends VBox {
 
     private final Deck lower = new Deck();
     private Inspector inspector;
+private Node inFlight;
     private boolean hadTokens;
     private boolean tokensInFront;
 
@@ -78,7 +79,7 @@ final class SidePanel extends VBox {
         } else if (selected != null) {
             inspector().show(selected, presented);
             lower.show(inspector.node(), home);
-        } else {
+        } else if (inFlight != null) { lower.show(inFlight, home); } else {
             activity.show(activityModel.entries(
                     presented,
                     desk.board().get(),
@@ -89,7 +90,10 @@ final class SidePanel extends VBox {
         }
     }
 
-    /** Lets the inspector cover the tokens of the election that is on show. */
+    /** Puts this card in the place of the machines and the Activity list. Null brings them back. */
+void showInFlight(Node card) { inFlight = card; }
+
+/** Lets the inspector cover the tokens of the election that is on show. */
     void preferInspector() {
         tokensInFront = false;
     }

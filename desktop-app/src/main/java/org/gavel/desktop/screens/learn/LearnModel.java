@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
@@ -11,6 +13,7 @@ import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.LessonAuction;
 import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * The state of a running lesson on the Learn screen: its current page, or an earlier page that is being reread. It does
@@ -43,7 +46,9 @@ final class LearnModel implements AutoCloseable {
         run = new LessonRun(chosen, seeds.getAsLong());
     }
 
-    boolean isOpen() {
+    Supplier<ClusterFeed> copyFor(Uid bidder, String name) { return run.copyFor(bidder, name); }
+
+boolean isOpen() {
         return run != null;
     }
 

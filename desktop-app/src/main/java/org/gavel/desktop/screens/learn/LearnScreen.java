@@ -8,6 +8,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Button;
@@ -17,6 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayFeed;
@@ -141,6 +143,16 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     @Override
+public void explore() {
+Supplier<ClusterFeed> copy = model.copyFor(desk.settings().bidder(), desk.settings().name());
+desk.feeds().show(() -> {
+// The user may decline to leave the present cluster, and then stays in the lesson.
+desk.ui().execute(() -> desk.open(ScreenId.CLUSTER));
+return copy.get();
+});
+}
+
+@Override
     public boolean hasNextLesson() {
         return lessonIndex + 1 < lessons.size();
     }

@@ -3,8 +3,12 @@ package org.gavel.desktop.screens.learn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodePower;
@@ -27,6 +31,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 /** A running lesson with its own simulated cluster. One thread calls this class, and the cluster runs on another. */
 final class LessonRun implements AutoCloseable {
     private static final String WATCHER = "student";
+private static final Uid WATCHER_UID = new Uid(1);
+private static final long COPY_TIMEOUT_S = 30;
 
     private final long seed;
     private final LessonPlayer player;
@@ -73,7 +79,7 @@ final class LessonRun implements AutoCloseable {
         if (feed != null) {
             feed.close();
         }
-        feed = SimulatedFeed.open(seed, 0, new Uid(1), WATCHER);
+        feed = SimulatedFeed.open(seed, 0, WATCHER_UID, WATCHER);
         feed.stage(start);
     }
 
@@ -162,7 +168,18 @@ final class LessonRun implements AutoCloseable {
                 frame.trouble());
     }
 
-    void predict(Choice choice) {
+    /** Returns what opens a paused copy of the present cluster, in which this user bids. The lesson keeps its own. */
+Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
+CompletableFuture<Consumer<World>> repetition = new CompletableFuture<Consumer<World>>().orTimeout(COPY_TIMEOUT_S, TimeUnit.SECONDS);
+onSimulationThread(() -> repetition.complete(player.repetition()));
+return () -> {
+SimulatedFeed copy = SimulatedFeed.openPaused(seed, repetition.join(), WATCHER_UID, WATCHER);
+copy.introduce(bidder, name);
+return copy;
+};
+}
+
+void predict(Choice choice) {
         onSimulationThread(() -> player.predict(choice));
     }
 

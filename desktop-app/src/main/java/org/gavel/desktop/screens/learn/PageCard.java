@@ -10,6 +10,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -52,6 +53,8 @@ final class PageCard {
     @FXML
     private Button again;
 
+@FXML private Button explore;
+
     @FXML
     private Label title;
 
@@ -87,6 +90,9 @@ final class PageCard {
         /** Restarts the lesson on a new cluster. */
         void restart();
 
+/** Opens a copy of the lesson's cluster in the Simulation. */
+void explore();
+
         /** Starts the next lesson. */
         void nextLesson();
 
@@ -99,7 +105,7 @@ final class PageCard {
         root = Fxml.load(this, "page-card.fxml");
         leave.setGraphic(new FontIcon(Feather.ARROW_LEFT));
         leave.setOnAction(event -> actions.leave());
-        again.setOnAction(event -> actions.restart());
+        again.setOnAction(event -> actions.restart()); explore.setOnAction(event -> actions.explore()); explore.setTooltip(new Tooltip(explore.getAccessibleText()));
         back.setOnAction(event -> model.back());
         next.setOnAction(event -> next());
     }
@@ -144,7 +150,7 @@ final class PageCard {
     boolean show() {
         LessonView now = model.view();
         boolean last = model.isOver() && !model.canAdvance() && actions.hasNextLesson();
-        back.setDisable(!model.canGoBack());
+        back.setDisable(!model.canGoBack()); explore.setDisable(now.state() == State.PREPARING);
         next.setDisable(!model.canAdvance() && !last);
         next.setText(last ? "Next lesson" : "Next");
         next.setAccessibleText(last ? "Next lesson" : "Next page");

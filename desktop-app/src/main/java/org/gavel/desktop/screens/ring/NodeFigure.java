@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ring;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
+import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Group;
@@ -88,6 +89,11 @@ public final class NodeFigure extends Group {
         }
         shape.setRadius(layout.nodeRadius());
         named = layout.count() <= NAMED_MAX;
+    }
+
+    /** Returns the bounds of the node's shape within the ring, without its label. */
+    public Bounds shapeBounds() {
+        return localToParent(shape.getBoundsInParent());
     }
 
     /** Ends a glide at its destination. */

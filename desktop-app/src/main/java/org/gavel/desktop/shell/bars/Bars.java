@@ -31,6 +31,8 @@ public final class Bars extends VBox {
     /** The header of an event's workspace. It is null above a replay. */
     private EventBar eventBar;
 
+private boolean simulationHidden;
+
     /**
      * Assembles the bars.
      *
@@ -75,7 +77,10 @@ public final class Bars extends VBox {
                         banners.heightProperty()));
     }
 
-    /** Updates the bars. They show the present even while a screen plays an election in slow motion. */
+    /** Leaves the simulation's bar out of the following updates, or brings it back. */
+public void hideSimulation(boolean hidden) { simulationHidden = hidden; }
+
+/** Updates the bars. They show the present even while a screen plays an election in slow motion. */
     public void show(ScreenId front, ClusterView view) {
         Optional<EventStatus> event = desk.event().filter(any -> !front.isTechnical());
         inEvent.set(event.isPresent());
@@ -104,7 +109,7 @@ public final class Bars extends VBox {
         simulation.show(desk.feed());
         replay.show(desk.feed());
         // A lesson runs a cluster of its own, which these bars neither describe nor control.
-        Visibility.show(front != ScreenId.LEARN, simulation);
+        Visibility.show(front != ScreenId.LEARN && !simulationHidden, simulation);
         if (front == ScreenId.LEARN) {
             Visibility.show(false, replay);
         }

@@ -75,7 +75,11 @@ final class PlayedLesson implements LessonPlayer.Simulator {
         return pages.get(number - 1);
     }
 
-    List<Prediction> predictions() {
+    Consumer<World> repetition() { return player.repetition(); }
+
+World world() { return watched.world(); }
+
+List<Prediction> predictions() {
         return player.predictions();
     }
 

@@ -232,6 +232,11 @@ public final class World {
         return List.copyOf(clients);
     }
 
+    /** Returns the node that runs or ran on this host, or null if the host is not a node's. */
+    public SimulatedNode nodeOn(SimulatedHost host) {
+        return byHost.get(host);
+    }
+
     /** By name; null if there is none. */
     public SimulatedNode node(String name) {
         return nodes.stream().filter(n -> n.name().equals(name)).findFirst().orElse(null);

@@ -21,6 +21,7 @@ final class Medium {
     private BiPredicate<SimulatedHost, SimulatedHost> cutByRule = (from, to) -> false;
     private Faults faults = Faults.NONE;
     private boolean broadcastBlocked;
+    private Transits transits;
     private long arrived;
     private long lost;
     private long duplicated;
@@ -32,6 +33,13 @@ final class Medium {
     Medium(SimulatedNetwork network, SplittableRandom random) {
         this.network = network;
         this.random = random;
+    }
+
+    Transits transits() {
+        if (transits == null) {
+            transits = new Transits(network);
+        }
+        return transits;
     }
 
     Routes routes() {
@@ -116,7 +124,11 @@ final class Medium {
             overtakenCount += overtaken ? 1 : 0;
             long wayNs = delayNs() + (overtaken ? random.nextLong(10 * faults.maxDelayNs()) : 0);
             long arrivalNs = routes.arrivalNs(from.place(), targetPlace, network.nowNs() + wayNs, overtaken);
-            network.after(arrivalNs - network.nowNs(), () -> arrive(from, to, bytes));
+            if (transits == null || target == null) {
+                network.after(arrivalNs - network.nowNs(), () -> arrive(from, to, bytes));
+            } else {
+                transits.add(from, target, bytes, arrivalNs, () -> arrive(from, to, bytes));
+            }
         }
     }
 

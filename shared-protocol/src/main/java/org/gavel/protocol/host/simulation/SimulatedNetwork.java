@@ -138,6 +138,20 @@ public final class SimulatedNetwork {
         return clock.step();
     }
 
+    public RunPosition position() {
+        return new RunPosition(steps(), nowNs());
+    }
+
+    /** Runs up to a position that an identical run has reached. */
+    public void runTo(RunPosition position) {
+        clock.runTo(position);
+    }
+
+    /** Returns the datagrams in flight. Only those that are sent after the first call are tracked. */
+    public Transits transits() {
+        return medium.transits();
+    }
+
     // ---------------------------------------------------------------- faults
 
     public void faults(Faults newFaults) {

@@ -100,6 +100,14 @@ final class VirtualClock {
         return true;
     }
 
+    void runTo(RunPosition position) {
+        boolean more = true;
+        while (more && steps < position.steps()) {
+            more = step();
+        }
+        advance(position.nowNs());
+    }
+
     boolean step() {
         if (events.size() == 0) {
             return false;

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.Sentences;
@@ -22,6 +23,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonView.Line;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.simulation.RunPosition;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
@@ -75,6 +77,28 @@ public final class LessonPlayer {
     private List<Choice> choices = List.of();
     private Choice prediction;
     private Boolean right;
+/** The page on which the present cluster was formed. */
+private int firstPage;
+/** What has been done to the present cluster, and when. */
+private final List<Input> inputs = new ArrayList<>();
+
+private record Input(RunPosition position, BiConsumer<LessonPlayer, World> action) {}
+
+/** A repetition is driven from one recorded position to the next, within one cluster. */
+private static final class Unpaced implements Simulator {
+@Override
+public void restart(Consumer<World> start) { throw new IllegalStateException("a repetition never leaves its cluster"); }
+
+@Override
+public void setPaused(boolean paused) {
+// The recorded positions decide when time passes.
+}
+
+@Override
+public void setFastForward(boolean fast) {
+// A repetition always runs at full speed.
+}
+}
 
     public LessonPlayer(Lesson lesson, long seed, Simulator simulator) {
         this.lesson = lesson;
@@ -90,6 +114,9 @@ public final class LessonPlayer {
     private void formRing(World world) {
         auction = null;
         cluster = new LessonCluster(world, seed, diagrams);
+firstPage = page;
+inputs.clear();
+note(LessonPlayer::formRing);
         world.network().afterStep(this::afterStep);
         List<Uid> ring = lesson.pages().get(page).ring();
         if (!ring.isEmpty()) {
@@ -109,7 +136,27 @@ public final class LessonPlayer {
         advance();
     }
 
-    public LessonView view() {
+    private void note(BiConsumer<LessonPlayer, World> action) { inputs.add(new Input(cluster.world().network().position(), action)); }
+
+/** Returns work that brings a new simulation with the same seed to the present state, and ends the lesson there. */
+public Consumer<World> repetition() {
+List<Input> recorded = List.copyOf(inputs);
+RunPosition end = cluster.world().network().position();
+int from = firstPage;
+return world -> {
+LessonPlayer copy = new LessonPlayer(lesson, seed, new Unpaced());
+copy.page = from;
+for (Input input : recorded) {
+world.network().runTo(input.position());
+input.action().accept(copy, world);
+}
+world.network().runTo(end);
+copy.state = State.READING;
+copy.diagrams.hide();
+};
+}
+
+public LessonView view() {
         return view;
     }
 
@@ -133,7 +180,8 @@ public final class LessonPlayer {
     /** Records a prediction. The call is ignored unless a question is open and this is one of its choices. */
     public void predict(Choice choice) {
         if (state == State.ASKING && choices.contains(choice)) {
-            prediction = choice;
+            note((copy, world) -> copy.predict(choice));
+prediction = choice;
             choices = List.of();
             cluster.asked();
             advance();
@@ -148,6 +196,7 @@ public final class LessonPlayer {
             lines.clear();
             right = null;
             if (lesson.pages().get(page).ring().isEmpty()) {
+note((copy, world) -> copy.next());
                 advance();
             } else {
                 state = State.PREPARING;

@@ -13,6 +13,7 @@ import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
@@ -93,14 +94,7 @@ final class Wiretap {
     private Datagram read(Sent sent) {
         try {
             DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
-            List<Message> messages = new ArrayList<>();
-            int at = DatagramHeader.BYTES;
-            while (at < sent.length() && !header.has(DatagramHeader.FRAGMENT)) {
-                int length = DatagramCodec.shortAt(sent.datagram(), at);
-                messages.add(
-                        codec.decode(sent.datagram(), at + Short.BYTES, length).message());
-                at += Short.BYTES + length;
-            }
+            List<Message> messages = header.has(DatagramHeader.FRAGMENT) ? List.of() : codec.decodeAll(sent.datagram(), sent.length()).stream().map(Envelope::message).toList();
             String to = world.network().hosts().stream()
                     .filter(host -> host.address().equals(sent.to()))
                     .map(SimulatedHost::name)
