@@ -10,91 +10,114 @@ import org.gavel.protocol.host.simulation.RunPosition;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 
 /**
- * Records what was done to a simulation, and repeats it to reach an earlier state. A replay from the seed takes as long as the run's computation did, so spare runs follow behind while the simulation's thread is idle.
+ * Records what was done to a simulation, and repeats it to reach an earlier state. A replay from the seed takes as long
+ * as the run's computation did, so spare runs follow behind while the simulation's thread is idle.
  */
 final class RunScript {
-/** The app's own queries add about one action per simulated second. */
-private static final int ACTIONS_MAX = 200_000;
+    /** The app's own queries add about one action per simulated second. */
+    private static final int ACTIONS_MAX = 200_000;
 
-private final Supplier<SimulatedRun> fromSeed;
-private final List<Action> actions = new ArrayList<>();
-private final List<Spare> spares = new ArrayList<>();
-private boolean complete = true;
+    private final Supplier<SimulatedRun> fromSeed;
+    private final List<Action> actions = new ArrayList<>();
+    private final List<Spare> spares = new ArrayList<>();
+    private boolean complete = true;
 
-/** A state of the run. The hash covers everything that led to it. */
-record Point(int actions, RunPosition position, long hash) {}
+    /** A state of the run. The hash covers everything that led to it. */
+    record Point(int actions, RunPosition position, long hash) {}
 
-private record Action(RunPosition position, Consumer<SimulatedRun> work) {}
+    private record Action(RunPosition position, Consumer<SimulatedRun> work) {}
 
-private final class Spare {
-private final SimulatedRun run = fromSeed.get();
-private final SimulatedNetwork network = run.world().network();
-private int done;
+    private final class Spare {
+        private final SimulatedRun run = fromSeed.get();
+        private final SimulatedNetwork network = run.world().network();
+        private int done;
 
-boolean isPast(Point point) {
-return done > point.actions() || network.steps() > point.position().steps() || network.nowNs() > point.position().nowNs();
-}
+        boolean isPast(Point point) {
+            return done > point.actions()
+                    || network.steps() > point.position().steps()
+                    || network.nowNs() > point.position().nowNs();
+        }
 
-/** Returns true on reaching the point, and false if it was stopped. */
-boolean runTo(Point point, BooleanSupplier stop) {
-while (!stop.getAsBoolean()) {
-RunPosition next = done < point.actions() ? actions.get(done).position() : point.position();
-if (network.steps() >= next.steps() || !network.step()) {
-network.runTo(next);
-if (done == point.actions()) { return true; }
-run.perform(actions.get(done++).work());
-}
-}
-return false;
-}
-}
+        /** Returns true on reaching the point, and false if it was stopped. */
+        boolean runTo(Point point, BooleanSupplier stop) {
+            while (!stop.getAsBoolean()) {
+                RunPosition next = done < point.actions() ? actions.get(done).position() : point.position();
+                if (network.steps() >= next.steps() || !network.step()) {
+                    network.runTo(next);
+                    if (done == point.actions()) {
+                        return true;
+                    }
+                    run.perform(actions.get(done++).work());
+                }
+            }
+            return false;
+        }
+    }
 
-RunScript(Supplier<SimulatedRun> fromSeed) { this.fromSeed = fromSeed; }
+    RunScript(Supplier<SimulatedRun> fromSeed) {
+        this.fromSeed = fromSeed;
+    }
 
-/** Records an action that is about to be performed on this run. */
-void add(SimulatedRun run, Consumer<SimulatedRun> work) {
-if (actions.size() >= ACTIONS_MAX) { abandon(); }
-if (complete) { actions.add(new Action(run.world().network().position(), work)); }
-}
+    /** Records an action that is about to be performed on this run. */
+    void add(SimulatedRun run, Consumer<SimulatedRun> work) {
+        if (actions.size() >= ACTIONS_MAX) {
+            abandon();
+        }
+        if (complete) {
+            actions.add(new Action(run.world().network().position(), work));
+        }
+    }
 
-/** Ends the recording, because the run can no longer be repeated. */
-void abandon() { complete = false; actions.clear(); spares.clear(); }
+    /** Ends the recording, because the run can no longer be repeated. */
+    void abandon() {
+        complete = false;
+        actions.clear();
+        spares.clear();
+    }
 
-boolean isComplete() { return complete; }
+    boolean isComplete() {
+        return complete;
+    }
 
-Point pointOf(SimulatedRun run) {
-SimulatedNetwork network = run.world().network();
-return new Point(actions.size(), network.position(), network.traceHash());
-}
+    Point pointOf(SimulatedRun run) {
+        SimulatedNetwork network = run.world().network();
+        return new Point(actions.size(), network.position(), network.traceHash());
+    }
 
-/** Brings this many spare runs up to a point, and returns false if it was stopped first. */
-boolean prepare(int count, Point point, BooleanSupplier stop) {
-for (int i = 0; complete && i < count; i++) {
-if (i == spares.size()) { spares.add(new Spare()); }
-if (!spares.get(i).isPast(point) && !replay(spares.get(i), point, stop)) { return false; }
-}
-return true;
-}
+    /** Brings this many spare runs up to a point, and returns false if it was stopped first. */
+    boolean prepare(int count, Point point, BooleanSupplier stop) {
+        for (int i = 0; complete && i < count; i++) {
+            if (i == spares.size()) {
+                spares.add(new Spare());
+            }
+            if (!spares.get(i).isPast(point) && !replay(spares.get(i), point, stop)) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-/** Returns a run at this point and forgets the later actions. It is empty if the replay was stopped or differed. */
-Optional<SimulatedRun> rewind(Point point, BooleanSupplier stop) {
-spares.removeIf(spare -> spare.isPast(point));
-Spare spare = spares.isEmpty() ? new Spare() : spares.remove(0);
-if (!replay(spare, point, stop) || !pointOf(spare.run).position().equals(point.position()) || spare.network.traceHash() != point.hash()) {
-abandon();
-return Optional.empty();
-}
-actions.subList(point.actions(), actions.size()).clear();
-return Optional.of(spare.run);
-}
+    /** Returns a run at this point and forgets the later actions. It is empty if the replay was stopped or differed. */
+    Optional<SimulatedRun> rewind(Point point, BooleanSupplier stop) {
+        spares.removeIf(spare -> spare.isPast(point));
+        Spare spare = spares.isEmpty() ? new Spare() : spares.remove(0);
+        if (!replay(spare, point, stop)
+                || !pointOf(spare.run).position().equals(point.position())
+                || spare.network.traceHash() != point.hash()) {
+            abandon();
+            return Optional.empty();
+        }
+        actions.subList(point.actions(), actions.size()).clear();
+        return Optional.of(spare.run);
+    }
 
-private boolean replay(Spare spare, Point point, BooleanSupplier stop) {
-try {
-return spare.runTo(point, stop);
-} catch (IllegalArgumentException e) {
-// Secret tokens do not come from the seed, so a replay can differ and lack a datagram that an action names.
-abandon();
-return false;
-}
-}
+    private boolean replay(Spare spare, Point point, BooleanSupplier stop) {
+        try {
+            return spare.runTo(point, stop);
+        } catch (IllegalArgumentException e) {
+            // Secret tokens do not come from the seed, so a replay can differ and lack a datagram that an action names.
+            abandon();
+            return false;
+        }
+    }
 }

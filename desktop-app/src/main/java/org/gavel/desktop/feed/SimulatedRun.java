@@ -28,159 +28,217 @@ import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
 
 /**
- * A simulated cluster with the app's watcher and clients in it. The seed and the actions of a {@link RunScript} determine all of it, so a second run can take the place of the first.
+ * A simulated cluster with the app's watcher and clients in it. The seed and the actions of a {@link RunScript}
+ * determine all of it, so a second run can take the place of the first.
  */
 final class SimulatedRun {
-private static final long MARKET_MS = 1_000;
-private static final long CALL_TIMEOUT_MS = 15_000;
-private static final long RESTART_AFTER_MS = 10_000;
+    private static final long MARKET_MS = 1_000;
+    private static final long CALL_TIMEOUT_MS = 15_000;
+    private static final long RESTART_AFTER_MS = 10_000;
 
-private final World world;
-private final Stepper stepper;
-private final FeedBuffer buffer = new FeedBuffer();
-private final BidJournal journal = new BidJournal(this::wallClockMs, buffer);
-private final Random random;
-private final SimulatedHost watcherHost;
-private final SimulatedBidders room;
-private final ClusterWatcher watcher;
-private final RenamableClient renamable;
-private final Map<SimulatedNode, Long> diedMs = new HashMap<>();
-/** The callers' futures of the calls that this run has not answered yet. */
-private final Set<CompletableFuture<?>> openCalls = new HashSet<>();
-private User user;
-private int asking;
-private int readers;
-private double crashesPerMinute;
-private int crashSchedule;
+    private final World world;
+    private final Stepper stepper;
+    private final FeedBuffer buffer = new FeedBuffer();
+    private final BidJournal journal = new BidJournal(this::wallClockMs, buffer);
+    private final Random random;
+    private final SimulatedHost watcherHost;
+    private final SimulatedBidders room;
+    private final ClusterWatcher watcher;
+    private final RenamableClient renamable;
+    private final Map<SimulatedNode, Long> diedMs = new HashMap<>();
+    /** The callers' futures of the calls that this run has not answered yet. */
+    private final Set<CompletableFuture<?>> openCalls = new HashSet<>();
 
-/**
- * The person at the window.
- *
- * @param realClockMs the real time of their arrival; they type closing times by that clock, so their client shares it
- */
-record User(Uid bidder, String name, long realClockMs) {}
+    private final Map<String, ReplayedWatch> replayedWatches = new HashMap<>();
+    private User user;
+    private int asking;
+    private int readers;
+    private double crashesPerMinute;
+    private int crashSchedule;
 
-SimulatedRun(long seed, int nodes, User user) {
-this.user = user;
-random = new Random(seed);
+    /**
+     * The person at the window.
+     *
+     * @param realClockMs the real time of their arrival; they type closing times by that clock, so their client shares
+     *     it
+     */
+    record User(Uid bidder, String name, long realClockMs) {}
+
+    SimulatedRun(long seed, int nodes, User user) {
+        this.user = user;
+        random = new Random(seed);
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
         world.network().withoutDetours(); // A link that a lesson cuts is meant to keep two nodes apart.
         stepper = new Stepper(world);
-world.afterStepOfNode(this::noteDeath);
-world.clientTimeoutMs(CALL_TIMEOUT_MS);
+        world.afterStepOfNode(this::noteDeath);
+        world.clientTimeoutMs(CALL_TIMEOUT_MS);
         world.traces(this::onTrace);
         world.traceMessages();
         world.startNodes(nodes);
         watcherHost = world.newHost("window");
         room = new SimulatedBidders(world, watcherHost, new Random(seed));
-        watcher = new ClusterWatcher(watcherHost, (self, listener) -> {
-            LinkLayer links = new LinkLayer(watcherHost, self, world.settings().cluster(), listener);
-            watcherHost.start(links);
-            return links;
-        }, new Listener(), false);
+        watcher = new ClusterWatcher(
+                watcherHost,
+                (self, listener) -> {
+                    LinkLayer links =
+                            new LinkLayer(watcherHost, self, world.settings().cluster(), listener);
+                    watcherHost.start(links);
+                    return links;
+                },
+                new Listener(),
+                false);
         watcherHost.execute(watcher::start);
-        
-ConfinedClient client = userClient();
-renamable = new RenamableClient(client);
-watcherHost.schedule(MARKET_MS, () -> askMarket(client.client()));
-}
 
-World world() { return world; }
+        ConfinedClient client = userClient();
+        renamable = new RenamableClient(client);
+        watcherHost.schedule(MARKET_MS, () -> askMarket(client.client()));
+    }
 
-Stepper stepper() { return stepper; }
+    World world() {
+        return world;
+    }
 
-FeedBuffer buffer() { return buffer; }
+    Stepper stepper() {
+        return stepper;
+    }
 
-BidJournal journal() { return journal; }
+    FeedBuffer buffer() {
+        return buffer;
+    }
 
-SimulatedBidders room() { return room; }
+    BidJournal journal() {
+        return journal;
+    }
 
-AuctionHouse house() { return renamable.house(); }
+    SimulatedBidders room() {
+        return room;
+    }
 
-Set<CompletableFuture<?>> openCalls() { return openCalls; }
+    AuctionHouse house() {
+        return renamable.house();
+    }
 
-long wallClockMs() { return watcherHost.wallClockMs(); }
+    Set<CompletableFuture<?>> openCalls() {
+        return openCalls;
+    }
 
-void perform(Consumer<SimulatedRun> action) {
-action.accept(this);
-world.nodes().forEach(this::noteDeath);
-}
+    /** Returns the watches that no screen has taken over yet, by their auctions. */
+    Map<String, ReplayedWatch> replayedWatches() {
+        return replayedWatches;
+    }
 
-void introduce(User next) {
-if (!next.equals(user)) {
-boolean otherBidder = !next.bidder().equals(user.bidder());
-user = next;
-renamable.switchTo(userClient(), otherBidder);
-}
-}
+    long wallClockMs() {
+        return watcherHost.wallClockMs();
+    }
 
-private ConfinedClient userClient() {
-SimulatedClient client = world.newClient(user.name(), user.bidder());
-client.host().jumpWallClock(user.realClockMs() - client.host().wallClockMs());
-return journal.observe(new ConfinedClient(Runnable::run, client.client(), SimulatedFeed.ENDED));
-}
+    void perform(Consumer<SimulatedRun> action) {
+        action.accept(this);
+        world.nodes().forEach(this::noteDeath);
+    }
 
-CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
-SimulatedHost own = world.newHost("log-reader-" + ++readers);
-AuctionLogReader reader = new AuctionLogReader(own, world.settings().cluster(), auctioneer);
-own.start(reader.links());
-return reader.read(own::execute).whenComplete((log, failure) -> own.atFlush(own::crash));
-}
+    void introduce(User next) {
+        if (!next.equals(user)) {
+            boolean otherBidder = !next.bidder().equals(user.bidder());
+            user = next;
+            if (otherBidder) {
+                replayedWatches.clear();
+            }
+            renamable.switchTo(userClient(), otherBidder);
+        }
+    }
 
-// ---------------------------------------------------------------- random crashes
+    private ConfinedClient userClient() {
+        SimulatedClient client = world.newClient(user.name(), user.bidder());
+        client.host().jumpWallClock(user.realClockMs() - client.host().wallClockMs());
+        return journal.observe(new ConfinedClient(Runnable::run, client.client(), SimulatedFeed.ENDED));
+    }
 
-double crashesPerMinute() { return crashesPerMinute; }
+    CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+        SimulatedHost own = world.newHost("log-reader-" + ++readers);
+        AuctionLogReader reader = new AuctionLogReader(own, world.settings().cluster(), auctioneer);
+        own.start(reader.links());
+        return reader.read(own::execute).whenComplete((log, failure) -> own.atFlush(own::crash));
+    }
 
-void crashes(double perMinute) {
-crashesPerMinute = perMinute;
-int schedule = ++crashSchedule;
-if (perMinute > 0) {
-world.in((long) (TimeUnit.MINUTES.toMillis(1) / perMinute * (0.5 + random.nextDouble())), () -> {
-if (schedule == crashSchedule) { crashOne(); crashes(perMinute); }
-});
-}
-}
+    // ---------------------------------------------------------------- random crashes
 
-/** A majority stays alive, so that there is something to see. */
-private void crashOne() {
-List<SimulatedNode> living = world.livingNodes();
-if (living.size() - 1 > world.nodes().size() / 2) {
-SimulatedNode victim = living.get(random.nextInt(living.size()));
-victim.kill();
-noteDeath(victim);
-world.in(RESTART_AFTER_MS, () -> { if (world.nodes().contains(victim)) { world.restart(victim, false, true); } });
-}
-}
+    double crashesPerMinute() {
+        return crashesPerMinute;
+    }
 
-// ---------------------------------------------------------------- what the app sees
+    void crashes(double perMinute) {
+        crashesPerMinute = perMinute;
+        int schedule = ++crashSchedule;
+        if (perMinute > 0) {
+            world.in((long) (TimeUnit.MINUTES.toMillis(1) / perMinute * (0.5 + random.nextDouble())), () -> {
+                if (schedule == crashSchedule) {
+                    crashOne();
+                    crashes(perMinute);
+                }
+            });
+        }
+    }
 
-private void noteDeath(SimulatedNode node) {
-if (!node.isAlive()) { diedMs.putIfAbsent(node, wallClockMs()); }
-}
+    /** A majority stays alive, so that there is something to see. */
+    private void crashOne() {
+        List<SimulatedNode> living = world.livingNodes();
+        if (living.size() - 1 > world.nodes().size() / 2) {
+            SimulatedNode victim = living.get(random.nextInt(living.size()));
+            victim.kill();
+            noteDeath(victim);
+            world.in(RESTART_AFTER_MS, () -> {
+                if (world.nodes().contains(victim)) {
+                    world.restart(victim, false, true);
+                }
+            });
+        }
+    }
 
-/** Returns each node's own status at this instant, without waiting for the watcher to hear it. */
-List<NodeReport> exactReports() {
-Map<String, NodeReport> reports = new TreeMap<>();
-buffer.reports().forEach(report -> reports.put(report.status().uid(), report));
-for (SimulatedNode node : world.nodes()) {
-String uid = node.uid().toString();
-NodeReport heard = reports.get(uid);
-if (node.isAlive()) {
-boolean starting = heard != null && heard.power() == NodePower.STARTING && !node.inside().isMember();
-reports.put(uid, new NodeReport(node.status(), wallClockMs(), 0, "", starting ? NodePower.STARTING : NodePower.ON));
-} else if (heard != null) {
-long atMs = diedMs.getOrDefault(node, heard.heardMs());
-boolean off = heard.power() == NodePower.OFF;
-reports.put(uid, new NodeReport(node.status(), atMs, atMs, off ? FeedBuffer.POWER_CUT : "its process has exited", off ? NodePower.OFF : NodePower.ON));
-}
-}
-return List.copyOf(reports.values());
-}
+    // ---------------------------------------------------------------- what the app sees
 
-/** Passes on the nodes' events, and leaves out those of the app's own client and watcher. */
-private void onTrace(TraceEvent event) {
-        if (!event.protocol().equals("client") && !event.protocol().equals("monitor") && !event.node().isNobody()) {
-            
+    private void noteDeath(SimulatedNode node) {
+        if (!node.isAlive()) {
+            diedMs.putIfAbsent(node, wallClockMs());
+        }
+    }
+
+    /** Returns each node's own status at this instant, without waiting for the watcher to hear it. */
+    List<NodeReport> exactReports() {
+        Map<String, NodeReport> reports = new TreeMap<>();
+        buffer.reports().forEach(report -> reports.put(report.status().uid(), report));
+        for (SimulatedNode node : world.nodes()) {
+            String uid = node.uid().toString();
+            NodeReport heard = reports.get(uid);
+            if (node.isAlive()) {
+                boolean starting = heard != null
+                        && heard.power() == NodePower.STARTING
+                        && !node.inside().isMember();
+                reports.put(
+                        uid,
+                        new NodeReport(
+                                node.status(), wallClockMs(), 0, "", starting ? NodePower.STARTING : NodePower.ON));
+            } else if (heard != null) {
+                long atMs = diedMs.getOrDefault(node, heard.heardMs());
+                boolean off = heard.power() == NodePower.OFF;
+                reports.put(
+                        uid,
+                        new NodeReport(
+                                node.status(),
+                                atMs,
+                                atMs,
+                                off ? FeedBuffer.POWER_CUT : "its process has exited",
+                                off ? NodePower.OFF : NodePower.ON));
+            }
+        }
+        return List.copyOf(reports.values());
+    }
+
+    /** Passes on the nodes' events, and leaves out those of the app's own client and watcher. */
+    private void onTrace(TraceEvent event) {
+        if (!event.protocol().equals("client")
+                && !event.protocol().equals("monitor")
+                && !event.node().isNobody()) {
+
             buffer.events(List.of(event), 0);
         }
     }
@@ -188,10 +246,18 @@ private void onTrace(TraceEvent event) {
     private void askMarket(AuctionClient client) {
         if (asking == 0 && !watcher.nodes().isEmpty()) {
             asking = 2;
-            client.list().whenComplete((list, failure) -> answered(failure, failure != null ? null
-                : new Market(list, buffer.market().status(), watcherHost.wallClockMs(), "")));
-            client.status().whenComplete((status, failure) -> answered(failure, failure != null ? null
-                : new Market(buffer.market().list(), status, watcherHost.wallClockMs(), "")));
+            client.list()
+                    .whenComplete((list, failure) -> answered(
+                            failure,
+                            failure != null
+                                    ? null
+                                    : new Market(list, buffer.market().status(), watcherHost.wallClockMs(), "")));
+            client.status()
+                    .whenComplete((status, failure) -> answered(
+                            failure,
+                            failure != null
+                                    ? null
+                                    : new Market(buffer.market().list(), status, watcherHost.wallClockMs(), "")));
         }
         watcherHost.schedule(MARKET_MS, () -> askMarket(client));
     }
@@ -220,5 +286,4 @@ private void onTrace(TraceEvent event) {
             buffer.lost(node.uid().toString(), node.incarnation(), why, watcherHost.wallClockMs());
         }
     }
-
-    }
+}

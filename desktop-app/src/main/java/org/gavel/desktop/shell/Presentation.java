@@ -143,7 +143,9 @@ final class Presentation {
             window.open(SHOWN.get(Math.max(0, Math.min(SHOWN.size() - 1, here + (forward ? 1 : -1)))));
         } else if (forward) {
             simulation.step();
-        } else { simulation.back(); }
+        } else {
+            simulation.back();
+        }
     }
 
     private void pause() {

@@ -32,7 +32,7 @@ class LegibleScreensTest {
     private static final int WIDTH = 1_366;
     private static final int HEIGHT = 768;
     private static final int LAYOUT_PASSES = 3;
-private static final int STEPS_INTO_ELECTION = 16;
+    private static final int STEPS_INTO_ELECTION = 16;
 
     private final List<Dimension2D> sizes =
             Arrays.asList(new Dimension2D(WIDTH, HEIGHT), new Dimension2D(1_920, 1_080));
@@ -72,30 +72,39 @@ private static final int STEPS_INTO_ELECTION = 16;
     }
 
     @Test
-void shouldFitTheSteps() {
-try (PausedAuction auction = new PausedAuction(7, Sample.LONG.name("Sam"));
-TestWindow window = TestWindow.open(auction.feed(), TestWindow.preferences().withReducedMotion(true), WIDTH, HEIGHT)) {
-SimulatedFeed feed = auction.feed();
-AtomicLong ticks = new AtomicLong();
-TestWindow.run(() -> window.window().afterEachTick(ticks::incrementAndGet));
-Runnable awaitUpdate = () -> {
-long wanted = auction.look(world -> ticks.get() + 2);
-TestWindow.await("the window is updated", () -> ticks.get() >= wanted);
-};
-Consumer<String> camera = state -> { awaitUpdate.run(); check("steps-" + state, window.window().scene(), awaitUpdate); };
-feed.house().bid(PausedAuction.ID, Sample.LONG.cents(50), null);
-camera.accept("bid");
-feed.step();
-feed.step();
-camera.accept("append");
-feed.nodes().kill(auction.look(world -> world.active(PausedAuction.ID).uid()));
-for (int i = 0; i < STEPS_INTO_ELECTION; i++) { feed.step(); }
-feed.back();
-camera.accept("election");
-}
-}
+    void shouldFitTheSteps() {
+        try (PausedAuction auction = new PausedAuction(7, Sample.LONG.name("Sam"));
+                TestWindow window = TestWindow.open(
+                        auction.feed(), TestWindow.preferences().withReducedMotion(true), WIDTH, HEIGHT)) {
+            SimulatedFeed feed = auction.feed();
+            AtomicLong ticks = new AtomicLong();
+            TestWindow.run(() -> window.window().afterEachTick(ticks::incrementAndGet));
+            Runnable awaitUpdate = () -> {
+                long wanted = auction.look(world -> ticks.get() + 2);
+                TestWindow.await("the window is updated", () -> ticks.get() >= wanted);
+            };
+            Consumer<String> camera = state -> {
+                awaitUpdate.run();
+                check("steps-" + state, window.window().scene(), awaitUpdate);
+            };
+            awaitUpdate.run();
+            auction.pass(100);
+            feed.house().bid(PausedAuction.ID, Sample.LONG.cents(50), null);
+            camera.accept("bid");
+            feed.step();
+            feed.step();
+            camera.accept("append");
+            feed.nodes()
+                    .kill(auction.look(world -> world.active(PausedAuction.ID).uid()));
+            for (int i = 0; i < STEPS_INTO_ELECTION; i++) {
+                feed.step();
+            }
+            feed.back();
+            camera.accept("election");
+        }
+    }
 
-@Test
+    @Test
     void shouldFitTwelveNodes() {
         lab(12);
     }

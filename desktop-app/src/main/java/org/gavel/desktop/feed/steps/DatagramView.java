@@ -19,17 +19,31 @@ import org.gavel.protocol.wire.MessageType;
  * @param ring the group number that the sender's ring has on the wire, or 0
  * @param doomed whether its receiver is down, or a fault keeps the receiver from hearing it
  */
-public record DatagramView(long id, Endpoint from, Endpoint to, DatagramHeader header, List<Envelope> messages, int part, MessageType fragmentOf, long ring, boolean held, boolean doomed) {
-/** A sender or receiver. A client has {@link Uid#NOBODY} as its node. */
-public record Endpoint(String name, Uid node) {}
+public record DatagramView(
+        long id,
+        Endpoint from,
+        Endpoint to,
+        DatagramHeader header,
+        List<Envelope> messages,
+        int part,
+        MessageType fragmentOf,
+        long ring,
+        boolean held,
+        boolean doomed) {
+    /** A sender or receiver. A client has {@link Uid#NOBODY} as its node. */
+    public record Endpoint(String name, Uid node) {}
 
-/** Returns a message's group, with {@link Links#RING_GROUP} for the sender's ring. */
-public long groupOf(Envelope envelope) { return ring != 0 && envelope.group() == ring ? Links.RING_GROUP : envelope.group(); }
+    /** Returns a message's group, with {@link Links#RING_GROUP} for the sender's ring. */
+    public long groupOf(Envelope envelope) {
+        return ring != 0 && envelope.group() == ring ? Links.RING_GROUP : envelope.group();
+    }
 
-/** Returns the message after which the datagram is named: the first one that is not routine, if there is one. */
-public Optional<Envelope> main() {
-return messages.stream().min(Comparator.comparing((Envelope each) -> StepFilter.isRoutine(each.message().type()))
-.thenComparing(each -> groupOf(each) == Links.RING_GROUP)
-.thenComparing(each -> each.message() instanceof Message.Append append && append.count() == 0));
-}
+    /** Returns the message after which the datagram is named: the first one that is not routine, if there is one. */
+    public Optional<Envelope> main() {
+        return messages.stream()
+                .min(Comparator.comparing((Envelope each) ->
+                                StepFilter.isRoutine(each.message().type()))
+                        .thenComparing(each -> groupOf(each) == Links.RING_GROUP)
+                        .thenComparing(each -> each.message() instanceof Message.Append append && append.count() == 0));
+    }
 }

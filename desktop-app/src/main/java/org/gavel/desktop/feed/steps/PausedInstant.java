@@ -12,4 +12,9 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param statuses what each running node reports about itself at this instant
  * @param names the names of the nodes and bidders
  */
-public record PausedInstant(StepReport report, List<DatagramView> datagrams, List<NodeStatus> statuses, Map<Uid, String> names, boolean canGoBack) {}
+public record PausedInstant(
+        StepReport report,
+        List<DatagramView> datagrams,
+        List<NodeStatus> statuses,
+        Map<Uid, String> names,
+        boolean canGoBack) {}

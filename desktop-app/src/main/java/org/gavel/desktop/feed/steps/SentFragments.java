@@ -11,34 +11,51 @@ import org.gavel.protocol.wire.MessageType;
 
 /** Joins fragments as they are sent, so that each can be shown with its whole message. Routine is not kept. */
 final class SentFragments {
-private static final int REMEMBERED_MAX = 2_048;
-private static final int PAYLOAD_AT = DatagramHeader.BYTES + DatagramCodec.FRAGMENT_HEADER_BYTES;
+    private static final int REMEMBERED_MAX = 2_048;
+    private static final int PAYLOAD_AT = DatagramHeader.BYTES + DatagramCodec.FRAGMENT_HEADER_BYTES;
 
-private final Map<Key, Part> parts = BoundedCollections.map(REMEMBERED_MAX);
+    private final Map<Key, Part> parts = BoundedCollections.map(REMEMBERED_MAX);
 
-/** The frame is shared by all parts of a message, and is full once the last one has been sent. */
-record Part(int number, ByteBuffer frame) {}
+    /** The frame is shared by all parts of a message, and is full once the last one has been sent. */
+    record Part(int number, ByteBuffer frame) {}
 
-private record Key(PeerId sender, PeerId receiver, long link, long sequence) {
-Key(DatagramHeader header, long sequence) { this(header.sender(), header.receiver(), header.link(), sequence); }
-}
+    private record Key(PeerId sender, PeerId receiver, long link, long sequence) {
+        Key(DatagramHeader header, long sequence) {
+            this(header.sender(), header.receiver(), header.link(), sequence);
+        }
+    }
 
-/** Takes in a datagram. The fragments of a reliable message have consecutive numbers on their link. */
-void add(DatagramHeader header, byte[] bytes, int length) {
-if (!header.has(DatagramHeader.FRAGMENT) || !header.isData() || find(header).isPresent()) { return; }
-MessageType type = typeIfFirst(bytes);
-Part previous = type == null ? parts.get(new Key(header, header.sequence() - 1)) : StepFilter.isRoutine(type) ? null
-: new Part(0, ByteBuffer.allocate(DatagramCodec.intAt(bytes, DatagramHeader.BYTES + Integer.BYTES)));
-if (previous != null && previous.frame().position() == offset(bytes)) {
-previous.frame().put(bytes, PAYLOAD_AT, length - PAYLOAD_AT);
-parts.put(new Key(header, header.sequence()), new Part(previous.number() + 1, previous.frame()));
-}
-}
+    /** Takes in a datagram. The fragments of a reliable message have consecutive numbers on their link. */
+    void add(DatagramHeader header, byte[] bytes, int length) {
+        if (!header.has(DatagramHeader.FRAGMENT)
+                || !header.isData()
+                || find(header).isPresent()) {
+            return;
+        }
+        MessageType type = typeIfFirst(bytes);
+        Part previous = type == null
+                ? parts.get(new Key(header, header.sequence() - 1))
+                : StepFilter.isRoutine(type)
+                        ? null
+                        : new Part(
+                                0,
+                                ByteBuffer.allocate(DatagramCodec.intAt(bytes, DatagramHeader.BYTES + Integer.BYTES)));
+        if (previous != null && previous.frame().position() == offset(bytes)) {
+            previous.frame().put(bytes, PAYLOAD_AT, length - PAYLOAD_AT);
+            parts.put(new Key(header, header.sequence()), new Part(previous.number() + 1, previous.frame()));
+        }
+    }
 
-Optional<Part> find(DatagramHeader header) { return Optional.ofNullable(parts.get(new Key(header, header.sequence()))); }
+    Optional<Part> find(DatagramHeader header) {
+        return Optional.ofNullable(parts.get(new Key(header, header.sequence())));
+    }
 
-/** Returns the message's type, or null unless this is its first fragment. */
-static MessageType typeIfFirst(byte[] fragment) { return offset(fragment) == 0 ? MessageType.ofCode(fragment[PAYLOAD_AT]) : null; }
+    /** Returns the message's type, or null unless this is its first fragment. */
+    static MessageType typeIfFirst(byte[] fragment) {
+        return offset(fragment) == 0 ? MessageType.ofCode(fragment[PAYLOAD_AT]) : null;
+    }
 
-private static int offset(byte[] fragment) { return DatagramCodec.intAt(fragment, PAYLOAD_AT - Integer.BYTES); }
+    private static int offset(byte[] fragment) {
+        return DatagramCodec.intAt(fragment, PAYLOAD_AT - Integer.BYTES);
+    }
 }

@@ -27,8 +27,8 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * The Cluster screen. A slot of fixed height is above the ring, and the side panel is beside it. The slot shows a step, a power
- * cut, an election, the news or the guide.
+ * The Cluster screen. A slot of fixed height is above the ring, and the side panel is beside it. The slot shows a step,
+ * a power cut, an election, the news or the guide.
  */
 public final class ClusterScreen implements Screen {
     private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
@@ -59,10 +59,10 @@ public final class ClusterScreen implements Screen {
     private RingPane ring;
     private SidePanel side;
     private EmptyState empty;
-/** This is built when a simulation is first paused. */
-private StepPanel steps;
-/** This is null unless the screen shows the steps of a paused simulation. */
-private PausedInstant instant;
+    /** This is built when a simulation is first paused. */
+    private StepPanel steps;
+    /** This is null unless the screen shows the steps of a paused simulation. */
+    private PausedInstant instant;
 
     private StackPane root;
     private ClusterView presented = ClusterView.EMPTY;
@@ -148,13 +148,20 @@ private PausedInstant instant;
     public void onTick(Tick tick) {
         if (tick.reset()) {
             election.reset();
-            guide.reset(); if (instant == null) { ringCard.reset(); }
+            guide.reset();
+            if (instant == null) {
+                ringCard.reset();
+            }
         }
         power.onTick(tick);
         check.onTick(tick);
         side.absorb(tick);
         if (visible) {
-            if (instant == null) { ring.absorb(tick); } else { ring.observe(tick); }
+            if (instant == null) {
+                ring.absorb(tick);
+            } else {
+                ring.observe(tick);
+            }
             present(tick.view());
         } else {
             ring.observe(tick);
@@ -168,34 +175,45 @@ private PausedInstant instant;
         // The manager of a starting cluster hands over to each higher ID that joins, which must not hide the guide.
         boolean startingUp = guide.isAtStart() && election.isWithoutFailure();
         boolean wasStepping = instant != null;
-followSimulation();
-if ((power.isWanted() || startingUp || instant != null) && election.wantsSlot()) {
+        followSimulation();
+        if ((power.isWanted() || startingUp || instant != null) && election.wantsSlot()) {
             // Another card covers the captions, so the ring must not play the election.
             election.skip();
             election.dismissResult();
             presented = election.present(live);
         }
-        guide.update(presented); draw();
-if (instant != null && !wasStepping) { slot.applyCss(); steps.focus(); }
-}
+        guide.update(presented);
+        draw();
+        if (instant != null && !wasStepping) {
+            slot.applyCss();
+            steps.focus();
+        }
+    }
 
-/** A pause leaves an election's replay on show until it ends, or until the user makes a step. */
-private void followSimulation() {
-boolean wasStepping = instant != null;
-instant = desk.feed().simulation().flatMap(SimulationControls::instant)
-.filter(now -> !presented.nodes().isEmpty())
-.filter(now -> wasStepping || !election.isPresenting() || !(now.report() instanceof StepReport.Paused)).orElse(null);
-if (wasStepping != (instant != null)) {
-if (steps == null) { steps = new StepPanel(desk, ring); }
-steps.hide();
-side.showInFlight(wasStepping ? null : steps.side());
-ring.rest();
-fit();
-}
-}
+    /** A pause leaves an election's replay on show until it ends, or until the user makes a step. */
+    private void followSimulation() {
+        boolean wasStepping = instant != null;
+        instant = desk.feed()
+                .simulation()
+                .flatMap(SimulationControls::instant)
+                .filter(now -> !presented.nodes().isEmpty())
+                .filter(now -> wasStepping || !election.isPresenting() || !(now.report() instanceof StepReport.Paused))
+                .orElse(null);
+        if (wasStepping != (instant != null)) {
+            if (steps == null) {
+                steps = new StepPanel(desk, ring);
+            }
+            steps.hide();
+            side.showInFlight(wasStepping ? null : steps.side());
+            ring.rest();
+            fit();
+        }
+    }
 
-@Override
-public boolean controlsSimulation() { return instant != null; }
+    @Override
+    public boolean controlsSimulation() {
+        return instant != null;
+    }
 
     private void draw() {
         boolean nobody = presented.nodes().isEmpty();
@@ -206,9 +224,11 @@ public boolean controlsSimulation() { return instant != null; }
             return;
         }
         slot.show(instant == null ? slotCard() : steps.slot(), root);
-ringCard.show(presented, bids.auctionId());
-side.show(presented, ringCard.chosen());
-if (instant != null) { steps.show(instant, presented, ringCard.chosen()); }
+        ringCard.show(presented, bids.auctionId());
+        side.show(presented, ringCard.chosen());
+        if (instant != null) {
+            steps.show(instant, presented, ringCard.chosen());
+        }
     }
 
     private Node slotCard() {
@@ -293,7 +313,10 @@ if (instant != null) { steps.show(instant, presented, ringCard.chosen()); }
         Node focus = root.getScene().getFocusOwner();
         Uid selected = desk.selectedNode().get();
         boolean onFigure = focus != null && focus == ring.figure(selected);
-        boolean walks = focus == root || instant != null && (Visibility.isWithin(focus, steps.slot()) || Visibility.isWithin(focus, steps.side())) || Visibility.isWithin(focus, ringCard.node());
+        boolean walks = focus == root
+                || instant != null
+                        && (Visibility.isWithin(focus, steps.slot()) || Visibility.isWithin(focus, steps.side()))
+                || Visibility.isWithin(focus, ringCard.node());
         return switch (event.getCode()) {
             case RIGHT, DOWN -> when(walks, () -> ring.walk(1));
             case LEFT, UP -> when(walks, () -> ring.walk(-1));
@@ -303,8 +326,11 @@ if (instant != null) { steps.show(instant, presented, ringCard.chosen()); }
             case ENTER -> when(onFigure, this::enterInspector);
             case ESCAPE -> when(!selected.isNobody(), side::closeInspector);
             case B -> when(takesBids(), bids::focusAmount);
-            case P -> when(desk.feed().simulation().isPresent(), () -> desk.feed().simulation().ifPresent(controls -> controls.paused(true)));
-case G -> when(guide.isPossible(), this::openGuide);
+            case P ->
+                when(
+                        desk.feed().simulation().isPresent(),
+                        () -> desk.feed().simulation().ifPresent(controls -> controls.paused(true)));
+            case G -> when(guide.isPossible(), this::openGuide);
             default -> false;
         };
     }

@@ -31,7 +31,7 @@ final class SidePanel extends VBox {
 
     private final Deck lower = new Deck();
     private Inspector inspector;
-private Node inFlight;
+    private Node inFlight;
     private boolean hadTokens;
     private boolean tokensInFront;
 
@@ -79,7 +79,9 @@ private Node inFlight;
         } else if (selected != null) {
             inspector().show(selected, presented);
             lower.show(inspector.node(), home);
-        } else if (inFlight != null) { lower.show(inFlight, home); } else {
+        } else if (inFlight != null) {
+            lower.show(inFlight, home);
+        } else {
             activity.show(activityModel.entries(
                     presented,
                     desk.board().get(),
@@ -91,9 +93,11 @@ private Node inFlight;
     }
 
     /** Puts this card in the place of the machines and the Activity list. Null brings them back. */
-void showInFlight(Node card) { inFlight = card; }
+    void showInFlight(Node card) {
+        inFlight = card;
+    }
 
-/** Lets the inspector cover the tokens of the election that is on show. */
+    /** Lets the inspector cover the tokens of the election that is on show. */
     void preferInspector() {
         tokensInFront = false;
     }

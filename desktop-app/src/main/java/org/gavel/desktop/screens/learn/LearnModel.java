@@ -46,9 +46,11 @@ final class LearnModel implements AutoCloseable {
         run = new LessonRun(chosen, seeds.getAsLong());
     }
 
-    Supplier<ClusterFeed> copyFor(Uid bidder, String name) { return run.copyFor(bidder, name); }
+    Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
+        return run.copyFor(bidder, name);
+    }
 
-boolean isOpen() {
+    boolean isOpen() {
         return run != null;
     }
 

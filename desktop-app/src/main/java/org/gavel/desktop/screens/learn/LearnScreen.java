@@ -143,16 +143,17 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     @Override
-public void explore() {
-Supplier<ClusterFeed> copy = model.copyFor(desk.settings().bidder(), desk.settings().name());
-desk.feeds().show(() -> {
-// The user may decline to leave the present cluster, and then stays in the lesson.
-desk.ui().execute(() -> desk.open(ScreenId.CLUSTER));
-return copy.get();
-});
-}
+    public void explore() {
+        Supplier<ClusterFeed> copy =
+                model.copyFor(desk.settings().bidder(), desk.settings().name());
+        desk.feeds().show(() -> {
+            // The user may decline to leave the present cluster, and then stays in the lesson.
+            desk.ui().execute(() -> desk.open(ScreenId.CLUSTER));
+            return copy.get();
+        });
+    }
 
-@Override
+    @Override
     public boolean hasNextLesson() {
         return lessonIndex + 1 < lessons.size();
     }

@@ -31,8 +31,8 @@ import org.gavel.protocol.monitor.TraceEvent;
 /** A running lesson with its own simulated cluster. One thread calls this class, and the cluster runs on another. */
 final class LessonRun implements AutoCloseable {
     private static final String WATCHER = "student";
-private static final Uid WATCHER_UID = new Uid(1);
-private static final long COPY_TIMEOUT_S = 30;
+    private static final Uid WATCHER_UID = new Uid(1);
+    private static final long COPY_TIMEOUT_S = 30;
 
     private final long seed;
     private final LessonPlayer player;
@@ -169,17 +169,18 @@ private static final long COPY_TIMEOUT_S = 30;
     }
 
     /** Returns what opens a paused copy of the present cluster, in which this user bids. The lesson keeps its own. */
-Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
-CompletableFuture<Consumer<World>> repetition = new CompletableFuture<Consumer<World>>().orTimeout(COPY_TIMEOUT_S, TimeUnit.SECONDS);
-onSimulationThread(() -> repetition.complete(player.repetition()));
-return () -> {
-SimulatedFeed copy = SimulatedFeed.openPaused(seed, repetition.join(), WATCHER_UID, WATCHER);
-copy.introduce(bidder, name);
-return copy;
-};
-}
+    Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
+        CompletableFuture<Consumer<World>> repetition =
+                new CompletableFuture<Consumer<World>>().orTimeout(COPY_TIMEOUT_S, TimeUnit.SECONDS);
+        onSimulationThread(() -> repetition.complete(player.repetition()));
+        return () -> {
+            SimulatedFeed copy = SimulatedFeed.openPaused(seed, repetition.join(), WATCHER_UID, WATCHER);
+            copy.introduce(bidder, name);
+            return copy;
+        };
+    }
 
-void predict(Choice choice) {
+    void predict(Choice choice) {
         onSimulationThread(() -> player.predict(choice));
     }
 

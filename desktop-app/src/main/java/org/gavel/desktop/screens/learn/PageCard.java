@@ -53,7 +53,8 @@ final class PageCard {
     @FXML
     private Button again;
 
-@FXML private Button explore;
+    @FXML
+    private Button explore;
 
     @FXML
     private Label title;
@@ -90,8 +91,8 @@ final class PageCard {
         /** Restarts the lesson on a new cluster. */
         void restart();
 
-/** Opens a copy of the lesson's cluster in the Simulation. */
-void explore();
+        /** Opens a copy of the lesson's cluster in the Simulation. */
+        void explore();
 
         /** Starts the next lesson. */
         void nextLesson();
@@ -105,7 +106,9 @@ void explore();
         root = Fxml.load(this, "page-card.fxml");
         leave.setGraphic(new FontIcon(Feather.ARROW_LEFT));
         leave.setOnAction(event -> actions.leave());
-        again.setOnAction(event -> actions.restart()); explore.setOnAction(event -> actions.explore()); explore.setTooltip(new Tooltip(explore.getAccessibleText()));
+        again.setOnAction(event -> actions.restart());
+        explore.setOnAction(event -> actions.explore());
+        explore.setTooltip(new Tooltip(explore.getAccessibleText()));
         back.setOnAction(event -> model.back());
         next.setOnAction(event -> next());
     }
@@ -150,7 +153,8 @@ void explore();
     boolean show() {
         LessonView now = model.view();
         boolean last = model.isOver() && !model.canAdvance() && actions.hasNextLesson();
-        back.setDisable(!model.canGoBack()); explore.setDisable(now.state() == State.PREPARING);
+        back.setDisable(!model.canGoBack());
+        explore.setDisable(now.state() == State.PREPARING);
         next.setDisable(!model.canAdvance() && !last);
         next.setText(last ? "Next lesson" : "Next");
         next.setAccessibleText(last ? "Next lesson" : "Next page");

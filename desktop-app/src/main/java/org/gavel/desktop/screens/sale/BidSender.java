@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.feed.SimulationControls;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidFormModel;
 import org.gavel.desktop.screens.bidform.BidStanding;
@@ -84,6 +85,9 @@ public final class BidSender {
         shown = models.computeIfAbsent(chosen, any -> new BidFormModel());
         shown.setTitle(name);
         shown.market(standing, desk.view().get().nowMs());
+        if (desk.feed().simulation().flatMap(SimulationControls::instant).isPresent()) {
+            shown.endHold(); // The clock stands still between steps, so the hold would never end.
+        }
         for (BidForm form : forms) {
             form.offerOtherName(sale.isSingleAuction() && sale.isClerk() && !desk.readOnly());
             form.showBidder(desk.settings().name(), sale.isSingleAuction() ? 0 : sale.myPaddle());

@@ -31,7 +31,7 @@ public final class Bars extends VBox {
     /** The header of an event's workspace. It is null above a replay. */
     private EventBar eventBar;
 
-private boolean simulationHidden;
+    private boolean simulationHidden;
 
     /**
      * Assembles the bars.
@@ -78,9 +78,11 @@ private boolean simulationHidden;
     }
 
     /** Leaves the simulation's bar out of the following updates, or brings it back. */
-public void hideSimulation(boolean hidden) { simulationHidden = hidden; }
+    public void hideSimulation(boolean hidden) {
+        simulationHidden = hidden;
+    }
 
-/** Updates the bars. They show the present even while a screen plays an election in slow motion. */
+    /** Updates the bars. They show the present even while a screen plays an election in slow motion. */
     public void show(ScreenId front, ClusterView view) {
         Optional<EventStatus> event = desk.event().filter(any -> !front.isTechnical());
         inEvent.set(event.isPresent());

@@ -53,21 +53,24 @@ class LearnScreenTest {
     }
 
     @Test
-void shouldOpenTheLessonsClusterForStepping() {
-try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
-TestWindow.run(() -> window.window().open(ScreenId.LEARN));
-press(window, Ids.Learn.lesson(1));
-press(window, "lesson-explore");
-press(window, "step-forward");
-press(window, "step-back");
-TestWindow.await("the first instant again", () -> window.find("step-headline", Label.class).getText().equals("The simulation is paused."));
-assertThat(window.window().view().get().leaders().agreed()).isTrue();
-press(window, "step-play");
-TestWindow.await("the bar is back", () -> Visibility.isVisible(window.find(Ids.SIMULATION_PAUSE, Button.class)));
-}
-}
+    void shouldOpenTheLessonsClusterForStepping() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, Ids.Learn.lesson(1));
+            press(window, "lesson-explore");
+            press(window, "step-forward");
+            press(window, "step-back");
+            TestWindow.await(
+                    "the first instant again",
+                    () -> window.find("step-headline", Label.class).getText().equals("The simulation is paused."));
+            assertThat(window.window().view().get().leaders().agreed()).isTrue();
+            press(window, "step-play");
+            TestWindow.await(
+                    "the bar is back", () -> Visibility.isVisible(window.find(Ids.SIMULATION_PAUSE, Button.class)));
+        }
+    }
 
-@Test
+    @Test
     void shouldWithholdTheAnswerWhileTheElectionIsStepped() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
             TestWindow.run(() -> window.window().open(ScreenId.LEARN));

@@ -10,15 +10,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LessonRepetitionTest {
-static Stream<String> lessons() { return LessonLibrary.names().stream().limit(Boolean.getBoolean("gavel.full") ? Long.MAX_VALUE : 2); }
+    static Stream<String> lessons() {
+        return LessonLibrary.names().stream().limit(Boolean.getBoolean("gavel.full") ? Long.MAX_VALUE : 2);
+    }
 
-@ParameterizedTest
-@MethodSource("lessons")
-void shouldRepeatALessonsClusterExactly(String name) {
-PlayedLesson played = new PlayedLesson(LessonLibrary.builtIn(name), 1);
-World copy = new WatchedWorld(1).world();
-played.repetition().accept(copy);
-assertThat(copy.network().traceHash()).isEqualTo(played.world().network().traceHash());
-assertThat(copy.states()).isEqualTo(played.world().states());
-}
+    @ParameterizedTest
+    @MethodSource("lessons")
+    void shouldRepeatALessonsClusterExactly(String name) {
+        PlayedLesson played = new PlayedLesson(LessonLibrary.builtIn(name), 1);
+        World copy = new WatchedWorld(1).world();
+        played.repetition().accept(copy);
+        assertThat(copy.network().traceHash())
+                .isEqualTo(played.world().network().traceHash());
+        assertThat(copy.states()).isEqualTo(played.world().states());
+    }
 }

@@ -75,11 +75,15 @@ final class PlayedLesson implements LessonPlayer.Simulator {
         return pages.get(number - 1);
     }
 
-    Consumer<World> repetition() { return player.repetition(); }
+    Consumer<World> repetition() {
+        return player.repetition();
+    }
 
-World world() { return watched.world(); }
+    World world() {
+        return watched.world();
+    }
 
-List<Prediction> predictions() {
+    List<Prediction> predictions() {
         return player.predictions();
     }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -27,129 +28,190 @@ import org.testfx.api.FxRobot;
 /** Performs the exercises of the teacher's guide in the window, with the mouse and with the keyboard alone. */
 @Tag("full")
 class StepExercisesTest {
-private static final int TRIES_MAX = 80;
-private static final long BID_CENTS = 5_000;
+    private static final int TRIES_MAX = 80;
+    private static final long BID_CENTS = 5_500;
 
-private final FxRobot robot = new FxRobot();
-private final PausedAuction auction = new PausedAuction(SimulatedNetwork.seedOr(7), "mika");
-private final SimulatedNode auctioneer = auction.look(world -> world.active(PausedAuction.ID));
-/** These are in the order of their IDs, so the last one wins the election. */
-private final List<SimulatedNode> followers = auction.look(world -> world.followers(PausedAuction.ID));
-private TestWindow window;
-private boolean byKeyboard;
-/** The report that the window has drawn last. */
-private volatile StepReport drawn;
+    private final FxRobot robot = new FxRobot();
+    private final PausedAuction auction = new PausedAuction(SimulatedNetwork.seedOr(7), "mika");
+    private final SimulatedNode auctioneer = auction.look(world -> world.active(PausedAuction.ID));
+    /** These are in the order of their IDs, so the last one wins the election. */
+    private final List<SimulatedNode> followers = auction.look(world -> world.followers(PausedAuction.ID));
 
-private void open(boolean keyboard) {
-byKeyboard = keyboard;
-window = TestWindow.open(auction.feed(), TestWindow.preferences().withReducedMotion(true), 1_366, 768);
-TestWindow.run(() -> {
-// Painting would take most of the time.
-window.window().scene().getRoot().setOpacity(0);
-window.window().afterEachTick(() -> drawn = auction.feed().instant().map(PausedInstant::report).orElse(null));
-});
-TestWindow.await("the steps", () -> drawn != null && window.find("bid-amount", TextField.class).getText().startsWith("50"));
-}
+    private TestWindow window;
+    private boolean byKeyboard;
+    /** The report that the window has drawn last. */
+    private volatile StepReport drawn;
 
-@AfterEach
-void close() { window.close(); auction.close(); }
+    private void open(boolean keyboard) {
+        byKeyboard = keyboard;
+        window = TestWindow.open(auction.feed(), TestWindow.preferences().withReducedMotion(true), 1_366, 768);
+        TestWindow.run(() -> {
+            // Painting would take most of the time.
+            window.window().scene().getRoot().setOpacity(0);
+            window.window()
+                    .afterEachTick(() -> drawn =
+                            auction.feed().instant().map(PausedInstant::report).orElse(null));
+        });
+        TestWindow.await(
+                "the auction is watched",
+                () -> drawn != null && !window.window().board().get().isEmpty());
+        StepReport before = drawn;
+        // The minimum bid changes just before the clock stops, which must not block the user's bid.
+        auction.feed().script(world -> world.newClient("Robin").bid(PausedAuction.ID, 5_000));
+        auction.pass(200);
+        TestWindow.await(
+                "the watch has begun",
+                () -> drawn != before
+                        && window.find("bid-amount", TextField.class).getText().contains("55"));
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void shouldKeepAnUnansweredBidAndRepeatALostToken(boolean keyboard) {
-open(keyboard);
-storeBidOn(2);
-killAuctioneer();
+    @AfterEach
+    void close() {
+        window.close();
+        auction.close();
+    }
 
-String winner = followers.get(2).name();
-String token = "Token " + followers.get(2).uid().shortForm();
-stepUntil("sent " + token);
-List<String> before = rows();
-select(token + ".*");
-press("flight-drop", KeyCode.D);
-assertThat(rows()).noneMatch(row -> row.startsWith(token));
-press("step-back", KeyCode.COMMA);
-assertThat(rows()).isEqualTo(before);
-select(token + ".*");
-press("flight-drop", KeyCode.D);
-stepUntil("sent " + token);
-assertThat(text("step-headline")).matches("After (49|50) ms, " + winner + ".*");
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepAnUnansweredBidAndRepeatALostToken(boolean keyboard) {
+        open(keyboard);
+        storeBidOn(2);
+        killAuctioneer();
 
-stepUntil("committed the bid");
-assertThat(text("step-headline")).startsWith(winner).contains("became the auctioneer");
-assertThat(text("step-waiting")).contains("Your bid has no answer yet.");
-assertThat(auction.holdersOf(BID_CENTS)).hasSize(3);
-}
+        String winner = followers.get(2).name();
+        String token = "Token " + followers.get(2).uid().shortForm();
+        stepUntil("sent " + token);
+        List<String> before = rows();
+        long sentMs = auction.look(world -> world.nowMs());
+        select(token + ".*");
+        press("flight-drop", KeyCode.D);
+        assertThat(rows()).noneMatch(row -> row.startsWith(token));
+        press("step-back", KeyCode.COMMA);
+        assertThat(rows()).isEqualTo(before);
+        TestWindow.await(
+                "the bid panel knows the auction again",
+                () -> window.find("bid-amount", TextField.class).getText().contains("55"));
+        select(token + ".*");
+        press("flight-drop", KeyCode.D);
+        stepUntil("sent " + token);
+        assertThat(auction.<Long>look(world -> world.nowMs())).isEqualTo(sentMs + 50);
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void shouldOverwriteAStoredBid(boolean keyboard) {
-open(keyboard);
-storeBidOn(1);
-killAuctioneer();
-String holder = followers.get(0).name();
-stepUntil("sent Prepare");
-select("Prepare.* to " + holder);
-press("flight-hold", KeyCode.H);
-stepUntil("sent Append");
-assertThat(auction.holdersOf(BID_CENTS)).containsExactly(holder);
-select("Prepare.*, on hold");
-press("flight-hold", KeyCode.H);
-stepUntil("overwrote the bid");
-assertThat(text("step-headline")).startsWith(holder);
-assertThat(auction.holdersOf(BID_CENTS)).isEmpty();
-}
+        stepUntil("committed the bid");
+        assertThat(text("step-headline")).startsWith(winner).contains("became the auctioneer");
+        assertThat(text("step-waiting")).contains("Your bid has no answer yet.");
+        assertThat(auction.holdersOf(BID_CENTS)).hasSize(3);
+    }
 
-private void storeBidOn(int count) {
-if (byKeyboard) { robot.push(KeyCode.B); }
-press("bid-button", KeyCode.CONTROL, KeyCode.ENTER);
-stepUntil("stored the bid");
-for (int i = 0; i < followers.size(); i++) {
-select("Append.* to " + followers.get(i).name());
-press(i < count ? "flight-deliver" : "flight-drop", i < count ? KeyCode.ENTER : KeyCode.D);
-}
-assertThat(auction.holdersOf(BID_CENTS)).hasSize(count + 1);
-}
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldOverwriteAStoredBid(boolean keyboard) {
+        open(keyboard);
+        storeBidOn(1);
+        killAuctioneer();
+        String holder = followers.get(0).name();
+        stepUntil("sent Prepare");
+        select("Prepare.* to " + holder);
+        press("flight-hold", KeyCode.H);
+        stepUntil("sent Append");
+        assertThat(auction.holdersOf(BID_CENTS)).containsExactly(holder);
+        select("Prepare.*, on hold");
+        press("flight-hold", KeyCode.H);
+        stepUntil("overwrote the bid");
+        assertThat(text("step-headline")).startsWith(holder);
+        assertThat(auction.holdersOf(BID_CENTS)).isEmpty();
+    }
 
-private void killAuctioneer() {
-String yes = Ids.yes(Ids.Cluster.QUESTION);
-if (byKeyboard) {
-repeat(() -> robot.push(KeyCode.RIGHT), () -> window.window().selectedNode().get().equals(auctioneer.uid()));
-} else {
-robot.clickOn(TestWindow.<Point2D>call(() -> window.find(Ids.Cluster.RING, RingPane.class).figure(auctioneer.uid()).localToScreen(0, 0)));
-}
-robot.push(KeyCode.K);
-if (byKeyboard) { repeat(() -> robot.push(KeyCode.TAB), () -> yes.equals(window.window().scene().getFocusOwner().getId())); }
-press(yes, KeyCode.SPACE);
-assertThat(text("step-headline")).isEqualTo("You killed " + auctioneer.name() + ".");
-}
+    private void storeBidOn(int count) {
+        if (byKeyboard) {
+            robot.push(KeyCode.B);
+        }
+        press("bid-button", KeyCode.CONTROL, KeyCode.ENTER);
+        stepUntil("stored the bid");
+        for (int i = 0; i < followers.size(); i++) {
+            select("Append.* to " + followers.get(i).name());
+            press(i < count ? "flight-deliver" : "flight-drop", i < count ? KeyCode.ENTER : KeyCode.D);
+        }
+        assertThat(auction.holdersOf(BID_CENTS)).hasSize(count + 1);
+    }
 
-private void select(String pattern) {
-if (byKeyboard) {
-robot.push(KeyCode.I);
-repeat(() -> robot.push(KeyCode.DOWN), () -> matching(".flight-row", pattern).getPseudoClassStates().contains(FlightCard.SELECTED));
-} else { robot.clickOn(TestWindow.<Node>call(() -> matching(".flight-pill", pattern))); }
-}
+    private void killAuctioneer() {
+        String yes = Ids.yes(Ids.Cluster.QUESTION);
+        if (byKeyboard) {
+            repeat(
+                    () -> robot.push(KeyCode.RIGHT),
+                    () -> window.window().selectedNode().get().equals(auctioneer.uid()));
+        } else {
+            robot.clickOn(TestWindow.<Point2D>call(() -> window.find(Ids.Cluster.RING, RingPane.class)
+                    .figure(auctioneer.uid())
+                    .localToScreen(0, 0)));
+        }
+        robot.push(KeyCode.K);
+        if (byKeyboard) {
+            repeat(
+                    () -> robot.push(KeyCode.TAB),
+                    () -> yes.equals(window.window().scene().getFocusOwner().getId()));
+        }
+        press(yes, KeyCode.SPACE);
+        assertThat(text("step-headline")).isEqualTo("You killed " + auctioneer.name() + ".");
+    }
 
-private Node matching(String selector, String pattern) {
-return all(selector).filter(node -> node.getAccessibleText().matches(pattern)).findFirst().orElseThrow(() -> new AssertionError(pattern + " is not among " + all(selector).map(Node::getAccessibleText).toList()));
-}
+    private void select(String pattern) {
+        if (byKeyboard) {
+            robot.push(KeyCode.I);
+            repeat(() -> robot.push(KeyCode.DOWN), () -> matching(".flight-row", pattern)
+                    .getPseudoClassStates()
+                    .contains(FlightCard.SELECTED));
+        } else {
+            robot.clickOn(TestWindow.<Node>call(() -> matching(".flight-pill", pattern)));
+        }
+    }
 
-private Stream<Node> all(String selector) { return window.window().scene().getRoot().lookupAll(selector).stream(); }
+    private Node matching(String selector, String pattern) {
+        return all(selector)
+                .filter(node -> node.getAccessibleText().matches(pattern))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(pattern + " is not among "
+                        + all(selector).map(Node::getAccessibleText).toList()));
+    }
 
-private List<String> rows() { return TestWindow.call(() -> all(".flight-row").map(Node::getAccessibleText).sorted().toList()); }
+    private Stream<Node> all(String selector) {
+        return window.window().scene().getRoot().lookupAll(selector).stream();
+    }
 
-private void stepUntil(String part) { repeat(() -> press("step-forward", KeyCode.PERIOD), () -> window.find("step-headline", Label.class).getText().contains(part)); }
+    private List<String> rows() {
+        return TestWindow.call(
+                () -> all(".flight-row").map(Node::getAccessibleText).sorted().toList());
+    }
 
-private static void repeat(Runnable action, Callable<Boolean> done) {
-for (int tries = 0; !TestWindow.call(done); tries++) { assertThat(tries).isLessThan(TRIES_MAX); action.run(); }
-}
+    /** The robot is slow, so it makes only the first of the steps. */
+    private void stepUntil(String part) {
+        press("step-forward", KeyCode.PERIOD);
+        repeat(
+                () -> awaitEffect(
+                        "a step",
+                        () -> TestWindow.run(
+                                () -> window.find("step-forward", Button.class).fire())),
+                () -> window.find("step-headline", Label.class).getText().contains(part));
+    }
 
-private void press(String id, KeyCode... keys) {
-StepReport before = drawn;
-if (byKeyboard) { robot.push(keys); } else { robot.clickOn("#" + id); }
-TestWindow.await("the effect of " + id, () -> drawn != before && !(drawn instanceof StepReport.Rewinding));
-}
+    private static void repeat(Runnable action, Callable<Boolean> done) {
+        for (int tries = 0; !TestWindow.call(done); tries++) {
+            assertThat(tries).isLessThan(TRIES_MAX);
+            action.run();
+        }
+    }
 
-private String text(String id) { return TestWindow.call(() -> window.find(id, Label.class).getText()); }
+    private void press(String id, KeyCode... keys) {
+        awaitEffect(id, byKeyboard ? () -> robot.push(keys) : () -> robot.clickOn("#" + id));
+    }
+
+    private void awaitEffect(String what, Runnable action) {
+        StepReport before = drawn;
+        action.run();
+        TestWindow.await("the effect of " + what, () -> drawn != before && !(drawn instanceof StepReport.Rewinding));
+    }
+
+    private String text(String id) {
+        return TestWindow.call(() -> window.find(id, Label.class).getText());
+    }
 }

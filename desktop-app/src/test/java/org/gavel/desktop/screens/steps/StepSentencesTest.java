@@ -19,77 +19,109 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class StepSentencesTest {
-private final PausedAuction auction = new PausedAuction(7, "Sam");
-private final SimulatedFeed feed = auction.feed();
-private final ClusterModel model = new ClusterModel();
-private ClusterView view;
+    private final PausedAuction auction = new PausedAuction(7, "Sam");
+    private final SimulatedFeed feed = auction.feed();
+    private final ClusterModel model = new ClusterModel();
+    private ClusterView view;
 
-@AfterEach
-void close() { auction.close(); }
+    @AfterEach
+    void close() {
+        auction.close();
+    }
 
-private PausedInstant instant() {
-view = auction.look(world -> model.absorb(feed.take()));
-return feed.instant().orElseThrow();
-}
+    private PausedInstant instant() {
+        view = auction.look(world -> model.absorb(feed.take()));
+        return feed.instant().orElseThrow();
+    }
 
-private String headline() { return new StepSentences(instant(), id -> MoneyFormat.PLAIN).headline(); }
+    private String headline() {
+        return new StepSentences(instant(), id -> MoneyFormat.PLAIN).headline();
+    }
 
-private List<DatagramView> visible() { return instant().datagrams().stream().filter(StepFilter.DEFAULT::shows).toList(); }
+    private List<DatagramView> visible() {
+        return instant().datagrams().stream().filter(StepFilter.DEFAULT::shows).toList();
+    }
 
-private DatagramView bidUntilAppend() { feed.house().bid(PausedAuction.ID, 5_000, null); feed.step(); return visible().get(0); }
+    private DatagramView bidUntilAppend() {
+        feed.house().bid(PausedAuction.ID, 5_000, null);
+        feed.step();
+        return visible().get(0);
+    }
 
-@Test
-void shouldTellEveryStepOfABidBesideLogsThatAgree() {
-feed.house().bid(PausedAuction.ID, 5_000, null);
-List<String> sentences = new ArrayList<>();
-List<Integer> copies = new ArrayList<>();
-for (int i = 0; i < 8; i++) {
-feed.step();
-sentences.add(headline());
-List<String> shown = view.nodes().stream().filter(node -> node.cells().stream().anyMatch(cell -> cell.summary() != null && Objects.equals(cell.summary().cents(), 5_000L))).map(NodeView::name).toList();
-assertThat(shown).containsExactlyInAnyOrderElementsOf(auction.holdersOf(5_000));
-assertThat(sentences).filteredOn(sentence -> sentence.contains("stored the bid of 50.00")).hasSameSizeAs(shown);
-if (sentences.get(i).contains("committed the bid")) { copies.add(shown.size()); }
-}
-assertThat(sentences).doesNotHaveDuplicates().allMatch(sentence -> sentence.contains(" received ")).anyMatch(sentence -> sentence.startsWith("Sam received Delivered"));
-assertThat(copies).singleElement().matches(count -> count >= 3);
-}
+    @Test
+    void shouldTellEveryStepOfABidBesideLogsThatAgree() {
+        feed.house().bid(PausedAuction.ID, 5_000, null);
+        List<String> sentences = new ArrayList<>();
+        List<Integer> copies = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            feed.step();
+            sentences.add(headline());
+            List<String> shown = view.nodes().stream()
+                    .filter(node -> node.cells().stream()
+                            .anyMatch(cell -> cell.summary() != null
+                                    && Objects.equals(cell.summary().cents(), 5_000L)))
+                    .map(NodeView::name)
+                    .toList();
+            assertThat(shown).containsExactlyInAnyOrderElementsOf(auction.holdersOf(5_000));
+            assertThat(sentences)
+                    .filteredOn(sentence -> sentence.contains("stored the bid of 50.00"))
+                    .hasSameSizeAs(shown);
+            if (sentences.get(i).contains("committed the bid")) {
+                copies.add(shown.size());
+            }
+        }
+        assertThat(sentences)
+                .doesNotHaveDuplicates()
+                .allMatch(sentence -> sentence.contains(" received "))
+                .anyMatch(sentence -> sentence.startsWith("Sam received Delivered"));
+        assertThat(copies).singleElement().matches(count -> count >= 3);
+    }
 
-@Test
-void shouldKeepAHeldDatagramWhileItsLinkSendsAgain() {
-DatagramView append = bidUntilAppend();
-feed.handle(DatagramAction.HOLD, append.id());
-feed.awaitTimer();
-assertThat(headline()).matches("After \\d+ ms, \\w+ sent Append.*");
-assertThat(auction.holdersOf(5_000)).containsExactly(append.from().name());
-auction.pass(1_000);
-assertThat(visible()).extracting(DatagramView::id).containsExactly(append.id());
-feed.handle(DatagramAction.RELEASE, append.id());
-feed.step();
-assertThat(visible()).isEmpty();
-}
+    @Test
+    void shouldKeepAHeldDatagramWhileItsLinkSendsAgain() {
+        DatagramView append = bidUntilAppend();
+        feed.handle(DatagramAction.HOLD, append.id());
+        feed.awaitTimer();
+        assertThat(headline()).matches("After \\d+ ms, \\w+ sent Append.*");
+        assertThat(auction.holdersOf(5_000)).containsExactly(append.from().name());
+        auction.pass(1_000);
+        assertThat(visible()).extracting(DatagramView::id).containsExactly(append.id());
+        feed.handle(DatagramAction.RELEASE, append.id());
+        feed.step();
+        assertThat(visible()).isEmpty();
+    }
 
-@Test
-void shouldStoreADuplicateOnlyOnce() {
-DatagramView append = bidUntilAppend();
-feed.handle(DatagramAction.DUPLICATE, append.id());
-feed.handle(DatagramAction.DELIVER, visible().get(3).id());
-assertThat(headline()).startsWith(append.to().name()).contains("stored the bid");
-feed.handle(DatagramAction.DELIVER, append.id());
-assertThat(headline()).startsWith(append.to().name() + " received Append").doesNotContain("stored");
-}
+    @Test
+    void shouldStoreADuplicateOnlyOnce() {
+        DatagramView append = bidUntilAppend();
+        feed.handle(DatagramAction.DUPLICATE, append.id());
+        feed.handle(DatagramAction.DELIVER, visible().get(3).id());
+        assertThat(headline()).startsWith(append.to().name()).contains("stored the bid");
+        feed.handle(DatagramAction.DELIVER, append.id());
+        assertThat(headline())
+                .startsWith(append.to().name() + " received Append")
+                .doesNotContain("stored");
+    }
 
-@Test
-void shouldShowTheFieldsOfEveryDatagramOfAFailover() {
-DatagramView append = bidUntilAppend();
-feed.nodes().kill(append.from().node());
-List<String> shown = new ArrayList<>();
-for (int i = 0; i < 60; i++) {
-DatagramWords words = new DatagramWords(instant(), id -> MoneyFormat.PLAIN);
-words.instant().datagrams().forEach(datagram -> words.fields(datagram).forEach(field -> shown.add(DatagramWords.name(datagram) + ", " + field.label() + ": " + field.value())));
-feed.step();
-}
-assertThat(shown).contains("Append 5, Entry 5: Sam bids 50.00", "Append 5, Group: lamp-1", "Append 5, Committed up to: 4", "Promise (part 2), Last index: 5")
-.anyMatch(line -> line.matches("Append.*Group: ring")).noneMatch(line -> line.contains("[B@"));
-}
+    @Test
+    void shouldShowTheFieldsOfEveryDatagramOfAFailover() {
+        DatagramView append = bidUntilAppend();
+        feed.nodes().kill(append.from().node());
+        List<String> shown = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            DatagramWords words = new DatagramWords(instant(), id -> MoneyFormat.PLAIN);
+            words.instant().datagrams().forEach(datagram -> words.fields(datagram)
+                    .forEach(field ->
+                            shown.add(DatagramWords.name(datagram) + ", " + field.label() + ": " + field.value())));
+            feed.step();
+        }
+        assertThat(shown)
+                .contains(
+                        "Append 5, Entry 5: Sam bids 50.00",
+                        "Append 5, Group: lamp-1",
+                        "Append 5, Committed up to: 4",
+                        "Promise (part 2), Last index: 5")
+                .anyMatch(line -> line.matches("Append.*Group: ring"))
+                .noneMatch(line -> line.contains("[B@"));
+    }
 }

@@ -2,21 +2,32 @@ package org.gavel.protocol.host.simulation;
 
 /** One copy of a datagram between its sender and one receiver. */
 public final class Transit {
-private final long id;
-private final SimulatedHost from;
-private final SimulatedHost to;
-private final byte[] bytes;
+    private final long id;
+    private final SimulatedHost from;
+    private final SimulatedHost to;
+    private final byte[] bytes;
 
-Transit(long id, SimulatedHost from, SimulatedHost to, byte[] bytes) {
-this.id = id; this.from = from; this.to = to; this.bytes = bytes;
-}
+    Transit(long id, SimulatedHost from, SimulatedHost to, byte[] bytes) {
+        this.id = id;
+        this.from = from;
+        this.to = to;
+        this.bytes = bytes;
+    }
 
-/** Returns its number, which is the same in every replay of the run. */
-public long id() { return id; }
+    /** Returns its number, which is the same in every replay of the run. */
+    public long id() {
+        return id;
+    }
 
-public SimulatedHost from() { return from; }
+    public SimulatedHost from() {
+        return from;
+    }
 
-public SimulatedHost to() { return to; }
+    public SimulatedHost to() {
+        return to;
+    }
 
-public byte[] bytes() { return bytes.clone(); }
+    public byte[] bytes() {
+        return bytes.clone();
+    }
 }

@@ -77,28 +77,30 @@ public final class LessonPlayer {
     private List<Choice> choices = List.of();
     private Choice prediction;
     private Boolean right;
-/** The page on which the present cluster was formed. */
-private int firstPage;
-/** What has been done to the present cluster, and when. */
-private final List<Input> inputs = new ArrayList<>();
+    /** The page on which the present cluster was formed. */
+    private int firstPage;
+    /** What has been done to the present cluster, and when. */
+    private final List<Input> inputs = new ArrayList<>();
 
-private record Input(RunPosition position, BiConsumer<LessonPlayer, World> action) {}
+    private record Input(RunPosition position, BiConsumer<LessonPlayer, World> action) {}
 
-/** A repetition is driven from one recorded position to the next, within one cluster. */
-private static final class Unpaced implements Simulator {
-@Override
-public void restart(Consumer<World> start) { throw new IllegalStateException("a repetition never leaves its cluster"); }
+    /** A repetition is driven from one recorded position to the next, within one cluster. */
+    private static final class Unpaced implements Simulator {
+        @Override
+        public void restart(Consumer<World> start) {
+            throw new IllegalStateException("a repetition never leaves its cluster");
+        }
 
-@Override
-public void setPaused(boolean paused) {
-// The recorded positions decide when time passes.
-}
+        @Override
+        public void setPaused(boolean paused) {
+            // The recorded positions decide when time passes.
+        }
 
-@Override
-public void setFastForward(boolean fast) {
-// A repetition always runs at full speed.
-}
-}
+        @Override
+        public void setFastForward(boolean fast) {
+            // A repetition always runs at full speed.
+        }
+    }
 
     public LessonPlayer(Lesson lesson, long seed, Simulator simulator) {
         this.lesson = lesson;
@@ -114,9 +116,9 @@ public void setFastForward(boolean fast) {
     private void formRing(World world) {
         auction = null;
         cluster = new LessonCluster(world, seed, diagrams);
-firstPage = page;
-inputs.clear();
-note(LessonPlayer::formRing);
+        firstPage = page;
+        inputs.clear();
+        note(LessonPlayer::formRing);
         world.network().afterStep(this::afterStep);
         List<Uid> ring = lesson.pages().get(page).ring();
         if (!ring.isEmpty()) {
@@ -136,27 +138,29 @@ note(LessonPlayer::formRing);
         advance();
     }
 
-    private void note(BiConsumer<LessonPlayer, World> action) { inputs.add(new Input(cluster.world().network().position(), action)); }
+    private void note(BiConsumer<LessonPlayer, World> action) {
+        inputs.add(new Input(cluster.world().network().position(), action));
+    }
 
-/** Returns work that brings a new simulation with the same seed to the present state, and ends the lesson there. */
-public Consumer<World> repetition() {
-List<Input> recorded = List.copyOf(inputs);
-RunPosition end = cluster.world().network().position();
-int from = firstPage;
-return world -> {
-LessonPlayer copy = new LessonPlayer(lesson, seed, new Unpaced());
-copy.page = from;
-for (Input input : recorded) {
-world.network().runTo(input.position());
-input.action().accept(copy, world);
-}
-world.network().runTo(end);
-copy.state = State.READING;
-copy.diagrams.hide();
-};
-}
+    /** Returns work that brings a new simulation with the same seed to the present state, and ends the lesson there. */
+    public Consumer<World> repetition() {
+        List<Input> recorded = List.copyOf(inputs);
+        RunPosition end = cluster.world().network().position();
+        int from = firstPage;
+        return world -> {
+            LessonPlayer copy = new LessonPlayer(lesson, seed, new Unpaced());
+            copy.page = from;
+            for (Input input : recorded) {
+                world.network().runTo(input.position());
+                input.action().accept(copy, world);
+            }
+            world.network().runTo(end);
+            copy.state = State.READING;
+            copy.diagrams.hide();
+        };
+    }
 
-public LessonView view() {
+    public LessonView view() {
         return view;
     }
 
@@ -181,7 +185,7 @@ public LessonView view() {
     public void predict(Choice choice) {
         if (state == State.ASKING && choices.contains(choice)) {
             note((copy, world) -> copy.predict(choice));
-prediction = choice;
+            prediction = choice;
             choices = List.of();
             cluster.asked();
             advance();
@@ -196,7 +200,7 @@ prediction = choice;
             lines.clear();
             right = null;
             if (lesson.pages().get(page).ring().isEmpty()) {
-note((copy, world) -> copy.next());
+                note((copy, world) -> copy.next());
                 advance();
             } else {
                 state = State.PREPARING;

@@ -94,7 +94,11 @@ final class Wiretap {
     private Datagram read(Sent sent) {
         try {
             DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
-            List<Message> messages = header.has(DatagramHeader.FRAGMENT) ? List.of() : codec.decodeAll(sent.datagram(), sent.length()).stream().map(Envelope::message).toList();
+            List<Message> messages = header.has(DatagramHeader.FRAGMENT)
+                    ? List.of()
+                    : codec.decodeAll(sent.datagram(), sent.length()).stream()
+                            .map(Envelope::message)
+                            .toList();
             String to = world.network().hosts().stream()
                     .filter(host -> host.address().equals(sent.to()))
                     .map(SimulatedHost::name)
