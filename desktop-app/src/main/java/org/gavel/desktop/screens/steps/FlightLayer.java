@@ -112,7 +112,7 @@ final class FlightLayer extends Group {
         pill.pseudoClassStateChanged(FlightCard.SELECTED, selected);
         pill.setAccessibleText(
                 pill.getText() + ", " + DatagramWords.route(datagram) + (datagram.held() ? ", on hold" : ""));
-        pill.setOnMouseClicked(event -> select.accept(datagram.id()));
+        pill.setOnMousePressed(event -> select.accept(datagram.id()));
         return place(
                 pill,
                 Arrays.stream(OFFSETS)

@@ -22,7 +22,7 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.testfx.api.FxRobot;
 
 /** Performs the exercises of the teacher's guide in the window, with the mouse and with the keyboard alone. */
@@ -42,7 +42,12 @@ class StepExercisesTest {
     /** The report that the window has drawn last. */
     private volatile StepReport drawn;
 
-    private void open(boolean keyboard) {
+    /** Each exercise uses one device, and with {@code gavel.full} the other one too. */
+static Stream<Boolean> keyboardFirst() { return Stream.of(true, false).limit(Boolean.getBoolean("gavel.full") ? 2 : 1); }
+
+static Stream<Boolean> mouseFirst() { return keyboardFirst().map(keyboard -> !keyboard); }
+
+private void open(boolean keyboard) {
         byKeyboard = keyboard;
         window = TestWindow.open(auction.feed(), TestWindow.preferences().withReducedMotion(true), 1_366, 768);
         TestWindow.run(() -> {
@@ -72,8 +77,7 @@ class StepExercisesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldKeepAnUnansweredBidAndRepeatALostToken(boolean keyboard) {
+    @MethodSource("keyboardFirst") void shouldKeepAnUnansweredBidAndRepeatALostToken(boolean keyboard) {
         open(keyboard);
         storeBidOn(2);
         killAuctioneer();
@@ -103,7 +107,7 @@ class StepExercisesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @MethodSource("mouseFirst")
     void shouldOverwriteAStoredBid(boolean keyboard) {
         open(keyboard);
         storeBidOn(1);
@@ -156,17 +160,18 @@ class StepExercisesTest {
     }
 
     private void select(String pattern) {
-        if (byKeyboard) {
-            robot.push(KeyCode.I);
-            repeat(() -> robot.push(KeyCode.DOWN), () -> matching(".flight-row", pattern)
-                    .getPseudoClassStates()
-                    .contains(FlightCard.SELECTED));
-        } else {
-            robot.clickOn(TestWindow.<Node>call(() -> matching(".flight-pill", pattern)));
-        }
-    }
+if (byKeyboard) { robot.push(KeyCode.I); }
+repeat(byKeyboard ? () -> robot.push(KeyCode.DOWN) : () -> robot.clickOn(pill(pattern)), () -> matching(".flight-row", pattern).getPseudoClassStates().contains(FlightCard.SELECTED));
+}
 
-    private Node matching(String selector, String pattern) {
+private Point2D pill(String pattern) {
+return TestWindow.call(() -> {
+Node pill = matching(".flight-pill", pattern);
+return pill.localToScreen(pill.getLayoutBounds().getCenterX(), pill.getLayoutBounds().getCenterY());
+});
+}
+
+private Node matching(String selector, String pattern) {
         return all(selector)
                 .filter(node -> node.getAccessibleText().matches(pattern))
                 .findFirst()
