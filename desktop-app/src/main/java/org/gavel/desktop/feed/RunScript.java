@@ -1,5 +1,6 @@
 package org.gavel.desktop.feed;
 
+import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,10 @@ final class RunScript {
 
     private final Supplier<SimulatedRun> fromSeed;
     private final List<Action> actions = new ArrayList<>();
-    private final List<Spare> spares = new ArrayList<>();
+    /** The app has a small heap, so the spare runs give way when it is full. */
+    private final List<SoftReference<Spare>> spares = new ArrayList<>();
+
+    private int sparesMax = Integer.MAX_VALUE;
     private boolean complete = true;
 
     /** A state of the run. The hash covers everything that led to it. */
@@ -86,11 +90,18 @@ final class RunScript {
 
     /** Brings this many spare runs up to a point, and returns false if it was stopped first. */
     boolean prepare(int count, Point point, BooleanSupplier stop) {
-        for (int i = 0; complete && i < count; i++) {
+        if (spares.stream().anyMatch(spare -> spare.get() == null)) {
+            sparesMax = spares.size() / 2;
+            spares.clear();
+        }
+        int wanted = Math.min(count, sparesMax);
+        spares.subList(Math.min(wanted, spares.size()), spares.size()).clear();
+        for (int i = 0; complete && i < wanted; i++) {
             if (i == spares.size()) {
-                spares.add(new Spare());
+                spares.add(new SoftReference<>(new Spare()));
             }
-            if (!spares.get(i).isPast(point) && !replay(spares.get(i), point, stop)) {
+            Spare spare = spares.get(i).get();
+            if (spare == null || !spare.isPast(point) && !replay(spare, point, stop)) {
                 return false;
             }
         }
@@ -99,8 +110,7 @@ final class RunScript {
 
     /** Returns a run at this point and forgets the later actions. It is empty if the replay was stopped or differed. */
     Optional<SimulatedRun> rewind(Point point, BooleanSupplier stop) {
-        spares.removeIf(spare -> spare.isPast(point));
-        Spare spare = spares.isEmpty() ? new Spare() : spares.remove(0);
+        Spare spare = takeSpareBefore(point);
         if (!replay(spare, point, stop)
                 || !pointOf(spare.run).position().equals(point.position())
                 || spare.network.traceHash() != point.hash()) {
@@ -109,6 +119,16 @@ final class RunScript {
         }
         actions.subList(point.actions(), actions.size()).clear();
         return Optional.of(spare.run);
+    }
+
+    private Spare takeSpareBefore(Point point) {
+        while (!spares.isEmpty()) {
+            Spare spare = spares.remove(0).get();
+            if (spare != null && !spare.isPast(point)) {
+                return spare;
+            }
+        }
+        return new Spare();
     }
 
     private boolean replay(Spare spare, Point point, BooleanSupplier stop) {

@@ -211,10 +211,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         published = new Published(run, run.wallClockMs(), instant, instant == null ? null : run.exactReports());
     }
 
-    /** Waits for a task for one slice at most, and gives that time to the spare runs if they need it. */
+    /** Waits one slice for a task. Spare runs that are behind get more time than the run on show, so that the first one keeps up. */
     private Runnable nextTask() throws InterruptedException {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS);
-        steps.prepareSpares(() -> !tasks.isEmpty() || System.nanoTime() - endNs > 0);
+        steps.prepareSpares(() -> !tasks.isEmpty() || System.nanoTime() - endNs > SLICE_MS * NS_PER_MS * 4);
         return tasks.poll(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 

@@ -21,6 +21,8 @@ final class SteppedRun {
     private static final int SPARES_STEPPING = 6;
     /** A larger cluster is too expensive to run several times over. It gets one spare run, and only while paused. */
     private static final int SMALL_CLUSTER_NODES = 12;
+    /** Two runs of a larger cluster might not fit into the app's heap, so it cannot go back. */
+    private static final int REPEATED_NODES_MAX = 30;
     /** The spare runs wait this many steps behind. */
     private static final int SPARE_DISTANCE = 12;
 
@@ -79,6 +81,9 @@ final class SteppedRun {
     void perform(Consumer<SimulatedRun> action) {
         script.add(run, action);
         run.perform(action);
+        if (run.world().nodes().size() > REPEATED_NODES_MAX) {
+            script.abandon();
+        }
     }
 
     /** Performs a user's command. Between steps it is a step of its own, which the sentence reports. */

@@ -43,11 +43,15 @@ class StepExercisesTest {
     private volatile StepReport drawn;
 
     /** Each exercise uses one device, and with {@code gavel.full} the other one too. */
-static Stream<Boolean> keyboardFirst() { return Stream.of(true, false).limit(Boolean.getBoolean("gavel.full") ? 2 : 1); }
+    static Stream<Boolean> keyboardFirst() {
+        return Stream.of(true, false).limit(Boolean.getBoolean("gavel.full") ? 2 : 1);
+    }
 
-static Stream<Boolean> mouseFirst() { return keyboardFirst().map(keyboard -> !keyboard); }
+    static Stream<Boolean> mouseFirst() {
+        return keyboardFirst().map(keyboard -> !keyboard);
+    }
 
-private void open(boolean keyboard) {
+    private void open(boolean keyboard) {
         byKeyboard = keyboard;
         window = TestWindow.open(auction.feed(), TestWindow.preferences().withReducedMotion(true), 1_366, 768);
         TestWindow.run(() -> {
@@ -77,7 +81,8 @@ private void open(boolean keyboard) {
     }
 
     @ParameterizedTest
-    @MethodSource("keyboardFirst") void shouldKeepAnUnansweredBidAndRepeatALostToken(boolean keyboard) {
+    @MethodSource("keyboardFirst")
+    void shouldKeepAnUnansweredBidAndRepeatALostToken(boolean keyboard) {
         open(keyboard);
         storeBidOn(2);
         killAuctioneer();
@@ -160,18 +165,23 @@ private void open(boolean keyboard) {
     }
 
     private void select(String pattern) {
-if (byKeyboard) { robot.push(KeyCode.I); }
-repeat(byKeyboard ? () -> robot.push(KeyCode.DOWN) : () -> robot.clickOn(pill(pattern)), () -> matching(".flight-row", pattern).getPseudoClassStates().contains(FlightCard.SELECTED));
-}
+        if (byKeyboard) {
+            robot.push(KeyCode.I);
+        }
+        repeat(
+                byKeyboard ? () -> robot.push(KeyCode.DOWN) : () -> robot.clickOn(pill(pattern)),
+                () -> matching(".flight-row", pattern).getPseudoClassStates().contains(FlightCard.SELECTED));
+    }
 
-private Point2D pill(String pattern) {
-return TestWindow.call(() -> {
-Node pill = matching(".flight-pill", pattern);
-return pill.localToScreen(pill.getLayoutBounds().getCenterX(), pill.getLayoutBounds().getCenterY());
-});
-}
+    private Point2D pill(String pattern) {
+        return TestWindow.call(() -> {
+            Node pill = matching(".flight-pill", pattern);
+            return pill.localToScreen(
+                    pill.getLayoutBounds().getCenterX(), pill.getLayoutBounds().getCenterY());
+        });
+    }
 
-private Node matching(String selector, String pattern) {
+    private Node matching(String selector, String pattern) {
         return all(selector)
                 .filter(node -> node.getAccessibleText().matches(pattern))
                 .findFirst()
