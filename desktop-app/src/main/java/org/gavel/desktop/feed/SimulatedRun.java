@@ -210,9 +210,7 @@ final class SimulatedRun {
             String uid = node.uid().toString();
             NodeReport heard = reports.get(uid);
             if (node.isAlive()) {
-                boolean starting = heard != null
-                        && heard.power() == NodePower.STARTING
-                        && !node.inside().isMember();
+                boolean starting = heard != null && heard.power() == NodePower.STARTING && !node.isMember();
                 reports.put(
                         uid,
                         new NodeReport(

@@ -57,9 +57,7 @@ final class DatagramReader {
                     messages,
                     part == null ? 0 : part.number(),
                     fragment && part == null ? SentFragments.typeIfFirst(bytes) : null,
-                    node(transit.from())
-                            .map(sender -> sender.inside().foundation())
-                            .orElse(0L),
+                    node(transit.from()).map(SimulatedNode::foundation).orElse(0L),
                     transits.isHeld(transit.id()),
                     isDoomed(transit, header));
         } catch (MalformedException e) {
