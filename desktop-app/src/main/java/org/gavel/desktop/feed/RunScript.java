@@ -4,6 +4,7 @@ import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -119,6 +120,15 @@ final class RunScript {
         }
         actions.subList(point.actions(), actions.size()).clear();
         return Optional.of(spare.run);
+    }
+
+    /** Advances the first spare run by more than a millisecond, so that it keeps up even on a busy machine. */
+    void keepPace(SimulatedRun run) {
+        Spare first = spares.isEmpty() ? null : spares.get(0).get();
+        if (first != null) {
+            long untilNs = first.network.nowNs() + TimeUnit.MILLISECONDS.toNanos(2);
+            replay(first, pointOf(run), () -> first.network.nowNs() > untilNs);
+        }
     }
 
     private Spare takeSpareBefore(Point point) {

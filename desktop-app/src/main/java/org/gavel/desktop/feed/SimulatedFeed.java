@@ -211,10 +211,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         published = new Published(run, run.wallClockMs(), instant, instant == null ? null : run.exactReports());
     }
 
-    /** Waits one slice for a task. Spare runs that are behind get more time than the run on show, so that the first one keeps up. */
+    /** Waits for a task for one slice at most, and gives that time to the spare runs if they need it. */
     private Runnable nextTask() throws InterruptedException {
         long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS);
-        steps.prepareSpares(() -> !tasks.isEmpty() || System.nanoTime() - endNs > SLICE_MS * NS_PER_MS * 4);
+        steps.prepareSpares(() -> !tasks.isEmpty() || System.nanoTime() - endNs > 0);
         return tasks.poll(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
@@ -244,7 +244,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private double advance(double owedMs, long sinceNs) {
         double owed = owedMs;
         while (owed >= 1 && tasks.isEmpty() && System.nanoTime() - sinceNs < SLICE_MS * NS_PER_MS * 4) {
-            world().run(1);
+            steps.playOneMs();
             // A frame may be taken at any moment, and its time must not lag behind its events.
             publish();
             owed -= 1;

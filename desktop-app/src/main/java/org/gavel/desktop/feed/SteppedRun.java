@@ -98,6 +98,11 @@ final class SteppedRun {
         report = new StepReport.Remark(sentence);
     }
 
+    void playOneMs() {
+        run.world().run(1);
+        script.keepPace(run);
+    }
+
     void step(StepFilter filter) {
         remember();
         report = run.stepper().step(filter);
