@@ -36,12 +36,10 @@ public final class HelpSheet {
                     new Key("G", "Go to the guide"),
                     new Key("Esc", "Close the inspector, or leave a replay")),
             new Section(
-                    "Elections and simulated steps",
+                    "Elections",
                     new Key("E", "Replay the last or the next one"),
                     new Key("P / S", "Play or pause / skip to the result"),
-                    new Key(". / ,", "Next step / previous step"),
-                    new Key("I / W", "Go to the datagrams / wait for a timer"),
-                    new Key("D / H / U", "Drop, hold or duplicate the datagram")),
+                    new Key(". / ,", "Next step / previous step")),
             new Section(
                     "Auctions",
                     new Key("N", "Start a new auction"),
