@@ -75,6 +75,14 @@ final class PlayedLesson implements LessonPlayer.Simulator {
         return pages.get(number - 1);
     }
 
+    Consumer<World> repetition() {
+        return player.repetition();
+    }
+
+    World world() {
+        return watched.world();
+    }
+
     List<Prediction> predictions() {
         return player.predictions();
     }
