@@ -26,6 +26,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
@@ -214,12 +215,25 @@ public final class LiveFeed implements ClusterFeed {
 
     @Override
     public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
-        return Background.call(() -> UdpHost.open(UdpHostSettings.of(bind, settings.port()).withListenDiscovery(false).withDaemon(true).withAdmission(admission)))
-            .thenCompose(own -> {
-                AuctionLogReader reader = new AuctionLogReader(own, settings.cluster(), auctioneer);
+        return openReader()
+                .thenCompose(own -> {
+                    AuctionLogReader reader = new AuctionLogReader(own, settings.cluster(), auctioneer);
                 own.start(reader.links());
                 return reader.read(own).whenComplete((log, failure) -> Background.run(own::close));
             });
+    }
+
+    @Override
+    public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
+        return openReader().thenCompose(own -> {
+            LogPageReader reader = new LogPageReader(own, settings.cluster(), node.ref());
+            own.start(reader.links());
+            return reader.read(query, own).whenComplete((page, failure) -> Background.run(own::close));
+        });
+    }
+
+    private CompletableFuture<UdpHost> openReader() {
+        return Background.call(() -> UdpHost.open(UdpHostSettings.of(bind, settings.port()).withListenDiscovery(false).withDaemon(true).withAdmission(admission)));
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
@@ -181,6 +182,13 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     @Override
     public NodeCommands nodes() {
         return commands;
+    }
+
+    @Override
+    public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
+        // It sends no datagram, so it works while the simulation is paused, and does not change its course.
+        return CompletableFuture.completedFuture(node.ref().uid()).thenApplyAsync(uid -> world().livingNodes().stream()
+                .filter(each -> each.uid().equals(uid)).findFirst().orElseThrow().inside().logPage(query), this::post);
     }
 
     @Override

@@ -132,7 +132,8 @@ public final class InjectedFaults {
                         paused.size() == 1
                                 ? "Node " + who(nodes(paused)) + " is paused"
                                 : "Paused: " + who(nodes(paused))));
-        together(Kind.KEEP_DOWN).forEach(down -> add(lines, down, "Kept down: " + who(nodes(down))));
+        List<Hit> down = where(Kind.KEEP_DOWN::equals);
+add(lines, down, "Kept down: " + who(nodes(down)));
         where(kind -> kind == Kind.LOSE || kind == Kind.DELAY).stream()
                 .collect(Collectors.groupingBy(hit -> hit.fault().lasting(0), LinkedHashMap::new, Collectors.toList()))
                 .forEach((fault, same) -> add(

@@ -44,7 +44,7 @@ public final class LogCells {
     }
 
     /** An entry reads 'epoch.index+' (committed), '-' (held only), '?' (on its way to the store), '!' (a bid that is lost, in recordings of a broken rule). */
-    private static void parse(String entry, EntrySummary summary, long commitIndex, Map<Long, LogCell> into) {
+    static void parse(String entry, EntrySummary summary, long commitIndex, Map<Long, LogCell> into) {
         int dot = entry.indexOf('.');
         if (dot < 1 || entry.length() < dot + 3) {
             return;

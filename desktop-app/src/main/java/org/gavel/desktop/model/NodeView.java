@@ -45,6 +45,11 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
         return role == Role.ACTIVE || role == Role.INM && StatusReports.ofAuction(status).filter(GroupReport::leads).isPresent();
     }
 
+    /** Returns its status as if it served only this auction, or its usual status if it does not serve it. */
+    public NodeStatus statusIn(String auction) {
+        return status.perAuction().stream().filter(part -> part.auctionId().equals(auction)).findFirst().orElse(status);
+    }
+
     /** Returns the nodes with one entry for each auction that they serve, since those of an event serve several. */
     static List<NodeView> perAuction(List<NodeView> nodes) {
         if (nodes.stream().allMatch(node -> node.status.details() == null || node.status.details().otherAuctions() == null)) {

@@ -63,16 +63,16 @@ public final class RoleMark extends StackPane {
             if (!"member".equals(node.status().phase())) {
                 return STARTING;
             }
-            return node.electing() && !node.role().leads() ? CANDIDATE : of(node.role());
+            return node.electing() && !node.role().leads() && node.role() != Role.FORMER ? CANDIDATE : of(node.role());
         }
 
         /** Returns the kind of a responding node with this role. */
         public static Kind of(Role role) {
             return switch (role) {
                 case INM -> MANAGER;
-                case ACTIVE -> AUCTIONEER;
+                case ACTIVE, FORMER -> AUCTIONEER;
                 case FOLLOWER -> FOLLOWER;
-                case IDLE, FORMER -> IDLE;
+                case IDLE -> IDLE;
             };
         }
     }

@@ -36,6 +36,8 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.LogPage;
+import org.gavel.protocol.monitor.NodeStatus;
 
 /** The app's window on a simulated cluster, whose clock moves only when a picture needs it to. */
 final class Studio implements AutoCloseable {
@@ -263,6 +265,9 @@ final class Studio implements AutoCloseable {
         }
 
         @Override
+public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) { return simulation.readPage(node, query); }
+
+@Override
         public NodeCommands nodes() {
             return simulation.nodes();
         }

@@ -132,14 +132,12 @@ class MainWindowTest {
     }
 
     @Test
-    void shouldStartANodeHereOrSayWhyNot() {
+    void shouldStartANodeHereOrHideTheButton() {
         TestWindow.await("6 of 6 nodes responding", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 nodes responding"));
         robot.clickOn("#" + Ids.START_NODE);
         TestWindow.await("asked", () -> feed.asked.contains("start"));
         feed.whyNoStart("32 nodes run on this machine already");
-        TestWindow.await("no more", () -> window.find(Ids.START_NODE, Button.class).isDisabled());
-        assertThat(text(ClusterIds.WHY_NO_START)).isEqualTo("32 nodes run on this machine already");
-        assertThat(TestWindow.call(window.find(ClusterIds.WHY_NO_START, javafx.scene.Node.class)::isVisible)).isTrue();
+        TestWindow.await("no more", () -> !window.find(Ids.START_NODE, Button.class).isVisible());
     }
 
     @Test

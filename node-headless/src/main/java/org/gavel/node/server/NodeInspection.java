@@ -13,6 +13,7 @@ import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.ring.RingView;
 
@@ -35,6 +36,11 @@ public final class NodeInspection {
     /** What the node would tell a watcher now. */
     public NodeStatus status() {
         return node.api().status().snapshot();
+    }
+
+    /** Returns the page of a log that the node would send to a watcher now. */
+    public LogPage logPage(LogPage.Query query) {
+        return node.api().status().page(query);
     }
 
     // ---------------------------------------------------------------- the ring

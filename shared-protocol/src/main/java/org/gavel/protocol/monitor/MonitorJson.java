@@ -66,6 +66,18 @@ public final class MonitorJson {
         return report;
     }
 
+    public static String write(LogPage page) {
+        return GSON.toJson(page);
+    }
+
+    public static LogPage readPage(String json) throws MalformedException {
+        LogPage page = read(() -> GSON.fromJson(json, LogPage.class));
+        if (!ReportFields.areValid(page)) {
+            throw new MalformedException("an incomplete page of a log");
+        }
+        return page;
+    }
+
     private interface Reading<T> {
         T read();
     }

@@ -42,8 +42,14 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param tail   its last 8 entries, oldest first: "epoch.index+" if committed, "epoch.index-" if held only
      * @param notice what keeps it from committing, or empty
      * @param entries what each entry of the tail is, in the same order; null from a node of an earlier version
+     * @param earlier the last notable entries before the tail, oldest first, each with the next entry that begins an epoch; null if the tail suffices
      */
-    public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries) {
+    public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries, List<LogLine> earlier) {
+        /** Describes only the tail of a log. */
+        public LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries) {
+            this(role, epoch, lastIndex, commitIndex, tail, notice, entries, null);
+        }
+
         /** Describes a log without saying what its entries are. */
         public LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice) {
             this(role, epoch, lastIndex, commitIndex, tail, notice, null);
@@ -68,9 +74,16 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param faults        the injected faults with their remaining times; null if there are none
      * @param hostName      the name of its machine; null if the operating system does not tell
      * @param otherAuctions the auctions that it serves beside the one in its status; null if there are none
+     * @param ringSize      the number of members in its view; 0 if it has no view or does not say
      */
     public record Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName, List<OtherAuction> otherAuctions) {
+                          int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName, List<OtherAuction> otherAuctions, int ringSize) {
+        /** Describes a node without the size of its ring. */
+        public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
+                int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName, List<OtherAuction> otherAuctions) {
+            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, supervised, faults, hostName, otherAuctions, 0);
+        }
+
         /** Describes a node that serves one auction at most. */
         public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
             int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName) {
@@ -98,7 +111,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
 
     private NodeStatus about(OtherAuction other) {
         Details own = new Details(details.allowFaults(), details.heartbeatMs(), List.of(other.election()), details.link(), details.ringLog(), other.auctionLog(),
-            other.participants(), details.suspicionWhys(), details.supervised(), details.faults(), details.hostName());
+            other.participants(), details.suspicionWhys(), details.supervised(), details.faults(), details.hostName(), null, details.ringSize());
         return new NodeStatus(uid, name, address, incarnation, phase, other.role(), other.auctionId(), view, epoch, inm, caretaker, successor, predecessor, suspicions,
             election, ringLog, other.auction(), lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
     }
@@ -106,7 +119,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
     /** Returns this status with other injected faults. It must have details. */
     public NodeStatus withFaults(List<InjectedFault> faults) {
         Details own = new Details(details.allowFaults(), details.heartbeatMs(), details.elections(), details.link(), details.ringLog(), details.auctionLog(),
-            details.participants(), details.suspicionWhys(), details.supervised(), faults, details.hostName(), details.otherAuctions());
+            details.participants(), details.suspicionWhys(), details.supervised(), faults, details.hostName(), details.otherAuctions(), details.ringSize());
         return new NodeStatus(uid, name, address, incarnation, phase, role, auctionId, view, epoch, inm, caretaker, successor, predecessor, suspicions,
             election, ringLog, auction, lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
     }

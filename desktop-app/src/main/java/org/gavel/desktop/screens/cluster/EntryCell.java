@@ -1,12 +1,14 @@
 package org.gavel.desktop.screens.cluster;
 
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.EntrySummary;
 
 /**
- * One log entry in the panel "Votes and logs".
+ * One log entry, or a count of folded entries, in the panel "Votes and logs".
  *
  * @param isStale whether it comes from the last report of a node that no longer responds
  */
@@ -18,13 +20,28 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
         REJECTED,
         STORED,
         LOST,
-        ABSENT
-    }
+/** It is stored, but a later leader has committed another entry in its place. */
+SUPERSEDED,
+/** It counts committed entries. */
+FOLDED,
+/** It counts entries of which some are only stored. */
+FOLDED_STORED,
+ABSENT }
 
-    private record Words(String brief, String full) {}
+    record Words(String brief, String full) {}
 
-    /** @param beginsEpoch whether the entry is known to be the first of its epoch */
-    static EntryCell of(LogCell cell, boolean beginsEpoch, boolean isHeard, MoneyFormat money) {
+    static EntryCell absent(long index) { return new EntryCell(index, "", Look.ABSENT, false, ""); }
+
+static EntryCell folded(long from, long to, boolean isCommitted, boolean isHeard) {
+String entries = from == to ? "Entry " + from : "Entries " + from + " to " + to;
+return new EntryCell(to, to - from + 1 + " more", isCommitted ? Look.FOLDED : Look.FOLDED_STORED, !isHeard, entries + (isCommitted ? ", committed" : ", not all committed") + ". Click to open the log here.");
+}
+
+EntryCell withText(String other) { return new EntryCell(index, other, look, isStale, tooltip); }
+
+EntryCell superseded() { return new EntryCell(index, text, Look.SUPERSEDED, false, "Entry " + index + " was never committed, and has given way to a later leader's entry."); }
+
+static EntryCell of(LogCell cell, boolean isHeard, MoneyFormat money, ClusterView view) {
         Look look =
                 switch (cell.state()) {
                     case COMMITTED -> EntrySummary.REJECTED.equals(cell.summary()) ? Look.REJECTED : Look.COMMITTED;
@@ -32,18 +49,14 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
                     case LOST -> Look.LOST;
                     case MISSING, UNTOLD -> Look.ABSENT;
                 };
-        // An entry before the reported tail has no label, and need not be committed.
-        if (look == Look.ABSENT || cell.label().isEmpty()) {
-            return new EntryCell(cell.index(), "", Look.ABSENT, false, "");
-        }
-        Words words = words(cell.summary(), beginsEpoch, money);
+        Words words = words(cell.summary(), money, view);
         String state = look == Look.STORED ? "Stored, not committed" : look == Look.LOST ? "Lost" : "Committed";
         String tooltip = "Entry " + cell.index() + ", epoch " + cell.epoch() + ": " + words.full() + ". " + state
                 + (isHeard ? "." : ", as last seen.");
         return new EntryCell(cell.index(), words.brief(), look, !isHeard, tooltip);
     }
 
-    private static Words words(EntrySummary summary, boolean beginsEpoch, MoneyFormat money) {
+    static Words words(EntrySummary summary, MoneyFormat money, ClusterView view) {
         if (summary == null) {
             return new Words("entry", "its content was not reported");
         } else if (summary.equals(EntrySummary.REJECTED)) {
@@ -52,7 +65,17 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
             String amount = money.format(summary.cents());
             return new Words(amount, "a bid of " + amount);
         }
-        return switch (EntryKind.of(summary.kind())) {
+        String who = summary.node() == null ? "several nodes" : view.nameOf(Uid.parseHex(summary.node()));
+return switch (summary.kind()) {
+case EntrySummary.ADMIT -> new Words("join", "the ring admits " + who);
+case EntrySummary.EVICT -> new Words("evict", "the ring evicts " + who);
+case EntrySummary.START -> new Words("start", "an auction starts");
+default -> words(EntryKind.of(summary.kind()));
+};
+}
+
+private static Words words(EntryKind kind) {
+return switch (kind) {
             case BID -> new Words("bid", "a bid");
             case OPEN -> new Words("open", "the auction opens");
             case JOIN -> new Words("join", "a bidder joins");
@@ -60,9 +83,7 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
             case CLOSE, CLOSED -> new Words("close", "bidding closes");
             case CONFIG -> new Words("group", "the group's members or voters change");
             case EMPTY ->
-                beginsEpoch
-                        ? new Words("epoch", "the no-op entry that begins the epoch")
-                        : new Words("no-op", "a no-op entry");
+                 new Words("no-op", "a no-op entry");
             default -> new Words("entry", "a command");
         };
     }

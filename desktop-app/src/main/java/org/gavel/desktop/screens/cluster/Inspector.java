@@ -32,7 +32,8 @@ final class Inspector {
     private final Node root;
     private final RoleMark mark = new RoleMark(RoleMark.Kind.IDLE);
     private final SVGPath glyph = Glyphs.shape("", "inspector-glyph");
-    private final InspectorRows summary = new InspectorRows(false);
+    private final BeliefTable beliefs = new BeliefTable();
+private final InspectorRows summary = new InspectorRows(false);
     private final Map<InspectorSection, SectionPane> sections = new EnumMap<>(InspectorSection.class);
     private final Map<NodeAction, Button> buttons = new EnumMap<>(NodeAction.class);
     private final Map<NodeAction, Tooltip> tips = new EnumMap<>(NodeAction.class);
@@ -73,7 +74,8 @@ final class Inspector {
         root = Fxml.load(this, "inspector.fxml");
         badge.getChildren().addAll(mark, glyph);
         close.setOnAction(event -> onClose.run());
-        body.getChildren().add(summary);
+        body.getChildren().add(0, beliefs);
+body.getChildren().add(summary);
         for (InspectorSection section : InspectorSection.values()) {
             sections.put(section, new SectionPane(section));
         }
@@ -108,7 +110,7 @@ final class Inspector {
         sections.get(InspectorSection.ELECTION).focus();
     }
 
-    void show(NodeView node, ClusterView view) {
+    void show(NodeView node, ClusterView view, String auctionInFocus) {
         shown = node.uid();
         InspectorSummary model = new InspectorSummary(node, view);
         mark.setKind(RoleMark.Kind.of(node, view));
@@ -124,7 +126,9 @@ final class Inspector {
         uid.setText("ID " + node.shortUid());
         duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));
         GlossaryTerm.attach(duty, node.role() == Role.FORMER ? "" : node.role().word());
-        showStatus(model.status());
+        Visibility.show(model.hasReported(), beliefs);
+beliefs.show(NodeBeliefs.of(node, view, auctionInFocus));
+showStatus(model.status());
         summary.show(model.rows(desk.phones().get()));
         for (SectionPane section : sections.values()) {
             Visibility.show(model.hasReported(), section);

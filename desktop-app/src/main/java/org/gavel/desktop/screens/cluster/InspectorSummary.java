@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -91,13 +92,10 @@ record InspectorSummary(NodeView node, ClusterView view) {
                             NodeWords.time(Math.max(0, view.nowMs() - election.atMs())) + " ago",
                             "When the node began to lead.")));
         }
-        rows.add(
-                switch (node.role()) {
-                    case ACTIVE -> peers("Followers", Role.FOLLOWER, "They store the bids and can take over.");
-                    case FOLLOWER, FORMER -> peers("Auctioneer", Role.ACTIVE, "It takes the bids and orders them.");
-                    case INM -> peers("Idle nodes", Role.IDLE, "The manager assigns them to auctions.");
-                    case IDLE -> peers("Manager", Role.INM, "It assigns idle nodes to auctions.");
-                });
+        if (node.role() == Role.ACTIVE || node.role() == Role.FORMER) { rows.add(followers()); }
+else if (node.role() == Role.INM && node.uid().equals(view.accounts().ring().leader())) {
+rows.add(row("Idle nodes", view.nodes().stream().filter(peer -> peer.health().isLiving() && peer.role() == Role.IDLE).map(NodeView::name).toList(), "The manager assigns them to auctions."));
+}
         NodeStatus.LogStatus log = node.status().auction();
         if (log != null) {
             rows.add(new InspectorRow(
@@ -113,13 +111,13 @@ record InspectorSummary(NodeView node, ClusterView view) {
         return rows;
     }
 
-    private InspectorRow peers(String name, Role role, String meaning) {
-        boolean ofAuction = role == Role.FOLLOWER || role == Role.ACTIVE;
-        List<String> peers = view.nodes().stream()
-                .filter(peer -> peer.health().isLiving() && peer.role() == role)
-                .filter(peer -> !ofAuction || peer.auctionId().equals(node.auctionId()))
-                .map(NodeView::name)
-                .toList();
+    /** Returns the followers that the node itself counts on. */
+private InspectorRow followers() {
+List<String> names = Stream.ofNullable(node.status().details()).flatMap(details -> Stream.ofNullable(details.auctionLog())).flatMap(log -> log.holders().stream()).filter(NodeStatus.Holder::up).map(holder -> view.nameOf(Uid.parseHex(holder.uid()))).toList();
+return row("Followers", names, "They store the bids and can take over.");
+}
+
+private static InspectorRow row(String name, List<String> peers, String meaning) {
         return new InspectorRow(name, peers.isEmpty() ? "None" : ClusterPhrases.list(peers), meaning);
     }
 

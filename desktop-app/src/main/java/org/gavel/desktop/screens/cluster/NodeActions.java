@@ -30,12 +30,19 @@ final class NodeActions {
     private final Desk desk;
     private final Questions questions;
     private final Consumer<Uid> onKilled;
+    private final KilledLeaders killedLeaders;
 
     /** @param onKilled receives each node that this app has killed */
     NodeActions(Desk desk, Consumer<Uid> onKilled) {
         this.onKilled = onKilled;
         this.desk = desk;
         this.questions = new Questions(desk);
+        killedLeaders = new KilledLeaders(uid -> desk.view().get().node(uid).filter(node -> whyNot(NodeAction.RESTART, node).isEmpty())
+                .ifPresent(node -> report(NodeAction.RESTART, node, desk.feed().nodes().restart(uid))));
+    }
+
+    KilledLeaders killedLeaders() {
+        return killedLeaders;
     }
 
     Optional<String> whyNot(NodeAction action, NodeView node) {
@@ -63,7 +70,7 @@ final class NodeActions {
         }
         NodeCommands commands = desk.feed().nodes();
         switch (action) {
-            case KILL -> questions.confirmKill(node, downMs -> kill(node, downMs, commands));
+            case KILL -> questions.confirmKill(node, comeback -> kill(node, comeback, commands));
             case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
             case PAUSE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You paused " + node.name(), inject(uid, Kind.PAUSE, s * 1_000L))));
             case ISOLATE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You isolated " + node.name(), inject(uid, Kind.ISOLATE, s * 1_000L))));
@@ -107,7 +114,12 @@ final class NodeActions {
     }
 
     /** Who was killed cannot answer any more, and may be back before its answer is given up: that it was seen to go, however shortly, decides. */
-    private void kill(NodeView node, long downMs, NodeCommands commands) {
+    private void kill(NodeView node, Comeback comeback, NodeCommands commands) {
+        if (comeback == Comeback.AFTER_ELECTION) {
+            killedLeaders.add(node.uid(), desk.view().get());
+        } else {
+            killedLeaders.remove(node.uid());
+        }
         CompletableFuture<Void> killed = new CompletableFuture<>();
         ChangeListener<ClusterView> watch = (property, before, now) -> {
             if (now.node(node.uid()).filter(seen -> seen.health() == NodeHealth.ALIVE && seen.status().incarnation() == node.status().incarnation()).isEmpty()) {
@@ -115,7 +127,7 @@ final class NodeActions {
             }
         };
         desk.view().addListener(watch);
-        (downMs == 0 ? commands.kill(node.uid()) : inject(node.uid(), Kind.KEEP_DOWN, downMs)).whenCompleteAsync((nothing, failure) -> {
+        (comeback == Comeback.AT_ONCE ? commands.kill(node.uid()) : inject(node.uid(), Kind.KEEP_DOWN, Comeback.DOWN_MS_MAX)).whenCompleteAsync((nothing, failure) -> {
             desk.view().removeListener(watch);
             if (failure == null) {
                 killed.complete(null);

@@ -1,8 +1,10 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.LongConsumer;
-import javafx.scene.control.CheckBox;
+import javafx.scene.control.RadioButton;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
@@ -10,18 +12,15 @@ import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NumberField;
 import org.gavel.node.client.prompts.DataLossWarning;
-import org.gavel.node.runtime.supervisor.RestartPolicy;
-import org.gavel.node.text.Durations;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.text.PlainText;
 
 /** Asks before something is done that cannot be taken back. The default answer is no. */
 final class Questions {
     private static final int SECONDS = 8;
-    private static final long DOWN_MS = 600_000;
 
     private final Desk desk;
-    /** The last choice is offered again. */
+    /** The choice to keep a node down is offered again. */
     private boolean keepsDown;
 
     Questions(Desk desk) {
@@ -47,19 +46,27 @@ final class Questions {
         Dialogs.ask(desk, question(action, node, ""), seconds, () -> yes.accept(seconds.value()));
     }
 
-    /** Asks before a kill. {@code yes} receives how long the node is to be kept down, or 0. */
-    void confirmKill(NodeView node, LongConsumer yes) {
+    /** Asks before a kill. {@code yes} receives when the node is to return. */
+    void confirmKill(NodeView node, Consumer<Comeback> yes) {
         NodeStatus.Details details = node.status().details();
         if (details == null || details.supervised() == null) {
-            confirm(NodeAction.KILL, node, () -> yes.accept(0));
+            confirm(NodeAction.KILL, node, () -> yes.accept(Comeback.AT_ONCE));
             return;
         }
-        CheckBox keep = new CheckBox("Keep it down until Restart, for " + Durations.brief(DOWN_MS) + " at most");
-        keep.setId(ClusterIds.KEEP_DOWN);
-        keep.setSelected(keepsDown);
-        Dialogs.confirm(desk, question(NodeAction.KILL, node, "\n\nUnless you keep it down, its machine restarts it after " + Durations.brief(RestartPolicy.DELAY_MS) + "."), keep, () -> {
-            keepsDown = keep.isSelected();
-            yes.accept(keepsDown ? DOWN_MS : 0);
+        ToggleGroup group = new ToggleGroup();
+        VBox choices = new VBox(8);
+        for (Comeback choice : Comeback.choices(node)) {
+            RadioButton button = new RadioButton(choice.sentence());
+            button.setId(choice == Comeback.ON_REQUEST ? ClusterIds.KEEP_DOWN : null);
+            button.setUserData(choice);
+            button.setToggleGroup(group);
+            button.setSelected(choices.getChildren().isEmpty() || keepsDown && choice == Comeback.ON_REQUEST);
+            choices.getChildren().add(button);
+        }
+        Dialogs.confirm(desk, question(NodeAction.KILL, node, ""), choices, () -> {
+            Comeback chosen = (Comeback) group.getSelectedToggle().getUserData();
+            keepsDown = chosen == Comeback.ON_REQUEST;
+            yes.accept(chosen);
         });
     }
 }

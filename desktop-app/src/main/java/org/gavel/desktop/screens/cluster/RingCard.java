@@ -5,9 +5,7 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.ContextMenu;
-import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
@@ -26,7 +24,6 @@ import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.NotesMenu;
-import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
@@ -52,16 +49,14 @@ final class RingCard {
     private final RingPane ring;
     private final RingLegend legend;
     private final VBox root;
-    private final Tooltip addTip = new Tooltip();
     private final FaultMenu faultMenu;
     private final FocusTabs tabs = new FocusTabs(this::choose);
-    private final VotesPanel votes = new VotesPanel();
+    private final VotesPanel votes = new VotesPanel(this::openLog);
+private final YieldingRows yielding = new YieldingRows();
+private String inFocus = "";
     private ContextMenu menu;
     private boolean managerChosen;
     private String besideRing = "";
-
-    @FXML
-    private Label addWhyNot;
 
     @FXML
     private HBox tools;
@@ -71,12 +66,6 @@ final class RingCard {
 
     @FXML
     private MenuButton export;
-
-    @FXML
-    private CheckMenuItem logs;
-
-    @FXML
-    private HBox addArea;
 
     @FXML
     private Button add;
@@ -105,11 +94,8 @@ final class RingCard {
         root.widthProperty().addListener(change -> fitTools());
         desk.preferences().addListener(change -> fitLegend());
         NotesMenu.addTo(export, desk);
-        logs.selectedProperty().addListener((property, before, wanted) -> ring.showLogs(wanted));
         add.setOnAction(event -> actions.addNode());
-        // A disabled button shows no tooltip, so the tooltip belongs to the box around it.
-        Tooltip.install(addArea, addTip);
-        addWhyNot.setOnMouseClicked(event -> desk.notify(Notice.of("No node can be added here", addTip.getText())));
+        add.setTooltip(new Tooltip("Start one more node"));
         right.getChildren().add(2, power.buttons());
     }
 
@@ -132,7 +118,7 @@ final class RingCard {
     }
 
     void reset() {
-        managerChosen = false;
+        managerChosen = false; yielding.clear();
     }
 
     private void choose(String auctionId) {
@@ -148,25 +134,25 @@ final class RingCard {
      * @param auctionId the auction beside the ring, or an empty string
      */
     void show(ClusterView presented, String auctionId) {
-        String whyNot = desk.feed().nodes().whyNoStart().orElse("");
-        Visibility.show(actions.anything(), addArea, faultMenu);
-        add.setDisable(!whyNot.isEmpty());
-        add.setAccessibleHelp(whyNot);
-        addTip.setText(whyNot.isEmpty() ? "Start one more node" : whyNot);
-        // The first sentence is the reason, and the remedy follows on a click.
-        addWhyNot.setText(whyNot.split("\\. ", 2)[0]);
-        Visibility.show(!whyNot.isEmpty(), addWhyNot);
+        Visibility.show(actions.anything(), faultMenu);
+Visibility.show(actions.anything() && desk.feed().nodes().whyNoStart().isEmpty(), add);
         besideRing = auctionId;
         ring.showPartition(InjectedFaults.of(presented).partition());
         ring.show(presented, chosen(), desk.board().get());
         ElectionScene scene = presented.elections().scene();
-        String inFocus = scene.isShown() ? scene.auctionId() : chosen();
+        inFocus = scene.isShown() ? scene.auctionId() : chosen();
         tabs.show(desk.board().get(), auctionId, inFocus, presented.accounts());
-        votes.show(VotesModel.of(presented, inFocus, money(presented, inFocus)));
+        votes.show(yielding.addTo(VotesModel.of(presented, inFocus, money(presented, inFocus)), presented, inFocus));
         fitTools();
     }
 
-    private MoneyFormat money(ClusterView view, String auctionId) {
+    private void openLog(long index) {
+ClusterView view = desk.view().get();
+WholeLog log = new WholeLog(view.accounts().inFocus(inFocus), view, money(view, inFocus));
+new WholeLogDialog(desk, log).open(index);
+}
+
+private MoneyFormat money(ClusterView view, String auctionId) {
         return desk.board().get().stream()
                 .filter(line -> line.auctionId().equals(auctionId))
                 .map(BoardLine::money)

@@ -63,12 +63,13 @@ final class SidePanel extends VBox {
     }
 
     void absorb(Tick tick) {
-        activityModel.absorb(tick);
+        activityModel.absorb(tick); actions.killedLeaders().onTick(tick.view());
     }
 
     void show(ClusterView presented, String auctionInFocus) {
 
-        if (election.wantsSide() != hadTokens) {
+        actions.killedLeaders().onShown(desk.view().get(), election.isPresenting());
+if (election.wantsSide() != hadTokens) {
             hadTokens = election.wantsSide();
             tokensInFront = hadTokens;
         }
@@ -76,7 +77,7 @@ final class SidePanel extends VBox {
         if (hadTokens && (tokensInFront || selected == null)) {
             lower.show(election.side(), home);
         } else if (selected != null) {
-            inspector().show(selected, presented);
+            inspector().show(selected, presented, auctionInFocus);
             lower.show(inspector.node(), home);
         } else {
             activity.show(activityModel.entries(

@@ -1,24 +1,23 @@
 package org.gavel.desktop.screens.cluster;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.DeposedLeader;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.LogCell;
-import org.gavel.desktop.model.LogCells;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.ReportedLog;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.protocol.monitor.NodePresence;
@@ -27,19 +26,15 @@ import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 /**
  * What the panel "Votes and logs" says about one group.
  *
- * @param indexes the log index of each column
+ * @param deposed the leaders that have not heard of their successors
  * @param others counts the replicas that have no row; empty if all have one
  * @param reason explains the group's present state
  */
-record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String others, String reason) {
+record VotesModel(VoteCount count, LogColumns columns, List<Row> rows, List<Row> deposed, String others, String reason) {
     /**
      * An auction has this many replicas while one is being replaced. A larger group shows only the rows that differ.
      */
     static final int ROWS_MAX = 5;
-
-    private static final int COLUMNS_MAX = 6;
-    /** A row has room for this many characters, with one for each gap. Large amounts therefore get fewer columns. */
-    private static final int ROW_CHARS = 36;
 
     private static final int NAMES_MAX = 3;
 
@@ -49,10 +44,10 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
      * @param tone the style class of its standing
      * @param note stands in for the cells if it has none of the entries on show; otherwise empty
      */
-    record Row(String name, Kind kind, String standing, String tone, List<EntryCell> cells, String note) {}
+    record Row(Uid uid, String name, Kind kind, String standing, String tone, LogColumns columns, List<EntryCell> cells, String note) {}
 
     private static final VotesModel NO_REPLICAS = new VotesModel(
-            VoteCount.NONE, List.of(), List.of(), "", "This auction has ended, or none of its nodes is in reach.");
+            VoteCount.NONE, LogColumns.NONE, List.of(), List.of(), "", "This auction has ended, or none of its nodes is in reach.");
 
     /** @param auctionId the auction in focus, or an empty string for the manager's group */
     static VotesModel of(ClusterView view, String auctionId, MoneyFormat money) {
@@ -61,27 +56,20 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     }
 
     static VotesModel of(GroupAccount account, ClusterView view, MoneyFormat money) {
-        LogCells columns = new LogCells(account.members().stream()
-                .flatMap(member -> member.log().stream())
-                .toList());
-        List<GroupMember> shown = shown(account);
-        List<List<EntryCell>> logs =
-                shown.stream().map(member -> cells(member, columns, money)).toList();
-        List<Long> indexes = indexes(logs.stream().flatMap(List::stream).toList());
-        List<Row> rows = IntStream.range(0, shown.size())
-                .mapToObj(i -> row(shown.get(i), logs.get(i), indexes, account, view))
-                .toList();
-        return new VotesModel(VoteCount.of(account), indexes, rows, others(account, shown), reason(account));
-    }
+        List<DeposedLeader> deposed = DeposedLeader.of(account, view);
+List<GroupMember> members = account.members().stream().filter(member -> deposed.stream().noneMatch(leader -> leader.node().uid().equals(member.uid()))).toList();
+List<GroupMember> shown = shown(account, members);
+LogColumns columns = columns(shown, view, money);
+return new VotesModel(VoteCount.of(account), columns, shown.stream().map(member -> row(member, columns, account, view, money)).toList(),
+deposed.stream().map(leader -> row(leader, columns, view, money)).toList(), others(members, shown), reason(account));
+}
 
     // ---------------------------------------------------------------- choosing rows and columns
 
-    private static List<GroupMember> shown(GroupAccount account) {
-        if (account.members().size() <= ROWS_MAX) {
-            return account.members();
-        }
-        GroupMember first = reference(account);
-        Stream<GroupMember> different = account.members().stream()
+    private static List<GroupMember> shown(GroupAccount account, List<GroupMember> members) {
+if (members.size() <= ROWS_MAX) { return members; }
+GroupMember first = reference(account, members);
+Stream<GroupMember> different = members.stream()
                 .filter(member -> member != first && !isLike(member, first))
                 .sorted(Comparator.comparing(GroupMember::counts).thenComparing(member -> !member.isVoter()));
         // The count of the others takes the room of one row.
@@ -89,10 +77,7 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
     }
 
     /** Returns the leader, or else a voter with which the others can be compared. */
-    private static GroupMember reference(GroupAccount account) {
-        return account.member(account.leader())
-                .or(() -> account.present().stream().findFirst())
-                .orElse(account.members().get(0));
+    private static GroupMember reference(GroupAccount account, List<GroupMember> members) { return account.member(account.leader()).or(() -> members.stream().filter(GroupMember::counts).findFirst()).orElse(members.get(0));
     }
 
     private static boolean isLike(GroupMember member, GroupMember reference) {
@@ -106,11 +91,11 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
         return log.tail().subList(Math.max(0, log.tail().size() - 1), log.tail().size());
     }
 
-    private static String others(GroupAccount account, List<GroupMember> shown) {
-        if (shown.size() == account.members().size()) {
+    private static String others(List<GroupMember> members, List<GroupMember> shown) {
+        if (shown.size() == members.size()) {
             return "";
         }
-        Map<String, Long> counts = account.members().stream()
+        Map<String, Long> counts = members.stream()
                 .filter(member -> !shown.contains(member))
                 .collect(Collectors.groupingBy(
                         member -> likeness(member, shown.get(0)), TreeMap::new, Collectors.counting()));
@@ -128,45 +113,41 @@ record VotesModel(VoteCount count, List<Long> indexes, List<Row> rows, String ot
         return isLike(member, reference) ? "with the same log as " + reference.name() : "at another entry";
     }
 
-    private static List<EntryCell> cells(GroupMember member, LogCells columns, MoneyFormat money) {
-        List<EntryCell> cells = new ArrayList<>();
-        String epoch = "";
-        for (LogCell cell : member.log().map(log -> columns.of(log, false)).orElse(List.of())) {
-            boolean beginsEpoch = cell.index() == 1 || !epoch.isEmpty() && !epoch.equals(cell.epoch());
-            cells.add(EntryCell.of(cell, beginsEpoch, member.presence().isHeard(), money));
-            epoch = cell.epoch();
-        }
-        return cells;
-    }
+    private static ReportedLog log(GroupMember member) { return member.log().map(ReportedLog::of).orElse(ReportedLog.NONE); }
 
-    private static List<Long> indexes(List<EntryCell> cells) {
-        List<Long> all = cells.stream().map(EntryCell::index).distinct().toList();
-        int chars = cells.stream()
-                .mapToInt(cell -> Math.max(
-                        cell.text().length(), Long.toString(cell.index()).length()))
-                .max()
-                .orElse(0);
-        int columns = Math.max(1, Math.min(COLUMNS_MAX, ROW_CHARS / (chars + 1)));
-        return all.subList(Math.max(0, all.size() - columns), all.size());
-    }
+/** The columns follow the most up-to-date log, and reach to the end of every responding replica's. */
+private static LogColumns columns(List<GroupMember> shown, ClusterView view, MoneyFormat money) {
+if (shown.isEmpty()) { return LogColumns.NONE; }
+List<ReportedLog> logs = shown.stream().map(VotesModel::log).sorted(Comparator.comparingLong((ReportedLog log) -> log.epochAt(log.last())).thenComparingLong(ReportedLog::last).reversed().thenComparingLong(ReportedLog::first)).toList();
+long last = shown.stream().filter(member -> member.presence().isHeard()).mapToLong(member -> log(member).last()).reduce(logs.get(0).last(), Math::max);
+return LogColumns.of(logs, logs.get(0).first(), last, cell -> EntryCell.words(cell.summary(), money, view).brief());
+}
 
     // ---------------------------------------------------------------- words
 
-    private static Row row(
-            GroupMember member, List<EntryCell> log, List<Long> indexes, GroupAccount account, ClusterView view) {
-        List<EntryCell> cells =
-                log.stream().filter(cell -> indexes.contains(cell.index())).toList();
+    /** A deposed leader's row begins where the others do, unless they have moved on beyond its committed entries. */
+private static Row row(DeposedLeader leader, LogColumns others, ClusterView view, MoneyFormat money) {
+ReportedLog log = ReportedLog.of(leader.log());
+long from = others.first() <= log.commitIndex() ? Math.max(others.first(), log.first()) : log.first();
+LogColumns columns = LogColumns.of(List.of(log), from, log.last(), cell -> EntryCell.words(cell.summary(), money, view).brief());
+boolean isHeard = leader.node().presence(view.power()).isHeard();
+return new Row(leader.node().uid(), leader.node().name(), Kind.of(leader.office()), (isHeard ? "Still in epoch " : "Last seen in epoch ") + leader.log().epoch(), VoteCount.Tone.PAUSED.styleClass(), columns,
+columns.cells(log, isHeard, cell -> EntryCell.of(cell, isHeard, money, view)), "");
+}
+
+private static Row row(GroupMember member, LogColumns columns, GroupAccount account, ClusterView view, MoneyFormat money) {
+boolean isHeard = member.presence().isHeard();
+List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> EntryCell.of(cell, isHeard, money, view));
         boolean isBlank = cells.stream().allMatch(cell -> cell.look() == EntryCell.Look.ABSENT);
         String note = member.log()
                 .map(own ->
                         own.lastIndex() == 0 ? "Its log is empty." : "Its log ends at entry " + own.lastIndex() + ".")
                 .orElse("It has not reported its log.");
-        return new Row(
-                member.name(),
+        return new Row(member.uid(), member.name(),
                 view.node(member.uid()).map(node -> Kind.of(node, view)).orElse(Kind.UNKNOWN),
                 standing(member, account, view),
                 tone(member, account).styleClass(),
-                isBlank ? List.of() : cells,
+                columns, isBlank ? List.of() : cells,
                 isBlank ? note : "");
     }
 

@@ -1,31 +1,31 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.css.PseudoClass;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.desktop.ui.Visibility;
-import org.kordamp.ikonli.feather.Feather;
-import org.kordamp.ikonli.javafx.FontIcon;
 
 /** Draws a {@link VotesModel} beside the ring. When it is folded, only the button that opens it remains. */
 final class VotesPanel extends HBox {
     /** The width of the open panel in font sizes of a button. */
     static final double WIDTH_EM = 21.6;
 
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
-
-    private VotesModel shown;
+    private final LongConsumer openLog;
+private VotesModel shown;
     /** Whether the user has opened or folded the panel. Until then, the room decides. */
     private Optional<Boolean> chosen = Optional.empty();
 
@@ -50,7 +50,11 @@ final class VotesPanel extends HBox {
     private Label detail;
 
     @FXML
-    private HBox indexes;
+    private HBox epochs;
+
+@FXML private VBox deposed;
+
+@FXML private Button wholeLog;
 
     @FXML
     private VBox rows;
@@ -61,8 +65,9 @@ final class VotesPanel extends HBox {
     @FXML
     private Label reason;
 
-    VotesPanel() {
-        Fxml.loadInto(this, "votes.fxml");
+    /** @param openLog opens the whole log at an index, or at its end for 0 */
+VotesPanel(LongConsumer openLog) { this.openLog = openLog;
+Fxml.loadInto(this, "votes.fxml"); wholeLog.setOnAction(event -> openLog.accept(0));
         fold.setOnAction(event -> choose(false));
         unfold.setOnAction(event -> choose(true));
         arrange();
@@ -97,61 +102,65 @@ final class VotesPanel extends HBox {
         Visibility.show(!model.count().brief().isEmpty(), count);
         headline.setText(model.count().headline());
         detail.setText(model.count().detail());
-        indexes.getChildren()
-                .setAll(model.indexes().stream()
-                        .map(index -> column(Labels.of(index.toString(), "entry-index")))
-                        .toList());
-        List<Node> lines = rows.getChildren();
-        lines.subList(Math.min(lines.size(), model.rows().size()), lines.size()).clear();
-        for (int i = 0; i < model.rows().size(); i++) {
-            if (i == lines.size()) {
-                lines.add(new ReplicaRow());
-            }
-            ((ReplicaRow) lines.get(i)).show(model.rows().get(i));
-        }
+        Visibility.show(!model.rows().isEmpty(), wholeLog);
+epochs.getChildren().setAll(headings(model.columns()));
+fill(rows, model.rows());
+fill(deposed, model.deposed());
+Visibility.show(!model.deposed().isEmpty(), deposed);
         others.setText(model.others());
         Visibility.show(!model.others().isEmpty(), others);
         reason.setText(model.reason());
         shown = model;
     }
 
-    /** Gives the label an equal share of its row, so that the entries of all replicas line up. */
-    private static Label column(Label label) {
-        label.setMinWidth(0);
-        label.setPrefWidth(0);
-        label.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(label, Priority.ALWAYS);
-        return label;
-    }
+    private void fill(VBox box, List<VotesModel.Row> wanted) {
+List<Node> lines = box.getChildren();
+lines.subList(Math.min(lines.size(), wanted.size()), lines.size()).clear();
+for (int i = 0; i < wanted.size(); i++) {
+if (i == lines.size()) { lines.add(new ReplicaRow(box == deposed)); }
+((ReplicaRow) lines.get(i)).show(wanted.get(i));
+}
+}
 
-    private static Label cell(EntryCell cell) {
-        Label label = Labels.of(cell.text(), "diagram-cell");
-        switch (cell.look()) {
-            case COMMITTED -> label.getStyleClass().add("tone-done");
-            case STORED -> label.getStyleClass().add("tone-stored");
-            case LOST -> label.getStyleClass().add("tone-missing");
-            case REJECTED -> {
-                label.getStyleClass().add("tone-rejected");
-                label.setGraphic(new FontIcon(Feather.X));
-            }
-            case ABSENT -> label.setVisible(false);
-        }
-        label.pseudoClassStateChanged(STALE, cell.isStale());
-        label.setAccessibleText(cell.tooltip());
-        // A tooltip is a window, so it is created only for a cell that the pointer visits.
-        label.setOnMouseEntered(event -> label.setTooltip(new Tooltip(cell.tooltip())));
-        return column(label);
+/** A heading is not laid out with its column, so that it can reach over the other columns of its epoch. */
+private static List<Node> headings(LogColumns columns) {
+return inColumns(columns, i -> {
+Label heading = Labels.untruncated(columns.columns().get(i).heading(), "entry-index");
+Pane place = new Pane(heading);
+place.getStyleClass().add("epoch-heading");
+return place;
+});
+}
+
+/** Gives each part the width of its column, so that all rows line up, and draws a line before each epoch. */
+private static List<Node> inColumns(LogColumns columns, IntFunction<Region> parts) {
+List<Node> nodes = new ArrayList<>();
+for (int i = 0; i < columns.columns().size(); i++) {
+LogColumns.Column column = columns.columns().get(i);
+if (i > 0 && !column.heading().isEmpty()) { Region line = new Region(); line.getStyleClass().add("epoch-line"); nodes.add(line); }
+Region part = parts.apply(i);
+part.setMinWidth(0);
+part.setStyle("-fx-pref-width: " + column.widthEm() + "em;");
+nodes.add(part);
+}
+return nodes;
+}
+
+private Label cell(EntryCell cell) {
+        Label label = EntryLabels.of(cell);
+label.setOnMouseClicked(event -> openLog.accept(cell.index()));
+return label;
     }
 
     /** One replica. Its cells are replaced only when they change, so that a tooltip stays open. */
-    private static final class ReplicaRow extends VBox {
+    private final class ReplicaRow extends VBox {
         private final RoleMark mark = new RoleMark(RoleMark.Kind.UNKNOWN);
         private final Label name = Labels.shortenable("", "strong");
         private final Label standing = Labels.untruncated("");
         private final HBox cells = new HBox();
         private VotesModel.Row shown;
 
-        ReplicaRow() {
+        ReplicaRow(boolean isDeposed) { if (isDeposed) { mark.getStyleClass().add("outlined"); }
             HBox head = new HBox(mark, name, standing);
             name.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(name, Priority.ALWAYS);
@@ -168,14 +177,12 @@ final class VotesPanel extends HBox {
             standing.getStyleClass().setAll("label", "replica-standing", row.tone());
             if (shown == null
                     || !row.cells().equals(shown.cells())
-                    || !row.note().equals(shown.note())) {
+                    || !row.columns().equals(shown.columns()) || !row.note().equals(shown.note())) {
                 cells.getChildren()
                         .setAll(
                                 row.cells().isEmpty()
                                         ? List.of(Labels.of(row.note(), "caption", "diagram-empty"))
-                                        : row.cells().stream()
-                                                .map(VotesPanel::cell)
-                                                .toList());
+                                        : inColumns(row.columns(), i -> cell(row.cells().get(i))));
             }
             shown = row;
         }

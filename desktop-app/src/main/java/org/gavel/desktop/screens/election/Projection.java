@@ -93,7 +93,7 @@ final class Projection {
                 .map(flight -> token(flight, flight.progressAt(motion)))
                 .toList();
         List<NodeView> nodes = projection.nodes();
-        return projection.project(nodes, tokens, projection.scene(nodes));
+        return projection.project(nodes, tokens, projection.scene(nodes, TokenWay.of(playback)));
     }
 
     private static TokenView token(Flight flight, double progress) {
@@ -313,14 +313,15 @@ final class Projection {
 
     // ---------------------------------------------------------------- notes
 
-    private ElectionScene scene(List<NodeView> nodes) {
+    private ElectionScene scene(List<NodeView> nodes, TokenWay way) {
         Map<Uid, String> notes = new HashMap<>();
         if (stage == Stage.TOKENS && !cast.candidates().isEmpty()) {
             nodes.stream()
                     .filter(node ->
                             node.health().isLiving() && !cast.candidates().contains(node.uid()))
                     .forEach(node -> notes.put(node.uid(), whyNoCandidate(node)));
-            notes.values().removeIf(String::isEmpty);
+            way.forwarders().forEach(node -> notes.put(node, "only forwards"));
+notes.values().removeIf(String::isEmpty);
         }
         notes.putAll(cast.notes());
         nodes.stream().filter(node -> !node.health().isLiving()).forEach(node -> notes.remove(node.uid()));
@@ -331,8 +332,7 @@ final class Projection {
                 headline,
                 script.auctionId(),
                 notes,
-                stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY,
-                !caughtUp);
+                stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY, !caughtUp, way.legs());
     }
 
     /** Returns the reason from the protocol's rule (protocol.md section 6), or nothing if it is not known. */

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.election;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,8 +8,8 @@ import java.util.stream.Stream;
 import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LogCell;
-import org.gavel.desktop.model.LogCells;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.ReportedLog;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -121,7 +120,6 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
     }
 
     private static Stream<LogCell> cells(LogStatus log) {
-        return new LogCells(List.of(log))
-                .of(log, false).stream().filter(cell -> !cell.label().isEmpty());
+        return ReportedLog.of(log).cells().values().stream();
     }
 }

@@ -7,6 +7,7 @@ import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.model.election.Step.TokenState;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * What the Tokens card says in one step.
@@ -35,8 +36,15 @@ record TokensModel(List<Row> rows, String note, String rule) {
                 .toList();
         int more = tokens.size() - rows.size();
         String note = tokens.isEmpty() ? "No token is on its way yet." : more > 0 ? "and " + more + " more" : "";
-        return new TokensModel(rows, note, rule(playback.script()));
-    }
+        return new TokensModel(rows, note, forwarding(TokenWay.of(playback).forwarders(), view) + rule(playback.script())); }
+
+private static String forwarding(List<Uid> nodes, ClusterView view) {
+return switch (nodes.size()) {
+case 0 -> "";
+case 1 -> view.nameOf(nodes.get(0)) + " is not a candidate, so it only forwards tokens, even lower IDs. ";
+default -> nodes.size() + " nodes are not candidates, so they only forward tokens, even lower IDs. ";
+};
+}
 
     private static String place(TokenState token, Stage stage) {
         return switch (token.fate()) {

@@ -6,9 +6,10 @@ import javafx.scene.Group;
 import javafx.scene.shape.Polygon;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.screens.ring.Arrows.Arrow;
 
-/** Draws an arrow from each node to the successor that it reports. */
+/** Draws an arrow from each node to its successor. */
 final class ArrowLayer extends Group {
     private List<Set<Arrow>> links = List.of();
     private Seating seating;
@@ -16,10 +17,11 @@ final class ArrowLayer extends Group {
     void show(ClusterView view, Seating newSeating, Set<Mark> marks) {
         List<Seating.Circle> circles = newSeating.circles();
         List<Set<Arrow>> now = circles.stream()
-                .map(circle -> circles.size() == 1 ? Arrows.of(view) : Arrows.ofSide(view, circle.nodes()))
+                .map(circle -> Arrows.drawn(view, circle.nodes()))
                 .toList();
         if (!now.get(0).isEmpty()) {
-            marks.add(Mark.SUCCESSOR);
+            ElectionScene scene = view.elections().scene();
+marks.add(scene.way().isEmpty() || scene.auctionId().isEmpty() ? Mark.SUCCESSOR : Mark.GROUP_SUCCESSOR);
         }
         if (newSeating != seating || !now.equals(links)) {
             seating = newSeating;

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.ring;
 
-import java.util.List;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
@@ -9,7 +8,6 @@ import javafx.scene.Group;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.RoleMark.Kind;
@@ -21,7 +19,8 @@ public final class NodeFigure extends Group {
     private static final PseudoClass BYSTANDER = PseudoClass.getPseudoClass("bystander");
     private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
     private static final PseudoClass DETECTED = PseudoClass.getPseudoClass("detected");
-    private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
+    private static final PseudoClass DEPOSED = PseudoClass.getPseudoClass("deposed");
+private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
     private static final PseudoClass ELSEWHERE = PseudoClass.getPseudoClass("elsewhere");
     /** A larger ring has room only for IDs. */
     private static final int NAMED_MAX = 48;
@@ -111,7 +110,7 @@ public final class NodeFigure extends Group {
 
     /** Shows the node's state, and returns whether its label must be placed again. */
     boolean show(
-            NodeView node, Focus focus, NodeNote note, List<LogCell.State> cells, boolean restartable, int missed) {
+            NodeView node, Focus focus, NodeNote note,  boolean restartable, int missed) {
         ClusterView view = focus.view();
         Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
@@ -134,19 +133,19 @@ public final class NodeFigure extends Group {
             pseudoClassStateChanged(DETECTED, detected);
             restyled = true;
         }
-        pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
+        pseudoClassStateChanged(DEPOSED, note.isOfDeposedLeader());
+pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
         boolean important =
-                kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected || !cells.isEmpty();
+                kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected ;
         boolean hasName = named || important;
         boolean reworded = label.show(new NodeLabel.Content(
                 hasName && compared && !shape.showsId() ? node.shortUid() : "",
                 hasName ? node.name() : node.shortUid(),
                 detected ? NodeNote.missed(missed) : note,
-                cells,
                 restartable,
                 missed,
                 important));

@@ -1,7 +1,5 @@
 package org.gavel.desktop.screens.ring;
 
-import java.util.List;
-import java.util.Locale;
 import javafx.geometry.HPos;
 import javafx.geometry.Pos;
 import javafx.scene.Group;
@@ -11,14 +9,13 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
-import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The name, the missed heartbeats, the note, the log cells and the Restart button beside a node. */
+/** The name, the missed heartbeats, the note and the Restart button beside a node. */
 final class NodeLabel extends VBox {
     /** The forms of a label, from the one that says most to the one that needs least room. */
     enum Form {
@@ -33,7 +30,6 @@ final class NodeLabel extends VBox {
             String id,
             String name,
             NodeNote note,
-            List<LogCell.State> cells,
             boolean restartable,
             int missed,
             boolean important) {}
@@ -42,24 +38,21 @@ final class NodeLabel extends VBox {
     private final Label note = Labels.untruncated("", "note");
     private final HBox hearts = new HBox(2);
     private final HBox heading = new HBox(name, hearts);
-    private final HBox cells = new HBox();
     private final String restartId;
     private final Runnable onRestart;
     /** The button is created when it is first needed, because most nodes never need one. */
     private Button restart;
 
-    private Content content = new Content("", "", new NodeNote("", ""), List.of(), false, 0, false);
+    private Content content = new Content("", "", new NodeNote("", ""), false, 0, false);
 
     NodeLabel(String restartId, Runnable onRestart) {
         this.restartId = restartId;
         this.onRestart = onRestart;
         getStyleClass().add("node-label");
         setManaged(false);
-        cells.getStyleClass().add("cells");
-        cells.setMaxWidth(Region.USE_PREF_SIZE);
         heading.getStyleClass().add("heading");
         hearts.setAlignment(Pos.CENTER);
-        getChildren().addAll(heading, note, cells);
+        getChildren().addAll(heading, note);
         setFillWidth(false);
     }
 
@@ -67,9 +60,6 @@ final class NodeLabel extends VBox {
     boolean show(Content now) {
         if (now.equals(content)) {
             return false;
-        }
-        if (!now.cells().equals(content.cells())) {
-            cells.getChildren().setAll(now.cells().stream().map(NodeLabel::cell).toList());
         }
         if (now.restartable() && restart == null) {
             restart = new Button("Restart", new FontIcon(Feather.REFRESH_CW));
@@ -94,12 +84,6 @@ final class NodeLabel extends VBox {
         return true;
     }
 
-    static Region cell(LogCell.State state) {
-        Region cell = new Region();
-        cell.getStyleClass().addAll("log-cell", state.name().toLowerCase(Locale.ROOT));
-        return cell;
-    }
-
     boolean isImportant() {
         return content.important();
     }
@@ -120,7 +104,6 @@ final class NodeLabel extends VBox {
                 });
         Visibility.show(form != Form.NAME, note);
         Visibility.show(form != Form.NAME && content.missed() > 0, hearts);
-        Visibility.show(form != Form.NAME && !content.cells().isEmpty(), cells);
         if (restart != null) {
             Visibility.show(form.compareTo(Form.STATE) < 0 && content.restartable(), restart);
         }

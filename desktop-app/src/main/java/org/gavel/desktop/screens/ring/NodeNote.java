@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ring;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.DeposedLeader;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.LogCell;
@@ -22,8 +23,13 @@ import org.gavel.protocol.monitor.StatusReports;
  */
 record NodeNote(String state, String detail) {
     private static final String NO_QUORUM = "no quorum";
+private static final String DEPOSED = "Believes it leads";
 
-    static NodeNote missed(int count) {
+    static NodeNote of(DeposedLeader leader) { return new NodeNote(DEPOSED, "epoch " + leader.log().epoch()); }
+
+boolean isOfDeposedLeader() { return state.equals(DEPOSED); }
+
+static NodeNote missed(int count) {
         return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
     }
 
@@ -88,7 +94,7 @@ record NodeNote(String state, String detail) {
         if (kind == Kind.FOLLOWER && Spares.includes(node, view)) {
             return "Spare follower";
         }
-        return kind == Kind.IDLE && node.role() == Role.FORMER ? "Former auctioneer" : kind.word();
+        return kind == Kind.AUCTIONEER && node.role() == Role.FORMER ? DEPOSED : kind.word();
     }
 
     private static String detail(NodeView node, Kind kind, ClusterView view) {
@@ -104,7 +110,7 @@ record NodeNote(String state, String detail) {
                         : "last seen " + NodeWords.roughTime(node.seenMsAgo()) + " ago";
             case STARTING -> node.health().isLiving() ? phase(node) : "";
             case MANAGER -> electing ? "" : "assigns idle nodes";
-            case AUCTIONEER -> "takes the bids";
+            case AUCTIONEER -> node.role() == Role.FORMER ? "" : "takes the bids";
             case FOLLOWER -> follower(node, view);
             case IDLE -> node.readOnly() ? "answers read-only" : "";
             case CANDIDATE, OFF -> "";

@@ -43,14 +43,13 @@ final class RingLayout {
      * Fits a ring and its labels into an area.
      *
      * @param em the font size of the labels
-     * @param logs whether labels include log cells
      */
-    RingLayout(int seats, Bounds area, double em, boolean logs) {
+    RingLayout(int seats, Bounds area, double em) {
         count = Math.max(1, seats);
         this.area = area;
         this.em = em;
 
-        double above = (logs ? 3 : 2) * LINE_EM * em + MARGIN;
+        double above = 2 * LINE_EM * em + MARGIN;
         // The labels of up to four nodes fit above and below them.
         double beside = count <= 4 ? em : Math.min(SIDE_LABEL_EM * em, area.getWidth() / 6);
         double halfWidth = area.getWidth() / 2 - beside;

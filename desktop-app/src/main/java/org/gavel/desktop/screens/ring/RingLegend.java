@@ -10,7 +10,6 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.shape.Line;
-import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.RoleMark;
@@ -83,12 +82,11 @@ public final class RingLegend extends HBox {
 
     private static Node sample(Mark mark) {
         return switch (mark) {
-            case SUCCESSOR -> Glyphs.shape("M 0 0 H 12 M 8 -4 L 12 0 L 8 4", "arrow-sample");
+            case SUCCESSOR, GROUP_SUCCESSOR -> Glyphs.shape("M 0 0 H 12 M 8 -4 L 12 0 L 8 4", "arrow-sample");
             case ELSEWHERE -> styled(new RoleMark(Kind.FOLLOWER), "outlined");
             case HEARTBEAT -> new Group(PulseLayer.heart(12, "pulse"));
             case MISSED -> new Group(PulseLayer.heart(12, "missed-heart"));
             case PROBE -> styled(new Line(0, 0, 17, 0), "probe-line");
-            case COMMITTED, HELD, MISSING, LOST -> NodeLabel.cell(LogCell.State.valueOf(mark.name()));
 
             default -> styled(new Region(), "sample", "pill", mark.styleClass());
         };

@@ -23,9 +23,9 @@ import javafx.scene.Group;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.DeposedLeader;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
@@ -65,7 +65,7 @@ public final class RingPane extends Pane {
     record OnShow(Set<Kind> kinds, Set<Mark> marks) {}
 
     /** Everything that the geometry depends on. */
-    private record Room(List<List<Uid>> sides, double width, double height, double fontPx, boolean logs) {}
+    private record Room(List<List<Uid>> sides, double width, double height, double fontPx) {}
 
     private final Consumer<Uid> select;
 
@@ -105,7 +105,6 @@ public final class RingPane extends Pane {
     private Consumer<Uid> restart = uid -> {};
     private double fontPx = Preferences.FONT_PX;
     private boolean still;
-    private boolean logs;
     private boolean machines;
     private Room room;
     private Seating seating;
@@ -152,12 +151,6 @@ public final class RingPane extends Pane {
     public void onRestart(Predicate<Uid> possible, Consumer<Uid> action) {
         restartable = possible;
         restart = action;
-    }
-
-    /** Shows the last log entries beside each node of an auction. */
-    public void showLogs(boolean wanted) {
-        logs = wanted;
-        draw();
     }
 
     /** Names each node's machine beside it, if there are several machines. */
@@ -299,7 +292,7 @@ public final class RingPane extends Pane {
     private void draw() {
         Optional<Split> split = Split.of(view, partition);
         Focus focus = Focus.of(split.isPresent() ? asHeard(view) : view, chosen);
-        Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, logs);
+        Room now = new Room(sides(split), getWidth(), getHeight(), fontPx);
         if (!now.equals(room)) {
             boolean gliding = room != null
                     && room.width() == now.width()
@@ -375,7 +368,8 @@ public final class RingPane extends Pane {
             MachineView.several(view)
                     .forEach(machine -> machine.nodes().forEach(node -> tags.put(node.uid(), machine.tag())));
         }
-        for (NodeView node : focus.view().nodes()) {
+        List<DeposedLeader> deposed = DeposedLeader.all(view);
+for (NodeView node : focus.view().nodes()) {
             Kind kind = Kind.of(node, view);
             boolean elsewhere = focus.isElsewhere(node);
             int missed = detected.getOrDefault(node.uid(), Detection.NONE).missed();
@@ -387,7 +381,8 @@ public final class RingPane extends Pane {
                 // The heading of the node's side names the machines and says what they can do.
                 note = new NodeNote(note.state(), "");
             }
-            boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
+            note = deposed.stream().filter(leader -> leader.node().uid().equals(node.uid()) && Kind.of(leader.office()) == kind).findFirst().map(NodeNote::of).orElse(note);
+boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
                     && account.isCounted()
                     && !view.elections().scene().isShown();
             boolean votes =
@@ -399,7 +394,7 @@ public final class RingPane extends Pane {
                     && restartable.test(node.uid())
                     && (wouldHelp(node.uid()) || view.accounts().all().noneMatch(GroupAccount::needsRestart));
             NodeFigure figure = figures.get(node.uid());
-            labelsStale |= figure.show(node, focus, note, cells(node, marks), offered, missed);
+            labelsStale |= figure.show(node, focus, note,  offered, missed);
             figure.setFaded(isDown && !votes && !wouldHelp(node.uid()));
             figure.setHeart(
                     view.node(node.uid()).filter(view::responds).isPresent() && !Detections.isSilent(node),
@@ -434,19 +429,8 @@ public final class RingPane extends Pane {
                 .orElse(node.auctionId());
     }
 
-    private List<LogCell.State> cells(NodeView node, Set<Mark> marks) {
-        if (!logs) {
-            return List.of();
-        }
-        List<LogCell.State> cells = node.cells().stream().map(LogCell::state).toList();
-        cells.stream()
-                .filter(cell -> cell != LogCell.State.UNTOLD)
-                .forEach(cell -> marks.add(Mark.valueOf(cell.name())));
-        return cells;
-    }
-
     private void seat(boolean gliding) {
-        seating = new Seating(room.sides(), new BoundingBox(0, 0, room.width(), room.height()), fontPx, logs);
+        seating = new Seating(room.sides(), new BoundingBox(0, 0, room.width(), room.height()), fontPx);
         setStyle("-fx-font-size: " + seating.layout().em() + "px;");
         String messageFont = "-fx-font-size: " + seating.layout().messageEm() + "px;";
         tokens.setStyle(messageFont);

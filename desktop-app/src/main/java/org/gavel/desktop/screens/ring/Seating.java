@@ -28,7 +28,7 @@ final class Seating {
     private final Map<List<Uid>, Route> directRoutes = new HashMap<>();
 
     /** Gives each side a part of the area, from left to right. */
-    Seating(List<List<Uid>> sides, Bounds area, double fontPx, boolean logs) {
+    Seating(List<List<Uid>> sides, Bounds area, double fontPx) {
         order = sides.stream().flatMap(List::stream).toList();
         double em =
                 RingLayout.fontFor(order.size(), Math.min(area.getWidth() / sides.size(), area.getHeight()), fontPx);
@@ -40,7 +40,7 @@ final class Seating {
             double width = Math.rint(free * (side.size() + EXTRA_SEATS) / (order.size() + sides.size() * EXTRA_SEATS));
             Bounds frame = new BoundingBox(left, area.getMinY() + inset, width, area.getHeight() - 2 * inset);
             Bounds inner = new BoundingBox(left, frame.getMinY() + heading, width, frame.getHeight() - heading);
-            Circle circle = new Circle(side, frame, new RingLayout(side.size(), inner, em, logs));
+            Circle circle = new Circle(side, frame, new RingLayout(side.size(), inner, em));
             circles.add(circle);
             side.forEach(node -> homes.put(node, circle));
             left += width + Math.floor(GAP_EM * em);

@@ -8,6 +8,7 @@ import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.TokenView;
 import org.gavel.desktop.model.election.Flight;
 
@@ -68,8 +69,7 @@ final class TokenLayer extends Group {
 
     private TokenFigure figure(TokenView token, ClusterView view) {
         String successor = view.node(token.from()).orElseThrow().status().successor();
-        boolean toSuccessor =
-                !token.from().equals(token.to()) && token.to().toString().equals(successor);
+        boolean toSuccessor = view.elections().scene().way().contains(new ElectionScene.Leg(token.from(), token.to())) || !token.from().equals(token.to()) && token.to().toString().equals(successor);
         TokenFigure figure = new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
         figure.avoid(names);
         return figure;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RingLayoutTest {
     private static RingLayout ring(int nodes, double width, double height, double fontPx) {
         return new RingLayout(
-                nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx), false);
+                nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx));
     }
 
     @ParameterizedTest
@@ -69,7 +69,7 @@ class RingLayoutTest {
 
     @Test
     void shouldSpreadThirtyNodesOverALaptopsPaneWithRoomForTheirIds() {
-        RingLayout ring = new RingLayout(30, new BoundingBox(0, 48, 890, 372), 11, false);
+        RingLayout ring = new RingLayout(30, new BoundingBox(0, 48, 890, 372), 11);
         assertThat(ring.seatX(7) - ring.seatX(23)).isGreaterThan(650);
         assertThat(ring.nodeRadius()).isGreaterThan(NodeShape.ID_FROM);
         for (int seat = 0; seat < 30; seat++) {
@@ -86,7 +86,7 @@ class RingLayoutTest {
         List<Uid> nodes = IntStream.rangeClosed(1, 12).mapToObj(Uid::new).toList();
         Bounds pane = new BoundingBox(0, 0, 900, 490);
         List<Seating.Circle> sides =
-                new Seating(List.of(nodes.subList(cutOff, 12), nodes.subList(0, cutOff)), pane, 14, false).circles();
+                new Seating(List.of(nodes.subList(cutOff, 12), nodes.subList(0, cutOff)), pane, 14).circles();
         assertThat(sides.get(0).frame().intersects(sides.get(1).frame())).isFalse();
         assertThat(sides)
                 .allMatch(side -> pane.contains(side.frame()))

@@ -147,8 +147,6 @@ class RingPicturesTest {
                             "Probes",
                             "Heartbeat",
                             "Next node",
-                            "Committed entry",
-                            "Stored, not committed",
                             "Discarded token");
         });
     }
@@ -243,7 +241,6 @@ class RingPicturesTest {
             RingPane ring = new RingPane(uid -> {});
             ring.setPrefSize(width, height);
             ring.onRestart(uid -> true, uid -> {});
-            ring.showLogs(true);
             ring.dress(fontPx, true);
             BorderPane root = new BorderPane(ring, null, null, new RingLegend(ring), null);
             root.getStyleClass().add("gavel");

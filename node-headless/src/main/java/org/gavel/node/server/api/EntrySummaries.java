@@ -1,7 +1,6 @@
 package org.gavel.node.server.api;
 
 import java.util.Map;
-import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.EntryKind;
@@ -14,32 +13,31 @@ import org.gavel.protocol.wire.MalformedException;
 
 /** Describes log entries to monitors. A committed command is described by its outcome, which every bidder may see. */
 final class EntrySummaries {
-    /** This covers the tails of 16 auctions, so that a status parses only the outcomes that are new. */
-    private static final int REMEMBERED_MAX = 128;
+    /** This covers the tails of the ring and of 16 auctions, so that a status parses only the outcomes that are new. */
+    private static final int REMEMBERED_MAX = 256;
 
     /** The key is the entry's checksum, which covers the whole log up to it and so determines its outcome. */
-    private final Map<Long, EntrySummary> committed = BoundedCollections.map(REMEMBERED_MAX);
+    private final Map<Long, EntrySummary> known = BoundedCollections.map(REMEMBERED_MAX);
 
-    /** Describes an entry without reading its body. */
-    static EntrySummary ofKind(GroupStatus.Entry entry) {
-        return switch (entry.kind()) {
-            case COMMAND -> EntrySummary.COMMAND;
-            case CONFIG -> named(EntryKind.CONFIG);
-            case EMPTY -> named(EntryKind.EMPTY);
-        };
-    }
+    private final RingEntries ring = new RingEntries();
 
-    EntrySummary ofAuction(ReplicatedGroup log, GroupStatus.Entry entry) {
-        if (entry.kind() != LogEntry.Kind.COMMAND) {
-            return ofKind(entry);
-        }
-        LogEntry stored = log.entry(entry.index());
-        return entry.committed()
-                ? committed.computeIfAbsent(stored.checksum(), key -> ofOutcome(log.outcome(entry.index())))
-                : ofCommand(stored.body());
-    }
+EntrySummary ofRing(ReplicatedGroup log, LogEntry entry) {
+return switch (entry.kind()) {
+case EMPTY -> named(EntryKind.EMPTY);
+case CONFIG -> known.computeIfAbsent(entry.checksum(), key -> ring.change(log, entry).orElse(named(EntryKind.CONFIG)));
+case COMMAND -> entry.index() <= log.committedIndex() ? known.computeIfAbsent(entry.checksum(), key -> RingEntries.ofOutcome(log.outcome(entry.index()))) : EntrySummary.COMMAND;
+};
+}
 
-    private static EntrySummary ofOutcome(byte[] json) {
+EntrySummary ofAuction(ReplicatedGroup log, LogEntry entry) {
+return switch (entry.kind()) {
+case EMPTY -> named(EntryKind.EMPTY);
+case CONFIG -> named(EntryKind.CONFIG);
+case COMMAND -> entry.index() <= log.committedIndex() ? known.computeIfAbsent(entry.checksum(), key -> ofOutcome(log.outcome(entry.index()))) : ofCommand(entry.body());
+};
+}
+
+private static EntrySummary ofOutcome(byte[] json) {
         if (json == null) {
             return EntrySummary.COMMAND;
         }

@@ -37,7 +37,7 @@ public record NodeApi(
         StatusPublisher status = new StatusPublisher(context, current, auctions, health, watchers, links, control);
         return new NodeApi(
                 new LookupHandler(context, current, auctions, health, replicas),
-                new RequestHandler(context, current, auctions, health, reporter, eraser, queries, watchers),
+                new RequestHandler(context, current, auctions, health, reporter, eraser, queries, watchers, status),
                 queries,
                 status.faults(),
                 new OperatorAudit(context, current),

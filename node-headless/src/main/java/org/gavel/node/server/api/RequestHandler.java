@@ -15,6 +15,8 @@ import org.gavel.protocol.client.requests.SurvivorReport;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.LogPage;
+import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.wire.Compression;
@@ -41,6 +43,7 @@ public final class RequestHandler {
     private final DiskEraser eraser;
     private final QueryQueue queries;
     private final Watchers watchers;
+private final StatusPublisher status;
 
     RequestHandler(
             NodeContext context,
@@ -50,7 +53,7 @@ public final class RequestHandler {
             ClusterReporter reporter,
             DiskEraser eraser,
             QueryQueue queries,
-            Watchers watchers) {
+            Watchers watchers, StatusPublisher status) { this.status = status;
         this.watchers = watchers;
         this.queries = queries;
         this.eraser = eraser;
@@ -154,7 +157,8 @@ public final class RequestHandler {
             case SURVIVOR -> reply(client, request, ReplyCode.OK, GSON.toJson(survivorReport()));
             case HISTORY, REPLICA_HISTORY, LATE_BID ->
                 context.links().send(client, Links.NODE_GROUP, histories.answer(kind, client, request));
-            case BACKUP -> backups.onRequest(client, request);
+            case LOG_PAGE -> reply(client, request, ReplyCode.OK, logPage(request));
+case BACKUP -> backups.onRequest(client, request);
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }
@@ -170,7 +174,10 @@ public final class RequestHandler {
         return new StaffQueries(context, current.ring());
     }
 
-    private String replicaState(Message.Request request) {
+    private String logPage(Message.Request request) {
+return MonitorJson.write(status.page(new LogPage.Query(Long.parseLong(RequestArguments.field(request, "group")), Long.parseLong(RequestArguments.field(request, "fromIndex"))))); }
+
+private String replicaState(Message.Request request) {
         ReplicaState.Question question = ReplicaState.Question.parse(request.argument());
         AuctionGroup auction = auctions.byNumber(question.group());
         boolean knowsMore = auction != null && auction.group().committedIndex() > question.knownIndex();

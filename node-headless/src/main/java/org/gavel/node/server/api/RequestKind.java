@@ -1,6 +1,7 @@
 package org.gavel.node.server.api;
 
 import java.util.Arrays;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.wire.Message;
 
 /** The requests that a client can send to the manager. */
@@ -53,6 +54,8 @@ enum RequestKind {
     /** Asks one of those nodes. */
     REPLICA_HISTORY("replica-history"),
     LATE_BID("late-bid"),
+/** Asks a node what a stretch of one of its logs holds. Every node answers it. */
+LOG_PAGE(LogPage.REQUEST),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -79,7 +82,7 @@ enum RequestKind {
                 || this == ERASED
                 || this == REPLICA
                 || this == SURVIVOR
-                || this == BACKUP
+                || this == BACKUP || this == LOG_PAGE
                 || this == REPLICA_HISTORY;
     }
 

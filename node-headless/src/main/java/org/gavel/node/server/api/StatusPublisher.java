@@ -2,20 +2,18 @@ package org.gavel.node.server.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
-import org.gavel.protocol.monitor.EntrySummary;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Duty;
@@ -33,6 +31,8 @@ public final class StatusPublisher {
     private final LinkLayer links;
     private final FaultHandler faults;
     private final EntrySummaries summaries = new EntrySummaries();
+private final LogDescriber ringLogs = new LogDescriber(summaries::ofRing);
+private final LogDescriber auctionLogs = new LogDescriber(summaries::ofAuction);
     private boolean publishScheduled;
     private boolean answerScheduled;
 
@@ -137,7 +137,7 @@ public final class StatusPublisher {
                 current.ring() == null
                         ? ""
                         : current.ring().election().status().state().name(),
-                current.ring() == null ? null : log(current.ring().group().status(), EntrySummaries::ofKind),
+                current.ring() == null ? null : ringLogs.status(current.ring().group()),
                 auction == null ? null : log(auction),
                 heard,
                 links.counters().sent(),
@@ -194,21 +194,12 @@ public final class StatusPublisher {
     }
 
     private NodeStatus.LogStatus log(AuctionGroup auction) {
-        return log(auction.group().status(), entry -> summaries.ofAuction(auction.group(), entry));
-    }
+        return auctionLogs.status(auction.group()); }
 
-    private static NodeStatus.LogStatus log(GroupStatus status, Function<GroupStatus.Entry, EntrySummary> summary) {
-        List<String> tail = new ArrayList<>();
-        for (GroupStatus.Entry entry : status.lastEntries()) {
-            tail.add(entry.epoch() + "." + entry.index() + (entry.committed() ? "+" : entry.held() ? "-" : "?"));
-        }
-        return new NodeStatus.LogStatus(
-                status.role().name().toLowerCase(Locale.ROOT),
-                status.epoch(),
-                status.lastIndex(),
-                status.committedIndex(),
-                tail,
-                status.paused(),
-                status.lastEntries().stream().map(summary).toList());
+/** Returns a stretch of one of this node's logs. It is empty if the node has no replica of that group. */
+public LogPage page(LogPage.Query query) {
+if (query.group() == Links.RING_GROUP && current.ring() != null) { return ringLogs.page(current.ring().group(), query.fromIndex()); }
+AuctionGroup auction = auctions.byNumber(query.group());
+return auction == null ? new LogPage(0, List.of()) : auctionLogs.page(auction.group(), query.fromIndex());
     }
 }
