@@ -19,35 +19,48 @@ import org.gavel.protocol.wire.Message;
 
 /** Asks one node for one page of a log, on a connection of its own. It runs on its host's thread. */
 final class LogPageReader implements LinkListener {
-private static final long TIMEOUT_MS = 4_000;
+    private static final long TIMEOUT_MS = 4_000;
 
-private final Host host;
-private final NodeRef node;
-private final NodeRef self;
-private final LinkLayer links;
-private final CompletableFuture<LogPage> result = new CompletableFuture<>();
+    private final Host host;
+    private final NodeRef node;
+    private final NodeRef self;
+    private final LinkLayer links;
+    private final CompletableFuture<LogPage> result = new CompletableFuture<>();
 
-LogPageReader(Host host, String cluster, NodeRef node) {
-this.host = host; this.node = node;
-self = new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), "log reader", ProcessIdentity.UNKNOWN);
-links = new LinkLayer(host, self, cluster, this);
-}
+    LogPageReader(Host host, String cluster, NodeRef node) {
+        this.host = host;
+        this.node = node;
+        self = new NodeRef(
+                new Uid(host.random() | 1), host.wallClockMs(), host.address(), "log reader", ProcessIdentity.UNKNOWN);
+        links = new LinkLayer(host, self, cluster, this);
+    }
 
-/** Returns the receiver with which the host must be started. */
-LinkLayer links() { return links; }
+    /** Returns the receiver with which the host must be started. */
+    LinkLayer links() {
+        return links;
+    }
 
-CompletableFuture<LogPage> read(LogPage.Query query, Executor onHost) {
-onHost.execute(() -> {
-host.schedule(TIMEOUT_MS, () -> result.completeExceptionally(new NoAnswerException(node.name() + " does not answer")));
-links.send(node, Links.NODE_GROUP, new Message.Request(host.random(), self.uid(), LogPage.REQUEST, query.encode()));
-});
-return result;
-}
+    CompletableFuture<LogPage> read(LogPage.Query query, Executor onHost) {
+        onHost.execute(() -> {
+            host.schedule(
+                    TIMEOUT_MS,
+                    () -> result.completeExceptionally(new NoAnswerException(node.name() + " does not answer")));
+            links.send(
+                    node,
+                    Links.NODE_GROUP,
+                    new Message.Request(host.random(), self.uid(), LogPage.REQUEST, query.encode()));
+        });
+        return result;
+    }
 
-@Override
-public void onMessage(PeerId from, Address address, long group, Message message) {
-if (from.equals(node.peer()) && message instanceof Message.Reply reply) {
-try { result.complete(MonitorJson.readPage(reply.body())); } catch (MalformedException e) { result.completeExceptionally(e); }
-}
-}
+    @Override
+    public void onMessage(PeerId from, Address address, long group, Message message) {
+        if (from.equals(node.peer()) && message instanceof Message.Reply reply) {
+            try {
+                result.complete(MonitorJson.readPage(reply.body()));
+            } catch (MalformedException e) {
+                result.completeExceptionally(e);
+            }
+        }
+    }
 }

@@ -14,9 +14,10 @@ import org.gavel.protocol.identity.Uid;
  * @param past whether the picture is held at an earlier instant
  * @param way the links along which the election's tokens travel; empty before the first token
  */
-public record ElectionScene(String headline, String auctionId, Map<Uid, String> notes, Uid suspect, boolean past, Set<Leg> way) {
-/** The link from a node to its successor in the electing group. */
-public record Leg(Uid from, Uid to) {}
+public record ElectionScene(
+        String headline, String auctionId, Map<Uid, String> notes, Uid suspect, boolean past, Set<Leg> way) {
+    /** The link from a node to its successor in the electing group. */
+    public record Leg(Uid from, Uid to) {}
 
     public static final ElectionScene NONE = new ElectionScene("", "", Map.of());
 

@@ -133,7 +133,7 @@ public final class InjectedFaults {
                                 ? "Node " + who(nodes(paused)) + " is paused"
                                 : "Paused: " + who(nodes(paused))));
         List<Hit> down = where(Kind.KEEP_DOWN::equals);
-add(lines, down, "Kept down: " + who(nodes(down)));
+        add(lines, down, "Kept down: " + who(nodes(down)));
         where(kind -> kind == Kind.LOSE || kind == Kind.DELAY).stream()
                 .collect(Collectors.groupingBy(hit -> hit.fault().lasting(0), LinkedHashMap::new, Collectors.toList()))
                 .forEach((fault, same) -> add(

@@ -17,35 +17,59 @@ import org.gavel.protocol.monitor.NodeStatus;
  * @param cells by index
  */
 public record ReportedLog(NavigableMap<Long, LogCell> cells, long commitIndex) {
-public static final ReportedLog NONE = new ReportedLog(Collections.emptyNavigableMap(), 0);
-private static final Pattern EPOCH = Pattern.compile("\\d{1,18}");
+    public static final ReportedLog NONE = new ReportedLog(Collections.emptyNavigableMap(), 0);
+    private static final Pattern EPOCH = Pattern.compile("\\d{1,18}");
 
-public static ReportedLog of(NodeStatus.LogStatus log) {
-NavigableMap<Long, LogCell> cells = new TreeMap<>();
-Stream.ofNullable(log.earlier()).flatMap(List::stream).forEach(line -> cells.put(line.index(), cell(line, log.commitIndex())));
-for (int i = 0; i < log.tail().size(); i++) { LogCells.parse(log.tail().get(i), log.entries() == null ? null : log.entries().get(i), log.commitIndex(), cells); }
-cells.values().removeIf(cell -> !EPOCH.matcher(cell.epoch()).matches());
-return new ReportedLog(cells, log.commitIndex());
-}
+    public static ReportedLog of(NodeStatus.LogStatus log) {
+        NavigableMap<Long, LogCell> cells = new TreeMap<>();
+        Stream.ofNullable(log.earlier())
+                .flatMap(List::stream)
+                .forEach(line -> cells.put(line.index(), cell(line, log.commitIndex())));
+        for (int i = 0; i < log.tail().size(); i++) {
+            LogCells.parse(
+                    log.tail().get(i),
+                    log.entries() == null ? null : log.entries().get(i),
+                    log.commitIndex(),
+                    cells);
+        }
+        cells.values().removeIf(cell -> !EPOCH.matcher(cell.epoch()).matches());
+        return new ReportedLog(cells, log.commitIndex());
+    }
 
-public static LogCell cell(LogLine line, long commitIndex) {
-return new LogCell(line.index(), line.epoch() + "." + line.index(), line.index() <= commitIndex ? LogCell.State.COMMITTED : LogCell.State.HELD, line.summary());
-}
+    public static LogCell cell(LogLine line, long commitIndex) {
+        return new LogCell(
+                line.index(),
+                line.epoch() + "." + line.index(),
+                line.index() <= commitIndex ? LogCell.State.COMMITTED : LogCell.State.HELD,
+                line.summary());
+    }
 
-public long first() { return cells.isEmpty() ? 1 : cells.firstKey(); }
+    public long first() {
+        return cells.isEmpty() ? 1 : cells.firstKey();
+    }
 
-public long last() { return cells.isEmpty() ? 0 : cells.lastKey(); }
+    public long last() {
+        return cells.isEmpty() ? 0 : cells.lastKey();
+    }
 
-/** Returns the epoch of the last cell up to this index, or 0. The entry itself has no lower epoch. */
-public long epochAt(long index) {
-return index < first() || cells.isEmpty() ? 0 : Long.parseLong(cells.floorEntry(index).getValue().epoch());
-}
+    /** Returns the epoch of the last cell up to this index, or 0. The entry itself has no lower epoch. */
+    public long epochAt(long index) {
+        return index < first() || cells.isEmpty()
+                ? 0
+                : Long.parseLong(cells.floorEntry(index).getValue().epoch());
+    }
 
-/** Returns whether this log proves that another replica's entry can never be committed. */
-public boolean rulesOut(LogCell other) { return epochAt(Math.min(other.index(), commitIndex)) > Long.parseLong(other.epoch()); }
+    /** Returns whether this log proves that another replica's entry can never be committed. */
+    public boolean rulesOut(LogCell other) {
+        return epochAt(Math.min(other.index(), commitIndex)) > Long.parseLong(other.epoch());
+    }
 
-/** Returns the amount of the last committed bid that has a public one. */
-public Optional<Long> lastBidCents() {
-return cells.descendingMap().values().stream().filter(cell -> cell.state() == LogCell.State.COMMITTED && cell.summary() != null).map(cell -> cell.summary().cents()).filter(Objects::nonNull).findFirst();
-}
+    /** Returns the amount of the last committed bid that has a public one. */
+    public Optional<Long> lastBidCents() {
+        return cells.descendingMap().values().stream()
+                .filter(cell -> cell.state() == LogCell.State.COMMITTED && cell.summary() != null)
+                .map(cell -> cell.summary().cents())
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
 }

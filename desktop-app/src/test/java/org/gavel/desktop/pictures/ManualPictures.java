@@ -89,6 +89,7 @@ class ManualPictures {
             while (nowMs() < endMs) {
                 addFrame(studio, gif);
             }
+            tour.requireBidsInEveryLog();
         }
         Path file = PICTURES.resolve("election.gif");
         gif.write(file, nowMs() + RESULT_MS);

@@ -265,9 +265,11 @@ final class Studio implements AutoCloseable {
         }
 
         @Override
-public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) { return simulation.readPage(node, query); }
+        public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
+            return simulation.readPage(node, query);
+        }
 
-@Override
+        @Override
         public NodeCommands nodes() {
             return simulation.nodes();
         }

@@ -1,7 +1,9 @@
 package org.gavel.desktop.pictures;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.scene.control.TextField;
 import javafx.stage.Stage;
@@ -89,6 +91,12 @@ final class Tour {
     void bidAgain() {
         String auctionId = group().auctionId();
         studio.inWorld(world -> studio.bidder(world, sample.name("Ada")).bid(auctionId, sample.cents(70), null));
+    }
+
+    /** Waits until each of the four logs shows the last bid before the failover and the one after it. */
+    void requireBidsInEveryLog() {
+        studio.passUntil("every log shows the bids", () -> Stream.of("€55", "€70")
+                .allMatch(bid -> Collections.frequency(studio.texts("#vote-rows"), bid) == 4));
     }
 
     private GroupView group() {

@@ -36,6 +36,9 @@ class VotesPanelTest {
         studio.press("election-skip");
         studio.awaitText(PANEL, "takes bids");
         assertThat(TestWindow.call(() -> studio.texts(".ring"))).doesNotContain("Slow-motion replay");
+        studio.pass(15_000);
+        tour.bidAgain();
+        tour.requireBidsInEveryLog();
     }
 
     @Test

@@ -10,20 +10,25 @@ import java.util.Set;
  * @param node the ID of the one node that joins or leaves the ring; otherwise null
  */
 public record EntrySummary(String kind, Long cents, String node) {
-/** These three kinds occur only in the ring's log. */
-public static final String ADMIT = "admit";
-public static final String EVICT = "evict";
-public static final String START = "start";
+    /** These three kinds occur only in the ring's log. */
+    public static final String ADMIT = "admit";
+
+    public static final String EVICT = "evict";
+    public static final String START = "start";
 
     /** A command that is not described further. */
     public static final EntrySummary COMMAND = new EntrySummary("command", null);
     /** A committed command that the auction's rules have rejected. */
     public static final EntrySummary REJECTED = new EntrySummary("rejected", null);
 
-private static final Set<String> NOTABLE = Set.of("bid", ADMIT, EVICT, START);
+    private static final Set<String> NOTABLE = Set.of("bid", ADMIT, EVICT, START);
 
-public EntrySummary(String kind, Long cents) { this(kind, cents, null); }
+    public EntrySummary(String kind, Long cents) {
+        this(kind, cents, null);
+    }
 
-/** Returns whether a short view of the log shows this entry, instead of only counting it. */
-public boolean isNotable() { return NOTABLE.contains(kind); }
+    /** Returns whether a short view of the log shows this entry, instead of only counting it. */
+    public boolean isNotable() {
+        return NOTABLE.contains(kind);
+    }
 }

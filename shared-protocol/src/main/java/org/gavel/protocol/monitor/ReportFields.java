@@ -72,11 +72,17 @@ final class ReportFields {
                         && each(log.tail(), entry -> true)
                         && (log.entries() == null
                                 || log.entries().size() == log.tail().size())
-                        && each(log.entries(), ReportFields::areValid) && each(log.earlier(), line -> areValid(line.summary())); }
+                        && each(log.entries(), ReportFields::areValid)
+                        && each(log.earlier(), line -> areValid(line.summary()));
+    }
 
-static boolean areValid(LogPage page) { return page.lines() != null && each(page.lines(), line -> areValid(line.summary())); }
+    static boolean areValid(LogPage page) {
+        return page.lines() != null && each(page.lines(), line -> areValid(line.summary()));
+    }
 
-private static boolean areValid(EntrySummary entry) { return entry != null && entry.kind() != null && (entry.node() == null || isId(entry.node())); }
+    private static boolean areValid(EntrySummary entry) {
+        return entry != null && entry.kind() != null && (entry.node() == null || isId(entry.node()));
+    }
 
     private static boolean areValid(LogReport log) {
         return log == null

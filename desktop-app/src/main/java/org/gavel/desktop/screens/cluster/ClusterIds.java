@@ -15,8 +15,8 @@ public final class ClusterIds {
     public static final String FOLD_VOTES = "fold-votes";
     public static final String UNFOLD_VOTES = "unfold-votes";
     public static final String WHOLE_LOG = "whole-log";
-public static final String LOG_TABLE = "whole-log-table";
-public static final String BELIEFS = "beliefs";
+    public static final String LOG_TABLE = "whole-log-table";
+    public static final String BELIEFS = "beliefs";
     public static final String MACHINES = "machines";
     public static final String ACTIVITY = "activity";
     public static final String CLOSE_INSPECTOR = "close-inspector";

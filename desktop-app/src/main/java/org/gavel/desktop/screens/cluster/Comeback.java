@@ -7,19 +7,23 @@ import org.gavel.node.text.Durations;
 
 /** When a killed node returns, if its machine restarts nodes. */
 enum Comeback {
-AFTER_ELECTION, ON_REQUEST, AT_ONCE;
+    AFTER_ELECTION,
+    ON_REQUEST,
+    AT_ONCE;
 
-/** A node returns after this time even if the app has closed meanwhile. */
-static final long DOWN_MS_MAX = 600_000;
+    /** A node returns after this time even if the app has closed meanwhile. */
+    static final long DOWN_MS_MAX = 600_000;
 
-/** Returns the choices for this node, the default first. Only a leader's crash causes an election. */
-static List<Comeback> choices(NodeView node) { return node.role().leads() ? List.of(values()) : List.of(AT_ONCE, ON_REQUEST); }
+    /** Returns the choices for this node, the default first. Only a leader's crash causes an election. */
+    static List<Comeback> choices(NodeView node) {
+        return node.role().leads() ? List.of(values()) : List.of(AT_ONCE, ON_REQUEST);
+    }
 
-String sentence() {
-return switch (this) {
-case AFTER_ELECTION -> "Restart it once the election has been shown";
-case ON_REQUEST -> "Keep it down until Restart, for " + Durations.brief(DOWN_MS_MAX) + " at most";
-case AT_ONCE -> "Let its machine restart it after " + Durations.brief(RestartPolicy.DELAY_MS);
-};
-}
+    String sentence() {
+        return switch (this) {
+            case AFTER_ELECTION -> "Restart it once the election has been shown";
+            case ON_REQUEST -> "Keep it down until Restart, for " + Durations.brief(DOWN_MS_MAX) + " at most";
+            case AT_ONCE -> "Let its machine restart it after " + Durations.brief(RestartPolicy.DELAY_MS);
+        };
+    }
 }

@@ -20,28 +20,45 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
         REJECTED,
         STORED,
         LOST,
-/** It is stored, but a later leader has committed another entry in its place. */
-SUPERSEDED,
-/** It counts committed entries. */
-FOLDED,
-/** It counts entries of which some are only stored. */
-FOLDED_STORED,
-ABSENT }
+        /** It is stored, but a later leader has committed another entry in its place. */
+        SUPERSEDED,
+        /** It counts committed entries. */
+        FOLDED,
+        /** It counts entries of which some are only stored. */
+        FOLDED_STORED,
+        ABSENT
+    }
 
     record Words(String brief, String full) {}
 
-    static EntryCell absent(long index) { return new EntryCell(index, "", Look.ABSENT, false, ""); }
+    static EntryCell absent(long index) {
+        return new EntryCell(index, "", Look.ABSENT, false, "");
+    }
 
-static EntryCell folded(long from, long to, boolean isCommitted, boolean isHeard) {
-String entries = from == to ? "Entry " + from : "Entries " + from + " to " + to;
-return new EntryCell(to, to - from + 1 + " more", isCommitted ? Look.FOLDED : Look.FOLDED_STORED, !isHeard, entries + (isCommitted ? ", committed" : ", not all committed") + ". Click to open the log here.");
-}
+    static EntryCell folded(long from, long to, boolean isCommitted, boolean isHeard) {
+        String entries = from == to ? "Entry " + from : "Entries " + from + " to " + to;
+        return new EntryCell(
+                to,
+                to - from + 1 + " more",
+                isCommitted ? Look.FOLDED : Look.FOLDED_STORED,
+                !isHeard,
+                entries + (isCommitted ? ", committed" : ", not all committed") + ". Click to open the log here.");
+    }
 
-EntryCell withText(String other) { return new EntryCell(index, other, look, isStale, tooltip); }
+    EntryCell withText(String other) {
+        return new EntryCell(index, other, look, isStale, tooltip);
+    }
 
-EntryCell superseded() { return new EntryCell(index, text, Look.SUPERSEDED, false, "Entry " + index + " was never committed, and has given way to a later leader's entry."); }
+    EntryCell superseded() {
+        return new EntryCell(
+                index,
+                text,
+                Look.SUPERSEDED,
+                false,
+                "Entry " + index + " was never committed, and has given way to a later leader's entry.");
+    }
 
-static EntryCell of(LogCell cell, boolean isHeard, MoneyFormat money, ClusterView view) {
+    static EntryCell of(LogCell cell, boolean isHeard, MoneyFormat money, ClusterView view) {
         Look look =
                 switch (cell.state()) {
                     case COMMITTED -> EntrySummary.REJECTED.equals(cell.summary()) ? Look.REJECTED : Look.COMMITTED;
@@ -66,24 +83,23 @@ static EntryCell of(LogCell cell, boolean isHeard, MoneyFormat money, ClusterVie
             return new Words(amount, "a bid of " + amount);
         }
         String who = summary.node() == null ? "several nodes" : view.nameOf(Uid.parseHex(summary.node()));
-return switch (summary.kind()) {
-case EntrySummary.ADMIT -> new Words("join", "the ring admits " + who);
-case EntrySummary.EVICT -> new Words("evict", "the ring evicts " + who);
-case EntrySummary.START -> new Words("start", "an auction starts");
-default -> words(EntryKind.of(summary.kind()));
-};
-}
+        return switch (summary.kind()) {
+            case EntrySummary.ADMIT -> new Words("join", "the ring admits " + who);
+            case EntrySummary.EVICT -> new Words("evict", "the ring evicts " + who);
+            case EntrySummary.START -> new Words("start", "an auction starts");
+            default -> words(EntryKind.of(summary.kind()));
+        };
+    }
 
-private static Words words(EntryKind kind) {
-return switch (kind) {
+    private static Words words(EntryKind kind) {
+        return switch (kind) {
             case BID -> new Words("bid", "a bid");
             case OPEN -> new Words("open", "the auction opens");
             case JOIN -> new Words("join", "a bidder joins");
             case LEAVE -> new Words("leave", "a bidder leaves");
             case CLOSE, CLOSED -> new Words("close", "bidding closes");
             case CONFIG -> new Words("group", "the group's members or voters change");
-            case EMPTY ->
-                 new Words("no-op", "a no-op entry");
+            case EMPTY -> new Words("no-op", "a no-op entry");
             default -> new Words("entry", "a command");
         };
     }

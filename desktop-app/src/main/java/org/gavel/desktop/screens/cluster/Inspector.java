@@ -33,7 +33,7 @@ final class Inspector {
     private final RoleMark mark = new RoleMark(RoleMark.Kind.IDLE);
     private final SVGPath glyph = Glyphs.shape("", "inspector-glyph");
     private final BeliefTable beliefs = new BeliefTable();
-private final InspectorRows summary = new InspectorRows(false);
+    private final InspectorRows summary = new InspectorRows(false);
     private final Map<InspectorSection, SectionPane> sections = new EnumMap<>(InspectorSection.class);
     private final Map<NodeAction, Button> buttons = new EnumMap<>(NodeAction.class);
     private final Map<NodeAction, Tooltip> tips = new EnumMap<>(NodeAction.class);
@@ -75,7 +75,7 @@ private final InspectorRows summary = new InspectorRows(false);
         badge.getChildren().addAll(mark, glyph);
         close.setOnAction(event -> onClose.run());
         body.getChildren().add(0, beliefs);
-body.getChildren().add(summary);
+        body.getChildren().add(summary);
         for (InspectorSection section : InspectorSection.values()) {
             sections.put(section, new SectionPane(section));
         }
@@ -127,8 +127,8 @@ body.getChildren().add(summary);
         duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));
         GlossaryTerm.attach(duty, node.role() == Role.FORMER ? "" : node.role().word());
         Visibility.show(model.hasReported(), beliefs);
-beliefs.show(NodeBeliefs.of(node, view, auctionInFocus));
-showStatus(model.status());
+        beliefs.show(NodeBeliefs.of(node, view, auctionInFocus));
+        showStatus(model.status());
         summary.show(model.rows(desk.phones().get()));
         for (SectionPane section : sections.values()) {
             Visibility.show(model.hasReported(), section);

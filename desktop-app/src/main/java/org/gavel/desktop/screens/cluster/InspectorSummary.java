@@ -92,10 +92,18 @@ record InspectorSummary(NodeView node, ClusterView view) {
                             NodeWords.time(Math.max(0, view.nowMs() - election.atMs())) + " ago",
                             "When the node began to lead.")));
         }
-        if (node.role() == Role.ACTIVE || node.role() == Role.FORMER) { rows.add(followers()); }
-else if (node.role() == Role.INM && node.uid().equals(view.accounts().ring().leader())) {
-rows.add(row("Idle nodes", view.nodes().stream().filter(peer -> peer.health().isLiving() && peer.role() == Role.IDLE).map(NodeView::name).toList(), "The manager assigns them to auctions."));
-}
+        if (node.role() == Role.ACTIVE || node.role() == Role.FORMER) {
+            rows.add(followers());
+        } else if (node.role() == Role.INM
+                && node.uid().equals(view.accounts().ring().leader())) {
+            rows.add(row(
+                    "Idle nodes",
+                    view.nodes().stream()
+                            .filter(peer -> peer.health().isLiving() && peer.role() == Role.IDLE)
+                            .map(NodeView::name)
+                            .toList(),
+                    "The manager assigns them to auctions."));
+        }
         NodeStatus.LogStatus log = node.status().auction();
         if (log != null) {
             rows.add(new InspectorRow(
@@ -112,12 +120,17 @@ rows.add(row("Idle nodes", view.nodes().stream().filter(peer -> peer.health().is
     }
 
     /** Returns the followers that the node itself counts on. */
-private InspectorRow followers() {
-List<String> names = Stream.ofNullable(node.status().details()).flatMap(details -> Stream.ofNullable(details.auctionLog())).flatMap(log -> log.holders().stream()).filter(NodeStatus.Holder::up).map(holder -> view.nameOf(Uid.parseHex(holder.uid()))).toList();
-return row("Followers", names, "They store the bids and can take over.");
-}
+    private InspectorRow followers() {
+        List<String> names = Stream.ofNullable(node.status().details())
+                .flatMap(details -> Stream.ofNullable(details.auctionLog()))
+                .flatMap(log -> log.holders().stream())
+                .filter(NodeStatus.Holder::up)
+                .map(holder -> view.nameOf(Uid.parseHex(holder.uid())))
+                .toList();
+        return row("Followers", names, "They store the bids and can take over.");
+    }
 
-private static InspectorRow row(String name, List<String> peers, String meaning) {
+    private static InspectorRow row(String name, List<String> peers, String meaning) {
         return new InspectorRow(name, peers.isEmpty() ? "None" : ClusterPhrases.list(peers), meaning);
     }
 

@@ -12,39 +12,58 @@ import org.gavel.protocol.wire.InjectedFault;
 
 /** Decides when the leaders that this app keeps down may return: once their elections have been shown. */
 final class KilledLeaders {
-/** If no election is on show for this long, none can finish without the node, or the user is on another screen. */
-static final long PATIENCE_MS = 10_000;
+    /** If no election is on show for this long, none can finish without the node, or the user is on another screen. */
+    static final long PATIENCE_MS = 10_000;
 
-/** The ID of the last election that was known at each node's kill. */
-private final Map<Uid, Long> waiting = new HashMap<>();
-private final Consumer<Uid> restart;
-private long busyMs;
+    /** The ID of the last election that was known at each node's kill. */
+    private final Map<Uid, Long> waiting = new HashMap<>();
 
-KilledLeaders(Consumer<Uid> restart) { this.restart = restart; }
+    private final Consumer<Uid> restart;
+    private long busyMs;
 
-void add(Uid node, ClusterView live) {
-waiting.put(node, live.elections().scripts().stream().mapToLong(ElectionScript::id).max().orElse(0));
-busyMs = live.nowMs();
-}
+    KilledLeaders(Consumer<Uid> restart) {
+        this.restart = restart;
+    }
 
-void remove(Uid node) { waiting.remove(node); }
+    void add(Uid node, ClusterView live) {
+        waiting.put(
+                node,
+                live.elections().scripts().stream()
+                        .mapToLong(ElectionScript::id)
+                        .max()
+                        .orElse(0));
+        busyMs = live.nowMs();
+    }
 
-/** Call this after the election player has taken in the view. */
-void onShown(ClusterView live, boolean isPresenting) {
-if (isPresenting) { busyMs = live.nowMs(); } else {
-release(live, node -> live.elections().scripts().stream().anyMatch(script -> script.id() > waiting.get(node) && script.isFinished() && script.former().equals(node)));
-}
-}
+    void remove(Uid node) {
+        waiting.remove(node);
+    }
 
-/** Call this with every view, also while the ring is out of sight. */
-void onTick(ClusterView live) { release(live, node -> live.nowMs() - busyMs > PATIENCE_MS); }
+    /** Call this after the election player has taken in the view. */
+    void onShown(ClusterView live, boolean isPresenting) {
+        if (isPresenting) {
+            busyMs = live.nowMs();
+        } else {
+            release(live, node -> live.elections().scripts().stream()
+                    .anyMatch(script -> script.id() > waiting.get(node)
+                            && script.isFinished()
+                            && script.former().equals(node)));
+        }
+    }
 
-private void release(ClusterView live, Predicate<Uid> isDue) {
-for (NodeView node : live.nodes()) {
-if (waiting.containsKey(node.uid()) && isDue.test(node.uid())) {
-waiting.remove(node.uid());
-if (node.has(InjectedFault.Kind.KEEP_DOWN)) { restart.accept(node.uid()); }
-}
-}
-}
+    /** Call this with every view, also while the ring is out of sight. */
+    void onTick(ClusterView live) {
+        release(live, node -> live.nowMs() - busyMs > PATIENCE_MS);
+    }
+
+    private void release(ClusterView live, Predicate<Uid> isDue) {
+        for (NodeView node : live.nodes()) {
+            if (waiting.containsKey(node.uid()) && isDue.test(node.uid())) {
+                waiting.remove(node.uid());
+                if (node.has(InjectedFault.Kind.KEEP_DOWN)) {
+                    restart.accept(node.uid());
+                }
+            }
+        }
+    }
 }

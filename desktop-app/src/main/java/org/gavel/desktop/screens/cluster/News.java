@@ -49,10 +49,12 @@ record News(Urgency urgency, List<String> lines) {
         List<GroupAccount> troubled = withoutQuorum(view);
         troubled.stream().filter(group -> !group.isOfRing()).forEach(auction -> explain(auction, lines));
         Optional<Split> sides = Split.of(view, injected.partition());
-        Optional<DeposedLeader> deposed = sides.flatMap(any -> DeposedLeader.all(view).stream().filter(leader -> leader.group().state() == GroupState.SERVING && view.responds(leader.node())).findFirst());
-deposed.map(leader -> twoLeaders(leader, view)).ifPresent(lines::add);
-sides.map(Split::headline).ifPresent(lines::add);
-deposed.map(leader -> outlook(leader, view)).ifPresent(lines::add);
+        Optional<DeposedLeader> deposed = sides.flatMap(any -> DeposedLeader.all(view).stream()
+                .filter(leader -> leader.group().state() == GroupState.SERVING && view.responds(leader.node()))
+                .findFirst());
+        deposed.map(leader -> twoLeaders(leader, view)).ifPresent(lines::add);
+        sides.map(Split::headline).ifPresent(lines::add);
+        deposed.map(leader -> outlook(leader, view)).ifPresent(lines::add);
         boolean split = sides.isPresent();
         troubled.stream().filter(GroupAccount::isOfRing).forEach(ring -> explain(ring, lines));
         lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
@@ -84,16 +86,27 @@ deposed.map(leader -> outlook(leader, view)).ifPresent(lines::add);
     }
 
     private static String twoLeaders(DeposedLeader leader, ClusterView view) {
-long count = DeposedLeader.of(leader.group(), view).size() + 1;
-return (count == 2 ? "Two" : count) + " nodes believe that they are the " + leader.office().word() + ". Only " + view.nameOf(leader.group().leader()) + (leader.group().isOfRing() ? " can start auctions." : " can accept bids.");
-}
+        long count = DeposedLeader.of(leader.group(), view).size() + 1;
+        return (count == 2 ? "Two" : count) + " nodes believe that they are the "
+                + leader.office().word() + ". Only "
+                + view.nameOf(leader.group().leader())
+                + (leader.group().isOfRing() ? " can start auctions." : " can accept bids.");
+    }
 
-private static String outlook(DeposedLeader leader, ClusterView view) {
-return leader.node().name() + " has not heard of epoch " + leader.groupEpoch() + leader.superseded().stream().map(LogCell::summary).filter(entry -> entry != null && entry.cents() != null).findFirst()
-.map(bid -> ", and its entry of " + MoneyFormat.of(view, leader.group().auctionId()).format(bid.cents()) + " will never be committed.").orElse(", and can commit nothing.");
-}
+    private static String outlook(DeposedLeader leader, ClusterView view) {
+        return leader.node().name() + " has not heard of epoch " + leader.groupEpoch()
+                + leader.superseded().stream()
+                        .map(LogCell::summary)
+                        .filter(entry -> entry != null && entry.cents() != null)
+                        .findFirst()
+                        .map(bid -> ". Its entry of "
+                                + MoneyFormat.of(view, leader.group().auctionId())
+                                        .format(bid.cents())
+                                + " will never be committed, so the bid counts only if it is sent again.")
+                        .orElse(", and can commit nothing.");
+    }
 
-/** Returns the groups whose lack of a quorum is news, the auctions first. */
+    /** Returns the groups whose lack of a quorum is news, the auctions first. */
     static List<GroupAccount> withoutQuorum(ClusterView view) {
         List<String> announced = view.banners().stream().map(Banner::sentence).toList();
         return view.accounts()

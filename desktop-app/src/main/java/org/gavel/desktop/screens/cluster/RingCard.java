@@ -52,8 +52,8 @@ final class RingCard {
     private final FaultMenu faultMenu;
     private final FocusTabs tabs = new FocusTabs(this::choose);
     private final VotesPanel votes = new VotesPanel(this::openLog);
-private final YieldingRows yielding = new YieldingRows();
-private String inFocus = "";
+    private final YieldingRows yielding = new YieldingRows();
+    private String inFocus = "";
     private ContextMenu menu;
     private boolean managerChosen;
     private String besideRing = "";
@@ -118,7 +118,8 @@ private String inFocus = "";
     }
 
     void reset() {
-        managerChosen = false; yielding.clear();
+        managerChosen = false;
+        yielding.clear();
     }
 
     private void choose(String auctionId) {
@@ -135,7 +136,7 @@ private String inFocus = "";
      */
     void show(ClusterView presented, String auctionId) {
         Visibility.show(actions.anything(), faultMenu);
-Visibility.show(actions.anything() && desk.feed().nodes().whyNoStart().isEmpty(), add);
+        Visibility.show(actions.anything() && desk.feed().nodes().whyNoStart().isEmpty(), add);
         besideRing = auctionId;
         ring.showPartition(InjectedFaults.of(presented).partition());
         ring.show(presented, chosen(), desk.board().get());
@@ -147,12 +148,12 @@ Visibility.show(actions.anything() && desk.feed().nodes().whyNoStart().isEmpty()
     }
 
     private void openLog(long index) {
-ClusterView view = desk.view().get();
-WholeLog log = new WholeLog(view.accounts().inFocus(inFocus), view, money(view, inFocus));
-new WholeLogDialog(desk, log).open(index);
-}
+        ClusterView view = desk.view().get();
+        WholeLog log = new WholeLog(view.accounts().inFocus(inFocus), view, money(view, inFocus));
+        new WholeLogDialog(desk, log).open(index);
+    }
 
-private MoneyFormat money(ClusterView view, String auctionId) {
+    private MoneyFormat money(ClusterView view, String auctionId) {
         return desk.board().get().stream()
                 .filter(line -> line.auctionId().equals(auctionId))
                 .map(BoardLine::money)

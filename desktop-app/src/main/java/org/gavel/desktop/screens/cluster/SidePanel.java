@@ -63,13 +63,14 @@ final class SidePanel extends VBox {
     }
 
     void absorb(Tick tick) {
-        activityModel.absorb(tick); actions.killedLeaders().onTick(tick.view());
+        activityModel.absorb(tick);
+        actions.killedLeaders().onTick(tick.view());
     }
 
     void show(ClusterView presented, String auctionInFocus) {
 
         actions.killedLeaders().onShown(desk.view().get(), election.isPresenting());
-if (election.wantsSide() != hadTokens) {
+        if (election.wantsSide() != hadTokens) {
             hadTokens = election.wantsSide();
             tokensInFront = hadTokens;
         }

@@ -44,7 +44,10 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
                 new VoteCount(
                         brief,
                         headline,
-                        margin + (account.isOfRing() ? "\nA manager is being elected." : "\nBids wait for an auctioneer."),
+                        margin
+                                + (account.isOfRing()
+                                        ? "\nA manager is being elected."
+                                        : "\nBids wait for an auctioneer."),
                         tone);
             case PAUSED ->
                 new VoteCount(

@@ -30,7 +30,8 @@ import org.gavel.protocol.monitor.NodeStatus.LogStatus;
  * @param others counts the replicas that have no row; empty if all have one
  * @param reason explains the group's present state
  */
-record VotesModel(VoteCount count, LogColumns columns, List<Row> rows, List<Row> deposed, String others, String reason) {
+record VotesModel(
+        VoteCount count, LogColumns columns, List<Row> rows, List<Row> deposed, String others, String reason) {
     /**
      * An auction has this many replicas while one is being replaced. A larger group shows only the rows that differ.
      */
@@ -44,10 +45,23 @@ record VotesModel(VoteCount count, LogColumns columns, List<Row> rows, List<Row>
      * @param tone the style class of its standing
      * @param note stands in for the cells if it has none of the entries on show; otherwise empty
      */
-    record Row(Uid uid, String name, Kind kind, String standing, String tone, LogColumns columns, List<EntryCell> cells, String note) {}
+    record Row(
+            Uid uid,
+            String name,
+            Kind kind,
+            String standing,
+            String tone,
+            LogColumns columns,
+            List<EntryCell> cells,
+            String note) {}
 
     private static final VotesModel NO_REPLICAS = new VotesModel(
-            VoteCount.NONE, LogColumns.NONE, List.of(), List.of(), "", "This auction has ended, or none of its nodes is in reach.");
+            VoteCount.NONE,
+            LogColumns.NONE,
+            List.of(),
+            List.of(),
+            "",
+            "This auction has ended, or none of its nodes is in reach.");
 
     /** @param auctionId the auction in focus, or an empty string for the manager's group */
     static VotesModel of(ClusterView view, String auctionId, MoneyFormat money) {
@@ -57,19 +71,33 @@ record VotesModel(VoteCount count, LogColumns columns, List<Row> rows, List<Row>
 
     static VotesModel of(GroupAccount account, ClusterView view, MoneyFormat money) {
         List<DeposedLeader> deposed = DeposedLeader.of(account, view);
-List<GroupMember> members = account.members().stream().filter(member -> deposed.stream().noneMatch(leader -> leader.node().uid().equals(member.uid()))).toList();
-List<GroupMember> shown = shown(account, members);
-LogColumns columns = columns(shown, view, money);
-return new VotesModel(VoteCount.of(account), columns, shown.stream().map(member -> row(member, columns, account, view, money)).toList(),
-deposed.stream().map(leader -> row(leader, columns, view, money)).toList(), others(members, shown), reason(account));
-}
+        List<GroupMember> members = account.members().stream()
+                .filter(member ->
+                        deposed.stream().noneMatch(leader -> leader.node().uid().equals(member.uid())))
+                .toList();
+        List<GroupMember> shown = shown(account, members);
+        LogColumns columns = columns(shown, view, money);
+        return new VotesModel(
+                VoteCount.of(account),
+                columns,
+                shown.stream()
+                        .map(member -> row(member, columns, account, view, money))
+                        .toList(),
+                deposed.stream()
+                        .map(leader -> row(leader, columns, view, money))
+                        .toList(),
+                others(members, shown),
+                reason(account));
+    }
 
     // ---------------------------------------------------------------- choosing rows and columns
 
     private static List<GroupMember> shown(GroupAccount account, List<GroupMember> members) {
-if (members.size() <= ROWS_MAX) { return members; }
-GroupMember first = reference(account, members);
-Stream<GroupMember> different = members.stream()
+        if (members.size() <= ROWS_MAX) {
+            return members;
+        }
+        GroupMember first = reference(account, members);
+        Stream<GroupMember> different = members.stream()
                 .filter(member -> member != first && !isLike(member, first))
                 .sorted(Comparator.comparing(GroupMember::counts).thenComparing(member -> !member.isVoter()));
         // The count of the others takes the room of one row.
@@ -77,7 +105,10 @@ Stream<GroupMember> different = members.stream()
     }
 
     /** Returns the leader, or else a voter with which the others can be compared. */
-    private static GroupMember reference(GroupAccount account, List<GroupMember> members) { return account.member(account.leader()).or(() -> members.stream().filter(GroupMember::counts).findFirst()).orElse(members.get(0));
+    private static GroupMember reference(GroupAccount account, List<GroupMember> members) {
+        return account.member(account.leader())
+                .or(() -> members.stream().filter(GroupMember::counts).findFirst())
+                .orElse(members.get(0));
     }
 
     private static boolean isLike(GroupMember member, GroupMember reference) {
@@ -113,41 +144,69 @@ Stream<GroupMember> different = members.stream()
         return isLike(member, reference) ? "with the same log as " + reference.name() : "at another entry";
     }
 
-    private static ReportedLog log(GroupMember member) { return member.log().map(ReportedLog::of).orElse(ReportedLog.NONE); }
+    private static ReportedLog log(GroupMember member) {
+        return member.log().map(ReportedLog::of).orElse(ReportedLog.NONE);
+    }
 
-/** The columns follow the most up-to-date log, and reach to the end of every responding replica's. */
-private static LogColumns columns(List<GroupMember> shown, ClusterView view, MoneyFormat money) {
-if (shown.isEmpty()) { return LogColumns.NONE; }
-List<ReportedLog> logs = shown.stream().map(VotesModel::log).sorted(Comparator.comparingLong((ReportedLog log) -> log.epochAt(log.last())).thenComparingLong(ReportedLog::last).reversed().thenComparingLong(ReportedLog::first)).toList();
-long last = shown.stream().filter(member -> member.presence().isHeard()).mapToLong(member -> log(member).last()).reduce(logs.get(0).last(), Math::max);
-return LogColumns.of(logs, logs.get(0).first(), last, cell -> EntryCell.words(cell.summary(), money, view).brief());
-}
+    /** The columns follow the most up-to-date log, and reach to the end of every responding replica's. */
+    private static LogColumns columns(List<GroupMember> shown, ClusterView view, MoneyFormat money) {
+        if (shown.isEmpty()) {
+            return LogColumns.NONE;
+        }
+        List<ReportedLog> logs = shown.stream()
+                .map(VotesModel::log)
+                .sorted(Comparator.comparingLong((ReportedLog log) -> log.epochAt(log.last()))
+                        .thenComparingLong(ReportedLog::last)
+                        .reversed()
+                        .thenComparingLong(ReportedLog::first))
+                .toList();
+        long last = shown.stream()
+                .filter(member -> member.presence().isHeard())
+                .mapToLong(member -> log(member).last())
+                .reduce(logs.get(0).last(), Math::max);
+        return LogColumns.of(logs, logs.get(0).first(), last, cell -> EntryCell.words(cell.summary(), money, view)
+                .brief());
+    }
 
     // ---------------------------------------------------------------- words
 
     /** A deposed leader's row begins where the others do, unless they have moved on beyond its committed entries. */
-private static Row row(DeposedLeader leader, LogColumns others, ClusterView view, MoneyFormat money) {
-ReportedLog log = ReportedLog.of(leader.log());
-long from = others.first() <= log.commitIndex() ? Math.max(others.first(), log.first()) : log.first();
-LogColumns columns = LogColumns.of(List.of(log), from, log.last(), cell -> EntryCell.words(cell.summary(), money, view).brief());
-boolean isHeard = leader.node().presence(view.power()).isHeard();
-return new Row(leader.node().uid(), leader.node().name(), Kind.of(leader.office()), (isHeard ? "Still in epoch " : "Last seen in epoch ") + leader.log().epoch(), VoteCount.Tone.PAUSED.styleClass(), columns,
-columns.cells(log, isHeard, cell -> EntryCell.of(cell, isHeard, money, view)), "");
-}
+    private static Row row(DeposedLeader leader, LogColumns others, ClusterView view, MoneyFormat money) {
+        ReportedLog log = ReportedLog.of(leader.log());
+        long from = others.first() <= log.commitIndex() ? Math.max(others.first(), log.first()) : log.first();
+        LogColumns columns =
+                LogColumns.of(List.of(log), from, log.last(), cell -> EntryCell.words(cell.summary(), money, view)
+                        .brief());
+        boolean isHeard = leader.node().presence(view.power()).isHeard();
+        return new Row(
+                leader.node().uid(),
+                leader.node().name(),
+                Kind.of(leader.office()),
+                (isHeard ? "Still in epoch " : "Last seen in epoch ")
+                        + leader.log().epoch(),
+                VoteCount.Tone.PAUSED.styleClass(),
+                columns,
+                columns.cells(log, isHeard, cell -> EntryCell.of(cell, isHeard, money, view)),
+                "");
+    }
 
-private static Row row(GroupMember member, LogColumns columns, GroupAccount account, ClusterView view, MoneyFormat money) {
-boolean isHeard = member.presence().isHeard();
-List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> EntryCell.of(cell, isHeard, money, view));
+    private static Row row(
+            GroupMember member, LogColumns columns, GroupAccount account, ClusterView view, MoneyFormat money) {
+        boolean isHeard = member.presence().isHeard();
+        List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> EntryCell.of(cell, isHeard, money, view));
         boolean isBlank = cells.stream().allMatch(cell -> cell.look() == EntryCell.Look.ABSENT);
         String note = member.log()
                 .map(own ->
                         own.lastIndex() == 0 ? "Its log is empty." : "Its log ends at entry " + own.lastIndex() + ".")
                 .orElse("It has not reported its log.");
-        return new Row(member.uid(), member.name(),
+        return new Row(
+                member.uid(),
+                member.name(),
                 view.node(member.uid()).map(node -> Kind.of(node, view)).orElse(Kind.UNKNOWN),
                 standing(member, account, view),
                 tone(member, account).styleClass(),
-                columns, isBlank ? List.of() : cells,
+                columns,
+                isBlank ? List.of() : cells,
                 isBlank ? note : "");
     }
 

@@ -25,7 +25,7 @@ final class VotesPanel extends HBox {
     static final double WIDTH_EM = 21.6;
 
     private final LongConsumer openLog;
-private VotesModel shown;
+    private VotesModel shown;
     /** Whether the user has opened or folded the panel. Until then, the room decides. */
     private Optional<Boolean> chosen = Optional.empty();
 
@@ -52,9 +52,11 @@ private VotesModel shown;
     @FXML
     private HBox epochs;
 
-@FXML private VBox deposed;
+    @FXML
+    private VBox deposed;
 
-@FXML private Button wholeLog;
+    @FXML
+    private Button wholeLog;
 
     @FXML
     private VBox rows;
@@ -66,8 +68,10 @@ private VotesModel shown;
     private Label reason;
 
     /** @param openLog opens the whole log at an index, or at its end for 0 */
-VotesPanel(LongConsumer openLog) { this.openLog = openLog;
-Fxml.loadInto(this, "votes.fxml"); wholeLog.setOnAction(event -> openLog.accept(0));
+    VotesPanel(LongConsumer openLog) {
+        this.openLog = openLog;
+        Fxml.loadInto(this, "votes.fxml");
+        wholeLog.setOnAction(event -> openLog.accept(0));
         fold.setOnAction(event -> choose(false));
         unfold.setOnAction(event -> choose(true));
         arrange();
@@ -103,10 +107,10 @@ Fxml.loadInto(this, "votes.fxml"); wholeLog.setOnAction(event -> openLog.accept(
         headline.setText(model.count().headline());
         detail.setText(model.count().detail());
         Visibility.show(!model.rows().isEmpty(), wholeLog);
-epochs.getChildren().setAll(headings(model.columns()));
-fill(rows, model.rows());
-fill(deposed, model.deposed());
-Visibility.show(!model.deposed().isEmpty(), deposed);
+        epochs.getChildren().setAll(headings(model.columns()));
+        fill(rows, model.rows());
+        fill(deposed, model.deposed());
+        Visibility.show(!model.deposed().isEmpty(), deposed);
         others.setText(model.others());
         Visibility.show(!model.others().isEmpty(), others);
         reason.setText(model.reason());
@@ -114,42 +118,48 @@ Visibility.show(!model.deposed().isEmpty(), deposed);
     }
 
     private void fill(VBox box, List<VotesModel.Row> wanted) {
-List<Node> lines = box.getChildren();
-lines.subList(Math.min(lines.size(), wanted.size()), lines.size()).clear();
-for (int i = 0; i < wanted.size(); i++) {
-if (i == lines.size()) { lines.add(new ReplicaRow(box == deposed)); }
-((ReplicaRow) lines.get(i)).show(wanted.get(i));
-}
-}
+        List<Node> lines = box.getChildren();
+        lines.subList(Math.min(lines.size(), wanted.size()), lines.size()).clear();
+        for (int i = 0; i < wanted.size(); i++) {
+            if (i == lines.size()) {
+                lines.add(new ReplicaRow(box == deposed));
+            }
+            ((ReplicaRow) lines.get(i)).show(wanted.get(i));
+        }
+    }
 
-/** A heading is not laid out with its column, so that it can reach over the other columns of its epoch. */
-private static List<Node> headings(LogColumns columns) {
-return inColumns(columns, i -> {
-Label heading = Labels.untruncated(columns.columns().get(i).heading(), "entry-index");
-Pane place = new Pane(heading);
-place.getStyleClass().add("epoch-heading");
-return place;
-});
-}
+    /** A heading is not laid out with its column, so that it can reach over the other columns of its epoch. */
+    private static List<Node> headings(LogColumns columns) {
+        return inColumns(columns, i -> {
+            Label heading = Labels.untruncated(columns.columns().get(i).heading(), "entry-index");
+            Pane place = new Pane(heading);
+            place.getStyleClass().add("epoch-heading");
+            return place;
+        });
+    }
 
-/** Gives each part the width of its column, so that all rows line up, and draws a line before each epoch. */
-private static List<Node> inColumns(LogColumns columns, IntFunction<Region> parts) {
-List<Node> nodes = new ArrayList<>();
-for (int i = 0; i < columns.columns().size(); i++) {
-LogColumns.Column column = columns.columns().get(i);
-if (i > 0 && !column.heading().isEmpty()) { Region line = new Region(); line.getStyleClass().add("epoch-line"); nodes.add(line); }
-Region part = parts.apply(i);
-part.setMinWidth(0);
-part.setStyle("-fx-pref-width: " + column.widthEm() + "em;");
-nodes.add(part);
-}
-return nodes;
-}
+    /** Gives each part the width of its column, so that all rows line up, and draws a line before each epoch. */
+    private static List<Node> inColumns(LogColumns columns, IntFunction<Region> parts) {
+        List<Node> nodes = new ArrayList<>();
+        for (int i = 0; i < columns.columns().size(); i++) {
+            LogColumns.Column column = columns.columns().get(i);
+            if (i > 0 && !column.heading().isEmpty()) {
+                Region line = new Region();
+                line.getStyleClass().add("epoch-line");
+                nodes.add(line);
+            }
+            Region part = parts.apply(i);
+            part.setMinWidth(0);
+            part.setStyle("-fx-pref-width: " + column.widthEm() + "em;");
+            nodes.add(part);
+        }
+        return nodes;
+    }
 
-private Label cell(EntryCell cell) {
+    private Label cell(EntryCell cell) {
         Label label = EntryLabels.of(cell);
-label.setOnMouseClicked(event -> openLog.accept(cell.index()));
-return label;
+        label.setOnMouseClicked(event -> openLog.accept(cell.index()));
+        return label;
     }
 
     /** One replica. Its cells are replaced only when they change, so that a tooltip stays open. */
@@ -160,7 +170,10 @@ return label;
         private final HBox cells = new HBox();
         private VotesModel.Row shown;
 
-        ReplicaRow(boolean isDeposed) { if (isDeposed) { mark.getStyleClass().add("outlined"); }
+        ReplicaRow(boolean isDeposed) {
+            if (isDeposed) {
+                mark.getStyleClass().add("outlined");
+            }
             HBox head = new HBox(mark, name, standing);
             name.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(name, Priority.ALWAYS);
@@ -177,12 +190,15 @@ return label;
             standing.getStyleClass().setAll("label", "replica-standing", row.tone());
             if (shown == null
                     || !row.cells().equals(shown.cells())
-                    || !row.columns().equals(shown.columns()) || !row.note().equals(shown.note())) {
+                    || !row.columns().equals(shown.columns())
+                    || !row.note().equals(shown.note())) {
                 cells.getChildren()
                         .setAll(
                                 row.cells().isEmpty()
                                         ? List.of(Labels.of(row.note(), "caption", "diagram-empty"))
-                                        : inColumns(row.columns(), i -> cell(row.cells().get(i))));
+                                        : inColumns(
+                                                row.columns(),
+                                                i -> cell(row.cells().get(i))));
             }
             shown = row;
         }

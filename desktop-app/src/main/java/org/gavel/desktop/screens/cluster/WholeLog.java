@@ -21,89 +21,135 @@ import org.gavel.protocol.monitor.NodeStatus;
 
 /** The replicas' logs side by side. It begins with what their statuses say, and reads the pages that are looked at. */
 final class WholeLog {
-/** No replica keeps more entries than this outside its snapshots. */
-private static final long ROWS_MAX = 1_000_000;
+    /** No replica keeps more entries than this outside its snapshots. */
+    private static final long ROWS_MAX = 1_000_000;
 
-/** One replica's log, as far as it is known. */
-static final class Copy {
-private final NodeView node;
-private final long firstIndex;
-private final long lastIndex;
-private final Map<Long, LogCell> cells = new HashMap<>();
-/** What stands in for the unknown entries of each page that has been asked for. */
-private final Map<Long, String> pages = new HashMap<>();
+    /** One replica's log, as far as it is known. */
+    static final class Copy {
+        private final NodeView node;
+        private final long firstIndex;
+        private final long lastIndex;
+        private final Map<Long, LogCell> cells = new HashMap<>();
+        /** What stands in for the unknown entries of each page that has been asked for. */
+        private final Map<Long, String> pages = new HashMap<>();
 
-private Copy(NodeView node, NodeStatus.LogStatus log, Optional<NodeStatus.LogReport> details) {
-this.node = node;
-firstIndex = details.map(NodeStatus.LogReport::firstIndex).orElse(1L);
-lastIndex = log.lastIndex();
-cells.putAll(ReportedLog.of(log).cells());
-}
+        private Copy(NodeView node, NodeStatus.LogStatus log, Optional<NodeStatus.LogReport> details) {
+            this.node = node;
+            firstIndex = details.map(NodeStatus.LogReport::firstIndex).orElse(1L);
+            lastIndex = log.lastIndex();
+            cells.putAll(ReportedLog.of(log).cells());
+        }
 
-String name() { return node.name(); }
-}
+        String name() {
+            return node.name();
+        }
+    }
 
-private final GroupAccount group;
-private final ClusterView view;
-private final MoneyFormat money;
-private final List<Copy> copies;
+    private final GroupAccount group;
+    private final ClusterView view;
+    private final MoneyFormat money;
+    private final List<Copy> copies;
 
-/** Takes the replicas that have a row in the panel. */
-WholeLog(GroupAccount group, ClusterView view, MoneyFormat money) {
-this.group = group; this.view = view; this.money = money;
-VotesModel panel = VotesModel.of(group, view, money);
-copies = Stream.concat(panel.rows().stream(), panel.deposed().stream()).flatMap(row -> view.node(row.uid()).flatMap(this::copy).stream()).toList();
-}
+    /** Takes the replicas that have a row in the panel. */
+    WholeLog(GroupAccount group, ClusterView view, MoneyFormat money) {
+        this.group = group;
+        this.view = view;
+        this.money = money;
+        VotesModel panel = VotesModel.of(group, view, money);
+        copies = Stream.concat(panel.rows().stream(), panel.deposed().stream())
+                .flatMap(row -> view.node(row.uid()).flatMap(this::copy).stream())
+                .toList();
+    }
 
-private Optional<Copy> copy(NodeView node) {
-NodeStatus status = node.statusIn(group.auctionId());
-boolean ofRing = group.isOfRing();
-return Optional.ofNullable(ofRing ? status.ringLog() : status.auction()).filter(log -> ofRing || status.auctionId().equals(group.auctionId()))
-.map(log -> new Copy(node, log, Optional.ofNullable(status.details()).map(details -> ofRing ? details.ringLog() : details.auctionLog())));
-}
+    private Optional<Copy> copy(NodeView node) {
+        NodeStatus status = node.statusIn(group.auctionId());
+        boolean ofRing = group.isOfRing();
+        return Optional.ofNullable(ofRing ? status.ringLog() : status.auction())
+                .filter(log -> ofRing || status.auctionId().equals(group.auctionId()))
+                .map(log -> new Copy(
+                        node,
+                        log,
+                        Optional.ofNullable(status.details())
+                                .map(details -> ofRing ? details.ringLog() : details.auctionLog())));
+    }
 
-String title() { return group.isOfRing() ? "The ring's whole log" : "The whole log of " + group.auctionId(); }
+    String title() {
+        return group.isOfRing() ? "The ring's whole log" : "The whole log of " + group.auctionId();
+    }
 
-List<Copy> copies() { return copies; }
+    List<Copy> copies() {
+        return copies;
+    }
 
-/** Returns every index that a replica has, newest first. */
-List<Long> indexes() {
-long first = Math.max(1, copies.stream().mapToLong(copy -> copy.firstIndex).min().orElse(1));
-long last = copies.stream().mapToLong(copy -> copy.lastIndex).max().orElse(0);
-return LongStream.iterate(last, index -> index >= first, index -> index - 1).limit(ROWS_MAX).boxed().toList();
-}
+    /** Returns every index that a replica has, newest first. */
+    List<Long> indexes() {
+        long first = Math.max(
+                1, copies.stream().mapToLong(copy -> copy.firstIndex).min().orElse(1));
+        long last = copies.stream().mapToLong(copy -> copy.lastIndex).max().orElse(0);
+        return LongStream.iterate(last, index -> index >= first, index -> index - 1)
+                .limit(ROWS_MAX)
+                .boxed()
+                .toList();
+    }
 
-/** Asks each replica once for the page with this entry. */
-void read(long index, ClusterFeed feed, Executor ui, Runnable onAnswer) {
-long from = pageOf(index);
-LogPage.Query query = new LogPage.Query(group.isOfRing() ? Links.RING_GROUP : group.group(), from);
-for (Copy copy : copies) {
-if (copy.pages.putIfAbsent(from, "reading") == null) {
-feed.readPage(copy.node.status(), query).whenCompleteAsync((page, failure) -> {
-copy.pages.put(from, "not reported");
-if (page != null) { page.lines().forEach(line -> copy.cells.put(line.index(), ReportedLog.cell(line, page.commitIndex()))); }
-onAnswer.run();
-}, ui);
-}
-}
-}
+    /** Asks each replica once for the page with this entry. */
+    void read(long index, ClusterFeed feed, Executor ui, Runnable onAnswer) {
+        long from = pageOf(index);
+        LogPage.Query query = new LogPage.Query(group.isOfRing() ? Links.RING_GROUP : group.group(), from);
+        for (Copy copy : copies) {
+            if (copy.pages.putIfAbsent(from, "reading") == null) {
+                feed.readPage(copy.node.status(), query)
+                        .whenCompleteAsync(
+                                (page, failure) -> {
+                                    copy.pages.put(from, "not reported");
+                                    if (page != null) {
+                                        page.lines()
+                                                .forEach(line -> copy.cells.put(
+                                                        line.index(), ReportedLog.cell(line, page.commitIndex())));
+                                    }
+                                    onAnswer.run();
+                                },
+                                ui);
+            }
+        }
+    }
 
-private static long pageOf(long index) { return index - index % LogPage.ENTRIES; }
+    private static long pageOf(long index) {
+        return index - index % LogPage.ENTRIES;
+    }
 
-/** Returns the entry, or an absent cell whose text says why it is not known. */
-EntryCell cell(Copy copy, long index) {
-LogCell cell = copy.cells.get(index);
-if (cell == null) {
-return EntryCell.absent(index).withText(index > copy.lastIndex ? "" : index < copy.firstIndex ? "in a snapshot" : copy.pages.getOrDefault(pageOf(index), ""));
-}
-EntryCell shown = EntryCell.of(cell, view.responds(copy.node), money, view);
-return cell.epoch().equals(epoch(index)) ? shown : shown.withText(shown.text() + ", epoch " + cell.epoch());
-}
+    /** Returns the entry, or an absent cell whose text says why it is not known. */
+    EntryCell cell(Copy copy, long index) {
+        LogCell cell = copy.cells.get(index);
+        if (cell == null) {
+            return EntryCell.absent(index)
+                    .withText(
+                            index > copy.lastIndex
+                                    ? ""
+                                    : index < copy.firstIndex
+                                            ? "in a snapshot"
+                                            : copy.pages.getOrDefault(pageOf(index), ""));
+        }
+        EntryCell shown = EntryCell.of(cell, view.responds(copy.node), money, view);
+        return cell.epoch().equals(epoch(index)) ? shown : shown.withText(shown.text() + ", epoch " + cell.epoch());
+    }
 
-/** Returns the epoch of the entry in the first replica that has it, which is the leader if there is one. */
-String epoch(long index) { return leading(index).map(LogCell::epoch).orElse(""); }
+    /** Returns the epoch of the entry in the first replica that has it, which is the leader if there is one. */
+    String epoch(long index) {
+        return leading(index).map(LogCell::epoch).orElse("");
+    }
 
-String meaning(long index) { return leading(index).map(cell -> ClusterPhrases.capitalised(EntryCell.words(cell.summary(), money, view).full())).orElse(""); }
+    String meaning(long index) {
+        return leading(index)
+                .map(cell -> ClusterPhrases.capitalised(
+                        EntryCell.words(cell.summary(), money, view).full()))
+                .orElse("");
+    }
 
-private Optional<LogCell> leading(long index) { return copies.stream().map(copy -> copy.cells.get(index)).filter(Objects::nonNull).findFirst(); }
+    private Optional<LogCell> leading(long index) {
+        return copies.stream()
+                .map(copy -> copy.cells.get(index))
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
 }

@@ -321,7 +321,7 @@ final class Projection {
                             node.health().isLiving() && !cast.candidates().contains(node.uid()))
                     .forEach(node -> notes.put(node.uid(), whyNoCandidate(node)));
             way.forwarders().forEach(node -> notes.put(node, "only forwards"));
-notes.values().removeIf(String::isEmpty);
+            notes.values().removeIf(String::isEmpty);
         }
         notes.putAll(cast.notes());
         nodes.stream().filter(node -> !node.health().isLiving()).forEach(node -> notes.remove(node.uid()));
@@ -332,7 +332,9 @@ notes.values().removeIf(String::isEmpty);
                 headline,
                 script.auctionId(),
                 notes,
-                stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY, !caughtUp, way.legs());
+                stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY,
+                !caughtUp,
+                way.legs());
     }
 
     /** Returns the reason from the protocol's rule (protocol.md section 6), or nothing if it is not known. */

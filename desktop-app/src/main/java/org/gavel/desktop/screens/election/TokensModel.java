@@ -36,15 +36,17 @@ record TokensModel(List<Row> rows, String note, String rule) {
                 .toList();
         int more = tokens.size() - rows.size();
         String note = tokens.isEmpty() ? "No token is on its way yet." : more > 0 ? "and " + more + " more" : "";
-        return new TokensModel(rows, note, forwarding(TokenWay.of(playback).forwarders(), view) + rule(playback.script())); }
+        return new TokensModel(
+                rows, note, forwarding(TokenWay.of(playback).forwarders(), view) + rule(playback.script()));
+    }
 
-private static String forwarding(List<Uid> nodes, ClusterView view) {
-return switch (nodes.size()) {
-case 0 -> "";
-case 1 -> view.nameOf(nodes.get(0)) + " is not a candidate, so it only forwards tokens, even lower IDs. ";
-default -> nodes.size() + " nodes are not candidates, so they only forward tokens, even lower IDs. ";
-};
-}
+    private static String forwarding(List<Uid> nodes, ClusterView view) {
+        return switch (nodes.size()) {
+            case 0 -> "";
+            case 1 -> view.nameOf(nodes.get(0)) + " is not a candidate, so it only forwards tokens, even lower IDs. ";
+            default -> nodes.size() + " nodes are not candidates, so they only forward tokens, even lower IDs. ";
+        };
+    }
 
     private static String place(TokenState token, Stage stage) {
         return switch (token.fate()) {

@@ -21,7 +21,7 @@ final class ArrowLayer extends Group {
                 .toList();
         if (!now.get(0).isEmpty()) {
             ElectionScene scene = view.elections().scene();
-marks.add(scene.way().isEmpty() || scene.auctionId().isEmpty() ? Mark.SUCCESSOR : Mark.GROUP_SUCCESSOR);
+            marks.add(scene.way().isEmpty() || scene.auctionId().isEmpty() ? Mark.SUCCESSOR : Mark.GROUP_SUCCESSOR);
         }
         if (newSeating != seating || !now.equals(links)) {
             seating = newSeating;

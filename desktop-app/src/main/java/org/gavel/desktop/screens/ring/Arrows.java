@@ -62,17 +62,21 @@ public final class Arrows {
     }
 
     /** Returns the arrows of one circle. While tokens travel, they show the ring of the electing group. */
-public static Set<Arrow> drawn(ClusterView view, List<Uid> circle) {
-ElectionScene scene = view.elections().scene();
-Set<Arrow> arrows = scene.way().stream().map(leg -> new Arrow(circle.indexOf(leg.from()), circle.indexOf(leg.to()))).filter(arrow -> arrow.from() >= 0 && arrow.to() >= 0).collect(Collectors.toCollection(LinkedHashSet::new));
-if (arrows.isEmpty() || scene.auctionId().isEmpty()) {
-Set<Integer> senders = arrows.stream().map(Arrow::from).collect(Collectors.toSet());
-(circle.size() == view.nodes().size() ? of(view) : ofSide(view, circle)).stream().filter(arrow -> !senders.contains(arrow.from())).forEach(arrows::add);
-}
-return arrows;
-}
+    public static Set<Arrow> drawn(ClusterView view, List<Uid> circle) {
+        ElectionScene scene = view.elections().scene();
+        Set<Arrow> arrows = scene.way().stream()
+                .map(leg -> new Arrow(circle.indexOf(leg.from()), circle.indexOf(leg.to())))
+                .filter(arrow -> arrow.from() >= 0 && arrow.to() >= 0)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+        if (arrows.isEmpty() || scene.auctionId().isEmpty()) {
+            Set<Integer> senders = arrows.stream().map(Arrow::from).collect(Collectors.toSet());
+            (circle.size() == view.nodes().size() ? of(view) : ofSide(view, circle))
+                    .stream().filter(arrow -> !senders.contains(arrow.from())).forEach(arrows::add);
+        }
+        return arrows;
+    }
 
-/** Returns the way that a token would take around one side of a partition, whose ring may not have changed. */
+    /** Returns the way that a token would take around one side of a partition, whose ring may not have changed. */
     private static Set<Arrow> ofSide(ClusterView view, List<Uid> side) {
         int[] living = IntStream.range(0, side.size())
                 .filter(seat -> view.node(side.get(seat)).orElseThrow().health().isLiving())

@@ -7,7 +7,7 @@ enum Mark {
     ELSEWHERE("In another auction", ""),
     SUCCESSOR("Next node", "successor"),
     GROUP_SUCCESSOR("Next node of this auction", "successor"),
-HEARTBEAT("Heartbeat", "heartbeat"),
+    HEARTBEAT("Heartbeat", "heartbeat"),
     MISSED("Missed", "heartbeat"),
     PROBE("Probes", "suspected"),
     TOKEN("Token", "token"),

@@ -20,7 +20,7 @@ public final class NodeFigure extends Group {
     private static final PseudoClass NO_QUORUM = PseudoClass.getPseudoClass("no-quorum");
     private static final PseudoClass DETECTED = PseudoClass.getPseudoClass("detected");
     private static final PseudoClass DEPOSED = PseudoClass.getPseudoClass("deposed");
-private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
+    private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
     private static final PseudoClass ELSEWHERE = PseudoClass.getPseudoClass("elsewhere");
     /** A larger ring has room only for IDs. */
     private static final int NAMED_MAX = 48;
@@ -109,8 +109,7 @@ private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
     }
 
     /** Shows the node's state, and returns whether its label must be placed again. */
-    boolean show(
-            NodeView node, Focus focus, NodeNote note,  boolean restartable, int missed) {
+    boolean show(NodeView node, Focus focus, NodeNote note, boolean restartable, int missed) {
         ClusterView view = focus.view();
         Kind now = Kind.of(node, view);
         if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
@@ -134,13 +133,12 @@ private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
             restyled = true;
         }
         pseudoClassStateChanged(DEPOSED, note.isOfDeposedLeader());
-pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
+        pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));
         // Leaders and candidates can be compared by their IDs, even if their shapes are too small to hold them.
         boolean compared = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CANDIDATE;
-        boolean important =
-                kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected ;
+        boolean important = kind == Kind.MANAGER || kind == Kind.AUCTIONEER || kind == Kind.CRASHED || detected;
         boolean hasName = named || important;
         boolean reworded = label.show(new NodeLabel.Content(
                 hasName && compared && !shape.showsId() ? node.shortUid() : "",

@@ -26,13 +26,7 @@ final class NodeLabel extends VBox {
     }
 
     /** What a label shows. That of a leader or a failed node is important, and chooses its place first. */
-    record Content(
-            String id,
-            String name,
-            NodeNote note,
-            boolean restartable,
-            int missed,
-            boolean important) {}
+    record Content(String id, String name, NodeNote note, boolean restartable, int missed, boolean important) {}
 
     private final Label name = Labels.of("", "name");
     private final Label note = Labels.untruncated("", "note");

@@ -23,13 +23,17 @@ import org.gavel.protocol.monitor.StatusReports;
  */
 record NodeNote(String state, String detail) {
     private static final String NO_QUORUM = "no quorum";
-private static final String DEPOSED = "Believes it leads";
+    private static final String DEPOSED = "Believes it leads";
 
-    static NodeNote of(DeposedLeader leader) { return new NodeNote(DEPOSED, "epoch " + leader.log().epoch()); }
+    static NodeNote of(DeposedLeader leader) {
+        return new NodeNote(DEPOSED, "epoch " + leader.log().epoch());
+    }
 
-boolean isOfDeposedLeader() { return state.equals(DEPOSED); }
+    boolean isOfDeposedLeader() {
+        return state.equals(DEPOSED);
+    }
 
-static NodeNote missed(int count) {
+    static NodeNote missed(int count) {
         return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
     }
 

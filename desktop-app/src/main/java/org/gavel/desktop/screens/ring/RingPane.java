@@ -369,7 +369,7 @@ public final class RingPane extends Pane {
                     .forEach(machine -> machine.nodes().forEach(node -> tags.put(node.uid(), machine.tag())));
         }
         List<DeposedLeader> deposed = DeposedLeader.all(view);
-for (NodeView node : focus.view().nodes()) {
+        for (NodeView node : focus.view().nodes()) {
             Kind kind = Kind.of(node, view);
             boolean elsewhere = focus.isElsewhere(node);
             int missed = detected.getOrDefault(node.uid(), Detection.NONE).missed();
@@ -381,8 +381,12 @@ for (NodeView node : focus.view().nodes()) {
                 // The heading of the node's side names the machines and says what they can do.
                 note = new NodeNote(note.state(), "");
             }
-            note = deposed.stream().filter(leader -> leader.node().uid().equals(node.uid()) && Kind.of(leader.office()) == kind).findFirst().map(NodeNote::of).orElse(note);
-boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
+            note = deposed.stream()
+                    .filter(leader -> leader.node().uid().equals(node.uid()) && Kind.of(leader.office()) == kind)
+                    .findFirst()
+                    .map(NodeNote::of)
+                    .orElse(note);
+            boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
                     && account.isCounted()
                     && !view.elections().scene().isShown();
             boolean votes =
@@ -394,7 +398,7 @@ boolean isDown = (kind == Kind.CRASHED || kind == Kind.OFF)
                     && restartable.test(node.uid())
                     && (wouldHelp(node.uid()) || view.accounts().all().noneMatch(GroupAccount::needsRestart));
             NodeFigure figure = figures.get(node.uid());
-            labelsStale |= figure.show(node, focus, note,  offered, missed);
+            labelsStale |= figure.show(node, focus, note, offered, missed);
             figure.setFaded(isDown && !votes && !wouldHelp(node.uid()));
             figure.setHeart(
                     view.node(node.uid()).filter(view::responds).isPresent() && !Detections.isSilent(node),

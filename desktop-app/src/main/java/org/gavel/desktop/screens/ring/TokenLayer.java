@@ -69,7 +69,8 @@ final class TokenLayer extends Group {
 
     private TokenFigure figure(TokenView token, ClusterView view) {
         String successor = view.node(token.from()).orElseThrow().status().successor();
-        boolean toSuccessor = view.elections().scene().way().contains(new ElectionScene.Leg(token.from(), token.to())) || !token.from().equals(token.to()) && token.to().toString().equals(successor);
+        boolean toSuccessor = view.elections().scene().way().contains(new ElectionScene.Leg(token.from(), token.to()))
+                || !token.from().equals(token.to()) && token.to().toString().equals(successor);
         TokenFigure figure = new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
         figure.avoid(names);
         return figure;

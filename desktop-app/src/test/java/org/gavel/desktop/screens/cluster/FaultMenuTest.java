@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +29,8 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.LogPage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -156,6 +159,47 @@ class FaultMenuTest {
                     .isVisible());
             robot.clickOn("#" + RingPane.restartId(victim));
             see("both nodes again", view -> view.alive() == 2 && showsNoFault());
+        }
+    }
+
+    @Test
+    void shouldKeepARealManagerDownUntilItsElectionHasBeenShown() throws IOException {
+        try (LiveWindow live = LiveWindow.open(0);
+                NodeProcesses machine = new NodeProcesses(JvmLauncher.current())) {
+            window = live.window();
+            machine.start(new NodeLaunch(
+                    live.settings().cluster(),
+                    live.settings().port(),
+                    null,
+                    "amber",
+                    JvmFlags.SMALL_FOOTPRINT,
+                    List.of("--nodes", "3")));
+            awaitWholeRing(3);
+            NodeView manager = view().nodes().stream()
+                    .max(Comparator.comparing(NodeView::uid))
+                    .orElseThrow();
+            see(
+                    "the highest ID manages",
+                    view -> view.leaders().agreed()
+                            && view.accounts().ring().leader().equals(manager.uid()));
+            assertThat(live.feed()
+                            .readPage(manager.status(), new LogPage.Query(Links.RING_GROUP, 0))
+                            .join()
+                            .lines())
+                    .isNotEmpty();
+            TestWindow.run(() -> {
+                skipElection();
+                window.window().selectedNode().set(manager.uid());
+            });
+            choose("Kill the selected node…");
+            robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
+            see(
+                    "it is kept down, and has a successor",
+                    view -> view.alive() == 2
+                            && view.leaders().agreed()
+                            && InjectedFaults.of(view).note(manager.uid()).equals("kept down"));
+            assertThat(machine.living().get(0).errorTail()).doesNotContain("restarts in");
+            see("it returns after the election", view -> showsNoFault() && view.alive() == 3);
         }
     }
 

@@ -81,7 +81,9 @@ class VotesModelTest {
                         "Votes · older report",
                         "Silent for 4 s",
                         "Catching up · no vote");
-        assertThat(model.columns().columns()).extracting(LogColumns.Column::from).containsExactly(1L, 2L, 3L);
+        assertThat(model.columns().columns())
+                .extracting(LogColumns.Column::from)
+                .containsExactly(1L, 2L, 3L);
         assertThat(model.rows().get(0).cells())
                 .extracting(EntryCell::look)
                 .containsExactly(Look.COMMITTED, Look.REJECTED, Look.STORED);
@@ -95,8 +97,8 @@ class VotesModelTest {
     @Test
     void shouldFoldTheEntriesThatAreNotBids() {
         EntrySummary noOp = new EntrySummary("empty", null);
-        VotesModel model =
-                model(GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 4, noOp, BID, noOp, noOp));
+        VotesModel model = model(
+                GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 4, noOp, BID, noOp, noOp));
         assertThat(model.rows().get(0).cells()).extracting(EntryCell::text).containsExactly("1 more", "€45", "2 more");
     }
 

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RingLayoutTest {
     private static RingLayout ring(int nodes, double width, double height, double fontPx) {
-        return new RingLayout(
-                nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx));
+        return new RingLayout(nodes, new BoundingBox(0, 0, width, height), RingLayout.fontFor(nodes, height, fontPx));
     }
 
     @ParameterizedTest

@@ -21,23 +21,32 @@ final class EntrySummaries {
 
     private final RingEntries ring = new RingEntries();
 
-EntrySummary ofRing(ReplicatedGroup log, LogEntry entry) {
-return switch (entry.kind()) {
-case EMPTY -> named(EntryKind.EMPTY);
-case CONFIG -> known.computeIfAbsent(entry.checksum(), key -> ring.change(log, entry).orElse(named(EntryKind.CONFIG)));
-case COMMAND -> entry.index() <= log.committedIndex() ? known.computeIfAbsent(entry.checksum(), key -> RingEntries.ofOutcome(log.outcome(entry.index()))) : EntrySummary.COMMAND;
-};
-}
+    EntrySummary ofRing(ReplicatedGroup log, LogEntry entry) {
+        return switch (entry.kind()) {
+            case EMPTY -> named(EntryKind.EMPTY);
+            case CONFIG ->
+                known.computeIfAbsent(
+                        entry.checksum(), key -> ring.change(log, entry).orElse(named(EntryKind.CONFIG)));
+            case COMMAND ->
+                entry.index() <= log.committedIndex()
+                        ? known.computeIfAbsent(
+                                entry.checksum(), key -> RingEntries.ofOutcome(log.outcome(entry.index())))
+                        : EntrySummary.COMMAND;
+        };
+    }
 
-EntrySummary ofAuction(ReplicatedGroup log, LogEntry entry) {
-return switch (entry.kind()) {
-case EMPTY -> named(EntryKind.EMPTY);
-case CONFIG -> named(EntryKind.CONFIG);
-case COMMAND -> entry.index() <= log.committedIndex() ? known.computeIfAbsent(entry.checksum(), key -> ofOutcome(log.outcome(entry.index()))) : ofCommand(entry.body());
-};
-}
+    EntrySummary ofAuction(ReplicatedGroup log, LogEntry entry) {
+        return switch (entry.kind()) {
+            case EMPTY -> named(EntryKind.EMPTY);
+            case CONFIG -> named(EntryKind.CONFIG);
+            case COMMAND ->
+                entry.index() <= log.committedIndex()
+                        ? known.computeIfAbsent(entry.checksum(), key -> ofOutcome(log.outcome(entry.index())))
+                        : ofCommand(entry.body());
+        };
+    }
 
-private static EntrySummary ofOutcome(byte[] json) {
+    private static EntrySummary ofOutcome(byte[] json) {
         if (json == null) {
             return EntrySummary.COMMAND;
         }

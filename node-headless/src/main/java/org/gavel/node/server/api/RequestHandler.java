@@ -43,7 +43,7 @@ public final class RequestHandler {
     private final DiskEraser eraser;
     private final QueryQueue queries;
     private final Watchers watchers;
-private final StatusPublisher status;
+    private final StatusPublisher status;
 
     RequestHandler(
             NodeContext context,
@@ -53,7 +53,9 @@ private final StatusPublisher status;
             ClusterReporter reporter,
             DiskEraser eraser,
             QueryQueue queries,
-            Watchers watchers, StatusPublisher status) { this.status = status;
+            Watchers watchers,
+            StatusPublisher status) {
+        this.status = status;
         this.watchers = watchers;
         this.queries = queries;
         this.eraser = eraser;
@@ -158,7 +160,7 @@ private final StatusPublisher status;
             case HISTORY, REPLICA_HISTORY, LATE_BID ->
                 context.links().send(client, Links.NODE_GROUP, histories.answer(kind, client, request));
             case LOG_PAGE -> reply(client, request, ReplyCode.OK, logPage(request));
-case BACKUP -> backups.onRequest(client, request);
+            case BACKUP -> backups.onRequest(client, request);
             case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }
@@ -175,9 +177,12 @@ case BACKUP -> backups.onRequest(client, request);
     }
 
     private String logPage(Message.Request request) {
-return MonitorJson.write(status.page(new LogPage.Query(Long.parseLong(RequestArguments.field(request, "group")), Long.parseLong(RequestArguments.field(request, "fromIndex"))))); }
+        return MonitorJson.write(status.page(new LogPage.Query(
+                Long.parseLong(RequestArguments.field(request, "group")),
+                Long.parseLong(RequestArguments.field(request, "fromIndex")))));
+    }
 
-private String replicaState(Message.Request request) {
+    private String replicaState(Message.Request request) {
         ReplicaState.Question question = ReplicaState.Question.parse(request.argument());
         AuctionGroup auction = auctions.byNumber(question.group());
         boolean knowsMore = auction != null && auction.group().committedIndex() > question.knownIndex();

@@ -54,8 +54,8 @@ enum RequestKind {
     /** Asks one of those nodes. */
     REPLICA_HISTORY("replica-history"),
     LATE_BID("late-bid"),
-/** Asks a node what a stretch of one of its logs holds. Every node answers it. */
-LOG_PAGE(LogPage.REQUEST),
+    /** Asks a node what a stretch of one of its logs holds. Every node answers it. */
+    LOG_PAGE(LogPage.REQUEST),
     /** Stands for every kind that this version does not know. */
     UNKNOWN("");
 
@@ -82,7 +82,8 @@ LOG_PAGE(LogPage.REQUEST),
                 || this == ERASED
                 || this == REPLICA
                 || this == SURVIVOR
-                || this == BACKUP || this == LOG_PAGE
+                || this == BACKUP
+                || this == LOG_PAGE
                 || this == REPLICA_HISTORY;
     }
 

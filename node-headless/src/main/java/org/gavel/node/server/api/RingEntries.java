@@ -18,37 +18,51 @@ import org.gavel.protocol.wire.MalformedException;
 
 /** Finds the joins, evictions and starts among the entries of the ring's log. */
 final class RingEntries {
-/** Each view is compared with the one before it and the one after it. */
-private static final int VIEWS_MAX = 4;
+    /** Each view is compared with the one before it and the one after it. */
+    private static final int VIEWS_MAX = 4;
 
-private final Map<Long, Optional<List<NodeRef>>> views = BoundedCollections.map(VIEWS_MAX);
+    private final Map<Long, Optional<List<NodeRef>>> views = BoundedCollections.map(VIEWS_MAX);
 
-static EntrySummary ofOutcome(byte[] json) {
-try {
-RingOutcome outcome = json == null ? null : RingOutcome.fromJson(json);
-boolean starts = outcome != null && outcome.type().equals("claim") && outcome.accepted() && !outcome.repeat();
-return starts ? new EntrySummary(EntrySummary.START, null) : EntrySummary.COMMAND;
-} catch (MalformedException e) { return EntrySummary.COMMAND; }
-}
+    static EntrySummary ofOutcome(byte[] json) {
+        try {
+            RingOutcome outcome = json == null ? null : RingOutcome.fromJson(json);
+            boolean starts =
+                    outcome != null && outcome.type().equals("claim") && outcome.accepted() && !outcome.repeat();
+            return starts ? new EntrySummary(EntrySummary.START, null) : EntrySummary.COMMAND;
+        } catch (MalformedException e) {
+            return EntrySummary.COMMAND;
+        }
+    }
 
-/** Returns nothing if the configuration keeps the members, or the log no longer has the one before it. */
-Optional<EntrySummary> change(ReplicatedGroup log, LogEntry entry) {
-LogEntry previous = log.entry(entry.index() - 1);
-while (previous != null && previous.kind() != LogEntry.Kind.CONFIG) { previous = log.entry(previous.index() - 1); }
-return Optional.ofNullable(previous).flatMap(this::members).flatMap(before -> members(entry).flatMap(after ->
- difference(EntrySummary.ADMIT, after, before).or(() -> difference(EntrySummary.EVICT, before, after))));
-}
+    /** Returns nothing if the configuration keeps the members, or the log no longer has the one before it. */
+    Optional<EntrySummary> change(ReplicatedGroup log, LogEntry entry) {
+        LogEntry previous = log.entry(entry.index() - 1);
+        while (previous != null && previous.kind() != LogEntry.Kind.CONFIG) {
+            previous = log.entry(previous.index() - 1);
+        }
+        return Optional.ofNullable(previous).flatMap(this::members).flatMap(before -> members(entry)
+                .flatMap(after -> difference(EntrySummary.ADMIT, after, before)
+                        .or(() -> difference(EntrySummary.EVICT, before, after))));
+    }
 
-private static Optional<EntrySummary> difference(String kind, List<NodeRef> these, List<NodeRef> without) {
-Set<PeerId> known = without.stream().map(NodeRef::peer).collect(Collectors.toSet());
-List<NodeRef> rest = these.stream().filter(node -> !known.contains(node.peer())).toList();
-return rest.stream().findFirst().map(node -> new EntrySummary(kind, null, rest.size() == 1 ? node.uid().toString() : null));
-}
+    private static Optional<EntrySummary> difference(String kind, List<NodeRef> these, List<NodeRef> without) {
+        Set<PeerId> known = without.stream().map(NodeRef::peer).collect(Collectors.toSet());
+        List<NodeRef> rest =
+                these.stream().filter(node -> !known.contains(node.peer())).toList();
+        return rest.stream()
+                .findFirst()
+                .map(node -> new EntrySummary(
+                        kind, null, rest.size() == 1 ? node.uid().toString() : null));
+    }
 
-private Optional<List<NodeRef>> members(LogEntry entry) {
-return views.computeIfAbsent(entry.checksum(), key -> {
-try { return Optional.of(RingState.readPayload(Configuration.of(entry).payload()).nodes());
-} catch (MalformedException e) { return Optional.empty(); }
-});
-}
+    private Optional<List<NodeRef>> members(LogEntry entry) {
+        return views.computeIfAbsent(entry.checksum(), key -> {
+            try {
+                return Optional.of(
+                        RingState.readPayload(Configuration.of(entry).payload()).nodes());
+            } catch (MalformedException e) {
+                return Optional.empty();
+            }
+        });
+    }
 }

@@ -52,7 +52,8 @@ final class StatusDetails {
                 faults.control().isSupervised() ? true : null,
                 faults.faults().isEmpty() ? null : faults.faults(),
                 faults.control().hostName(),
-                others.isEmpty() ? null : others, current.view() == null ? 0 : current.view().size());
+                others.isEmpty() ? null : others,
+                current.view() == null ? 0 : current.view().size());
     }
 
     static NodeStatus.OtherAuction other(AuctionGroup auction, String role, NodeStatus.LogStatus log) {

@@ -31,8 +31,8 @@ public final class StatusPublisher {
     private final LinkLayer links;
     private final FaultHandler faults;
     private final EntrySummaries summaries = new EntrySummaries();
-private final LogDescriber ringLogs = new LogDescriber(summaries::ofRing);
-private final LogDescriber auctionLogs = new LogDescriber(summaries::ofAuction);
+    private final LogDescriber ringLogs = new LogDescriber(summaries::ofRing);
+    private final LogDescriber auctionLogs = new LogDescriber(summaries::ofAuction);
     private boolean publishScheduled;
     private boolean answerScheduled;
 
@@ -194,12 +194,15 @@ private final LogDescriber auctionLogs = new LogDescriber(summaries::ofAuction);
     }
 
     private NodeStatus.LogStatus log(AuctionGroup auction) {
-        return auctionLogs.status(auction.group()); }
+        return auctionLogs.status(auction.group());
+    }
 
-/** Returns a stretch of one of this node's logs. It is empty if the node has no replica of that group. */
-public LogPage page(LogPage.Query query) {
-if (query.group() == Links.RING_GROUP && current.ring() != null) { return ringLogs.page(current.ring().group(), query.fromIndex()); }
-AuctionGroup auction = auctions.byNumber(query.group());
-return auction == null ? new LogPage(0, List.of()) : auctionLogs.page(auction.group(), query.fromIndex());
+    /** Returns a stretch of one of this node's logs. It is empty if the node has no replica of that group. */
+    public LogPage page(LogPage.Query query) {
+        if (query.group() == Links.RING_GROUP && current.ring() != null) {
+            return ringLogs.page(current.ring().group(), query.fromIndex());
+        }
+        AuctionGroup auction = auctions.byNumber(query.group());
+        return auction == null ? new LogPage(0, List.of()) : auctionLogs.page(auction.group(), query.fromIndex());
     }
 }

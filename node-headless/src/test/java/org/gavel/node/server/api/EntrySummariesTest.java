@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -15,6 +17,8 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.monitor.EntrySummary;
+import org.gavel.protocol.monitor.LogLine;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.MalformedException;
@@ -67,10 +71,37 @@ class EntrySummariesTest {
         BidResult raised = answer(ada.say(LAMP, SaleWord.bid(BidKind.MAXIMUM, "", 2 * MAXIMUM_CENTS, 0)));
 
         assertThat(List.of(first, raised)).allMatch(BidResult::accepted);
+        page(0).forEach(line -> everReported.add(line.summary()));
         assertThat(everReported).extracting(EntrySummary::cents).containsOnly(null, first.priceCents());
         assertThat(everReported)
                 .extracting(EntrySummary::kind)
                 .isSubsetOf("empty", "config", "open", "join", "bid", "command");
+    }
+
+    private List<LogLine> page(long fromIndex) {
+        SimulatedNode follower = world.followers(LAMP).get(0);
+        long group = follower.status().details().elections().get(1).group();
+        return follower.inside().logPage(new LogPage.Query(group, fromIndex)).lines();
+    }
+
+    @Test
+    void shouldKeepABidInAShortStatusAndEveryEntryInThePages() {
+        SimulatedClient ada = world.newClient("ada");
+        answer(ada.bid(LAMP, 9_000));
+        for (int i = 0; i < LogPage.ENTRIES; i++) {
+            world.runUntil(ada.bid(LAMP, 8_000)::isDone, LIMIT_MS);
+        }
+        NodeStatus.LogStatus log = world.followers(LAMP).get(0).status().auction();
+        assertThat(log.earlier())
+                .hasSizeLessThan(4)
+                .extracting(LogLine::summary)
+                .contains(new EntrySummary("bid", 9_000L));
+        assertThat(Stream.concat(page(0).stream(), page(LogPage.ENTRIES).stream())
+                        .map(LogLine::index))
+                .hasSizeGreaterThan(LogPage.ENTRIES)
+                .isEqualTo(LongStream.rangeClosed(1, log.lastIndex()).boxed().toList());
+        assertThat(page(Long.MAX_VALUE)).isEmpty();
+        assertThat(page(Long.MIN_VALUE)).isEmpty();
     }
 
     @Test
