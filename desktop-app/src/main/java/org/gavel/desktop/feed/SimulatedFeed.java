@@ -188,7 +188,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
         // It sends no datagram, so it works while the simulation is paused, and does not change its course.
         return CompletableFuture.completedFuture(node.ref().uid()).thenApplyAsync(uid -> world().livingNodes().stream()
-                .filter(each -> each.uid().equals(uid)).findFirst().orElseThrow().inside().logPage(query), this::post);
+                .filter(each -> each.uid().equals(uid)).findFirst().orElseThrow().logPage(query), this::post);
     }
 
     @Override

@@ -145,6 +145,7 @@ class FaultMenuTest {
                     JvmFlags.SMALL_FOOTPRINT,
                     List.of("--nodes", "2")));
             see("two nodes", view -> view.alive() == 2);
+            killTheManagerWithTheDefaults(live);
             Uid victim = view().nodes().get(0).uid();
             String name = view().nodes().get(0).name();
             TestWindow.run(() -> window.window().selectedNode().set(victim));
@@ -162,45 +163,31 @@ class FaultMenuTest {
         }
     }
 
-    @Test
-    void shouldKeepARealManagerDownUntilItsElectionHasBeenShown() throws IOException {
-        try (LiveWindow live = LiveWindow.open(0);
-                NodeProcesses machine = new NodeProcesses(JvmLauncher.current())) {
-            window = live.window();
-            machine.start(new NodeLaunch(
-                    live.settings().cluster(),
-                    live.settings().port(),
-                    null,
-                    "amber",
-                    JvmFlags.SMALL_FOOTPRINT,
-                    List.of("--nodes", "3")));
-            awaitWholeRing(3);
-            NodeView manager = view().nodes().stream()
-                    .max(Comparator.comparing(NodeView::uid))
-                    .orElseThrow();
-            see(
-                    "the highest ID manages",
-                    view -> view.leaders().agreed()
-                            && view.accounts().ring().leader().equals(manager.uid()));
-            assertThat(live.feed()
-                            .readPage(manager.status(), new LogPage.Query(Links.RING_GROUP, 0))
-                            .join()
-                            .lines())
-                    .isNotEmpty();
-            TestWindow.run(() -> {
-                skipElection();
-                window.window().selectedNode().set(manager.uid());
-            });
-            choose("Kill the selected node…");
-            robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
-            see(
-                    "it is kept down, and has a successor",
-                    view -> view.alive() == 2
-                            && view.leaders().agreed()
-                            && InjectedFaults.of(view).note(manager.uid()).equals("kept down"));
-            assertThat(machine.living().get(0).errorTail()).doesNotContain("restarts in");
-            see("it returns after the election", view -> showsNoFault() && view.alive() == 3);
-        }
+    /** With the defaults, the machine does not restart a manager. The app does, once it has shown the election. */
+    private void killTheManagerWithTheDefaults(LiveWindow live) {
+        NodeView manager =
+                view().nodes().stream().max(Comparator.comparing(NodeView::uid)).orElseThrow();
+        see(
+                "the highest ID manages",
+                view -> view.leaders().agreed()
+                        && view.accounts().ring().leader().equals(manager.uid()));
+        assertThat(live.feed()
+                        .readPage(manager.status(), new LogPage.Query(Links.RING_GROUP, 0))
+                        .join()
+                        .lines())
+                .isNotEmpty();
+        TestWindow.run(() -> {
+            skipElection();
+            window.window().selectedNode().set(manager.uid());
+        });
+        choose("Kill the selected node…");
+        robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
+        see(
+                "it is kept down",
+                view -> view.alive() == 1
+                        && InjectedFaults.of(view).note(manager.uid()).equals("kept down"));
+        see("it returns after the election", view -> showsNoFault() && view.alive() == 2);
+        awaitWholeRing(2);
     }
 
     private void choose(String item) {

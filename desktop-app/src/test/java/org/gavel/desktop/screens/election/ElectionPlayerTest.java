@@ -161,8 +161,12 @@ class ElectionPlayerTest {
 
     @Test
     void shouldSumUpTheElectionAndSayWhyAHigherIdDidNotWin() {
-// Which nodes serve the auction depends on the order in which they joined.
-List<Uid> outsiders = cluster.call(world -> world.livingNodes().stream().filter(node -> node.status().auction() == null).map(SimulatedNode::uid).sorted(Comparator.reverseOrder()).toList());
+        // Which nodes serve the auction depends on the order in which they joined.
+        List<Uid> outsiders = cluster.call(world -> world.livingNodes().stream()
+                .filter(node -> node.status().auction() == null)
+                .map(SimulatedNode::uid)
+                .sorted(Comparator.reverseOrder())
+                .toList());
         Uid killed = killAuctioneer();
         awaitFinishedScript();
         cluster.pass(1_000);
@@ -173,13 +177,18 @@ List<Uid> outsiders = cluster.call(world -> world.livingNodes().stream().filter(
         String winner = view.nameOf(script.leader());
         assertThat(view.node(killed).orElseThrow().health()).isEqualTo(NodeHealth.DEAD);
 
-        List<String> higher = outsiders.stream().filter(node -> node.compareTo(script.leader()) > 0).map(view::nameOf).toList();
-ResultModel result = ResultModel.of(script, view, view.elections().of(script), "Lamp");
+        List<String> higher = outsiders.stream()
+                .filter(node -> node.compareTo(script.leader()) > 0)
+                .map(view::nameOf)
+                .toList();
+        ResultModel result = ResultModel.of(script, view, view.elections().of(script), "Lamp");
         assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " crashed. " + winner + " took over.");
         assertThat(result.detail().lines())
                 .containsExactly(
                         winner + " had the highest ID of 3 candidates.",
-                        String.join(", ", higher).replaceFirst(", (\\w+)$", " and $1") + (higher.size() == 1 ? " has a higher ID but was" : " have higher IDs but were") + " not in this auction.",
+                        String.join(", ", higher).replaceFirst(", (\\w+)$", " and $1")
+                                + (higher.size() == 1 ? " has a higher ID but was" : " have higher IDs but were")
+                                + " not in this auction.",
                         winner + " is the auctioneer of Lamp.");
         assertThat(result.figures())
                 .extracting(ResultModel.Figure::label)

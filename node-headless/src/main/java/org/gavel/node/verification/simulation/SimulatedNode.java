@@ -9,6 +9,7 @@ import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 
@@ -87,6 +88,10 @@ public final class SimulatedNode implements NodeControl {
     /** What the node would tell a watcher now. */
     public NodeStatus status() {
         return inspection.status();
+    }
+
+    public LogPage logPage(LogPage.Query query) {
+        return inspection.logPage(query);
     }
 
     /** Why it can never be admitted, such as a twin; empty otherwise. */
