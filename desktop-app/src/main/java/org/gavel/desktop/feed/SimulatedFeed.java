@@ -16,6 +16,7 @@ import org.gavel.desktop.feed.steps.StepReport;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
@@ -152,6 +153,13 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     @Override
     public NodeCommands nodes() {
         return commands;
+    }
+
+    @Override
+    public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
+        // It sends no datagram, so it works while the simulation is paused, and does not change its course.
+        return CompletableFuture.completedFuture(node.ref().uid()).thenApplyAsync(uid -> world().livingNodes().stream()
+                .filter(each -> each.uid().equals(uid)).findFirst().orElseThrow().logPage(query), this::post);
     }
 
     @Override

@@ -65,10 +65,12 @@ final class SidePanel extends VBox {
 
     void absorb(Tick tick) {
         activityModel.absorb(tick);
+        actions.killedLeaders().onTick(tick.view());
     }
 
     void show(ClusterView presented, String auctionInFocus) {
 
+        actions.killedLeaders().onShown(desk.view().get(), election.isPresenting());
         if (election.wantsSide() != hadTokens) {
             hadTokens = election.wantsSide();
             tokensInFront = hadTokens;
@@ -77,7 +79,7 @@ final class SidePanel extends VBox {
         if (hadTokens && (tokensInFront || selected == null)) {
             lower.show(election.side(), home);
         } else if (selected != null) {
-            inspector().show(selected, presented);
+            inspector().show(selected, presented, auctionInFocus);
             lower.show(inspector.node(), home);
         } else if (inFlight != null) {
             lower.show(inFlight, home);

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +29,8 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.LogPage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -142,6 +145,7 @@ class FaultMenuTest {
                     JvmFlags.SMALL_FOOTPRINT,
                     List.of("--nodes", "2")));
             see("two nodes", view -> view.alive() == 2);
+            killTheManagerWithTheDefaults(live);
             Uid victim = view().nodes().get(0).uid();
             String name = view().nodes().get(0).name();
             TestWindow.run(() -> window.window().selectedNode().set(victim));
@@ -157,6 +161,33 @@ class FaultMenuTest {
             robot.clickOn("#" + RingPane.restartId(victim));
             see("both nodes again", view -> view.alive() == 2 && showsNoFault());
         }
+    }
+
+    /** With the defaults, the machine does not restart a manager. The app does, once it has shown the election. */
+    private void killTheManagerWithTheDefaults(LiveWindow live) {
+        NodeView manager =
+                view().nodes().stream().max(Comparator.comparing(NodeView::uid)).orElseThrow();
+        see(
+                "the highest ID manages",
+                view -> view.leaders().agreed()
+                        && view.accounts().ring().leader().equals(manager.uid()));
+        assertThat(live.feed()
+                        .readPage(manager.status(), new LogPage.Query(Links.RING_GROUP, 0))
+                        .join()
+                        .lines())
+                .isNotEmpty();
+        TestWindow.run(() -> {
+            skipElection();
+            window.window().selectedNode().set(manager.uid());
+        });
+        choose("Kill the selected node…");
+        robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
+        see(
+                "it is kept down",
+                view -> view.alive() == 1
+                        && InjectedFaults.of(view).note(manager.uid()).equals("kept down"));
+        see("it returns after the election", view -> showsNoFault() && view.alive() == 2);
+        awaitWholeRing(2);
     }
 
     private void choose(String item) {
