@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.InjectedFault;
 
 /**
@@ -35,6 +36,8 @@ public final class FeedBuffer {
     private final Map<String, Long> startedMs = new TreeMap<>();
     private final Deque<TraceEvent> events = new ArrayDeque<>();
     private final List<TraceEvent> remembered = new ArrayList<>();
+    /** The events of failures and elections that have left the queue since the last frame. */
+    private final List<TraceEvent> overflow = new ArrayList<>();
     private int past;
     private long total;
     private long dropped;
@@ -87,7 +90,7 @@ public final class FeedBuffer {
         total += batch.size();
         for (TraceEvent event : batch) {
             if (events.size() >= EVENTS_MAX) {
-                events.poll();
+                keepForAJump(events.poll());
                 past = Math.max(0, past - 1);
                 dropped++;
             }
@@ -152,8 +155,15 @@ public final class FeedBuffer {
         reset = true;
     }
 
+    private void keepForAJump(TraceEvent event) {
+        if (overflow.size() < EVENTS_MAX && (event.isOfLeadership() || event.is(TraceKind.SUSPECTED) || event.is(TraceKind.DEAD))) {
+            overflow.add(event);
+        }
+    }
+
     /** Makes the next frame replace all earlier ones, with the gathered events as its past. */
     synchronized void jumped() {
+        remember(overflow);
         past = events.size();
         dropped = 0;
         reset = true;
@@ -168,6 +178,7 @@ public final class FeedBuffer {
         events.clear();
         remembered.clear();
         past = 0;
+        overflow.clear();
         reset = false;
         return frame;
     }

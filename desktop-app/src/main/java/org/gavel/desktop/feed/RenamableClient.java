@@ -4,7 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import org.gavel.node.client.AuctionHouse;
 
@@ -52,7 +52,7 @@ final class RenamableClient {
     }
 
     private Set<AuctionHouse> clients() {
-        Set<AuctionHouse> all = Collections.newSetFromMap(new IdentityHashMap<>());
+        Set<AuctionHouse> all = new LinkedHashSet<>(); // A simulation must close them in the same order each time.
         Collections.addAll(all, queryClient, watchClient, previousClient, commandClient);
         return all;
     }

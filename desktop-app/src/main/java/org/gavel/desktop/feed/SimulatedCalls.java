@@ -61,6 +61,9 @@ final class SimulatedCalls {
                 steps.perform(this::makeIn);
             } else {
                 steps.command(sentence, this::makeIn);
+                if (answer.isCompletedExceptionally()) {
+                    steps.onRefused();
+                }
             }
         }
 

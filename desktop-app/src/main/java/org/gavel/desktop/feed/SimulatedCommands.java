@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.gavel.desktop.feed.steps.DatagramAction;
+import org.gavel.desktop.feed.steps.DatagramView;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.RefusedException;
@@ -45,6 +47,7 @@ final class SimulatedCommands implements NodeCommands {
             // A cluster from a lesson may have faults in the network itself.
             run.world().heal();
             run.world().faults(Faults.NONE);
+            run.stepper().datagrams().stream().filter(DatagramView::held).forEach(held -> run.stepper().apply(DatagramAction.RELEASE, held.id()));
             for (SimulatedNode node : List.copyOf(run.world().nodes())) {
                 if (node.isAlive()) {
                     node.inject(InjectedFault.HEAL);

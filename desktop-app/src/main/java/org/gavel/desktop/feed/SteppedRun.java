@@ -51,7 +51,10 @@ final class SteppedRun {
 
     void beginStepping() {
         if (report == null) {
-            report = new StepReport.Paused();
+            report = script.isComplete()
+                    ? new StepReport.Paused()
+                    : new StepReport.Remark(
+                            "The simulation is paused. Back is off, because this run is too large or too long to repeat.");
         }
     }
 
@@ -101,6 +104,13 @@ final class SteppedRun {
     void playOneMs() {
         run.world().run(1);
         script.keepPace(run);
+    }
+
+    /** Corrects the report of the last command. */
+    void onRefused() {
+        if (report != null) {
+            report = new StepReport.Remark("That was refused, so nothing has changed.");
+        }
     }
 
     void step(StepFilter filter) {

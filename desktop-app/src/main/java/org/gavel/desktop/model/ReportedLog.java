@@ -3,11 +3,12 @@ package org.gavel.desktop.model;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.NodeStatus;
 
@@ -64,12 +65,12 @@ public record ReportedLog(NavigableMap<Long, LogCell> cells, long commitIndex) {
         return epochAt(Math.min(other.index(), commitIndex)) > Long.parseLong(other.epoch());
     }
 
-    /** Returns the amount of the last committed bid that has a public one. */
-    public Optional<Long> lastBidCents() {
+    /** Returns the last committed bid. A maximum has no public amount. */
+    public Optional<EntrySummary> lastBid() {
         return cells.descendingMap().values().stream()
                 .filter(cell -> cell.state() == LogCell.State.COMMITTED && cell.summary() != null)
-                .map(cell -> cell.summary().cents())
-                .filter(Objects::nonNull)
+                .map(LogCell::summary)
+                .filter(entry -> entry.kind().equals(EntryKind.BID.word()))
                 .findFirst();
     }
 }

@@ -35,7 +35,7 @@ public final class NodeInspection {
 
     /** What the node would tell a watcher now. */
     public NodeStatus status() {
-        return node.api().status().snapshot();
+        return node.api().status().inspect();
     }
 
     /** Returns the page of a log that the node would send to a watcher now. */

@@ -21,7 +21,7 @@ enum Comeback {
 
     String sentence() {
         return switch (this) {
-            case AFTER_ELECTION -> "Restart it once the election has been shown";
+            case AFTER_ELECTION -> "Restart it once this app has shown the election";
             case ON_REQUEST -> "Keep it down until Restart, for " + Durations.brief(DOWN_MS_MAX) + " at most";
             case AT_ONCE -> "Let its machine restart it after " + Durations.brief(RestartPolicy.DELAY_MS);
         };

@@ -80,8 +80,8 @@ record NodeBeliefs(String name, String source, List<Line> lines, boolean differs
                         status -> status.auction() == null
                                 ? ""
                                 : ReportedLog.of(status.auction())
-                                        .lastBidCents()
-                                        .map(money::format)
+                                        .lastBid()
+                                        .map(bid -> bid.cents() == null ? "not shown" : money.format(bid.cents()))
                                         .orElse(NONE)));
         lines.add(ring.line("Cannot reach", status -> unreachable(status, view)));
         lines.removeIf(line -> line.own().isEmpty());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -32,6 +33,9 @@ final class WholeLog {
         private final Map<Long, LogCell> cells = new HashMap<>();
         /** What stands in for the unknown entries of each page that has been asked for. */
         private final Map<Long, String> pages = new HashMap<>();
+
+        /** Each request opens a socket, so a replica gets one at a time. */
+        private CompletableFuture<LogPage> lastRead = CompletableFuture.completedFuture(null);
 
         private Copy(NodeView node, NodeStatus.LogStatus log, Optional<NodeStatus.LogReport> details) {
             this.node = node;
@@ -98,7 +102,9 @@ final class WholeLog {
         LogPage.Query query = new LogPage.Query(group.isOfRing() ? Links.RING_GROUP : group.group(), from);
         for (Copy copy : copies) {
             if (copy.pages.putIfAbsent(from, "reading") == null) {
-                feed.readPage(copy.node.status(), query)
+                copy.lastRead = copy.lastRead
+                        .exceptionally(failure -> null)
+                        .thenCompose(done -> feed.readPage(copy.node.status(), query))
                         .whenCompleteAsync(
                                 (page, failure) -> {
                                     copy.pages.put(from, "not reported");

@@ -26,9 +26,9 @@ import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.InjectedFault;
 
 /** Says what the last step did, and what the group waits for. */
 record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyOfAuction) {
@@ -77,7 +77,7 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
                     DatagramView first = parts.get(0);
                     did.accept(
                             first.to().name(),
-                            (first.doomed() ? "could not receive " : "received ")
+                            arrival(first)
                                     + (parts.size() == 1 ? DatagramWords.name(first) : DatagramWords.messageName(first))
                                     + " from " + first.from().name());
                 });
@@ -109,6 +109,24 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
                         .map(each -> each.getKey() + " " + list(each.getValue()) + ".")
                         .collect(Collectors.joining(" "))
                 + (deeds.size() > 2 ? " " + (deeds.size() - 2) + " more acted too." : "");
+    }
+
+    /** A node's injected fault acts after the datagram has left the network. */
+    private String arrival(DatagramView datagram) {
+        List<InjectedFault.Kind> faults = instant.statuses().stream()
+                .filter(status -> status.uid().equals(datagram.to().node().toString()))
+                .flatMap(status -> status.faultsAfter(0).stream())
+                .map(InjectedFault::kind)
+                .toList();
+        if (datagram.doomed()) {
+            return "could not receive ";
+        }
+        if (faults.contains(InjectedFault.Kind.PAUSE)) {
+            return "is frozen, and has yet to read ";
+        }
+        return faults.contains(InjectedFault.Kind.LOSE) || faults.contains(InjectedFault.Kind.DELAY)
+                ? "may have received "
+                : "received ";
     }
 
     private Optional<String> deed(TraceEvent event) {
@@ -245,7 +263,9 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
                 .filter(holder -> holder.acceptor() && holder.heldIndex() >= log.lastIndex())
                 .map(NodeStatus.Holder::uid)
                 .collect(Collectors.toCollection(HashSet::new));
-        group.member(group.leader()).filter(GroupMember::isVoter).ifPresent(self -> stored.add(leader.uid()));
+        group.member(group.leader())
+                .filter(self -> self.isVoter() && log.tail().stream().noneMatch(entry -> entry.endsWith("?")))
+                .ifPresent(self -> stored.add(leader.uid()));
         return Optional.of(leader.name() + " needs " + voters(group) + " to acknowledge entry " + log.lastIndex()
                 + ", and has " + (stored.isEmpty() ? "none" : stored.size()) + " so far.");
     }

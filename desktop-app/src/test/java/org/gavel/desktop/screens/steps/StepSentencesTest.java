@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.gavel.desktop.feed.PausedAuction;
 import org.gavel.desktop.feed.SimulatedFeed;
@@ -15,6 +16,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,6 +91,24 @@ class StepSentencesTest {
         feed.handle(DatagramAction.RELEASE, append.id());
         feed.step();
         assertThat(visible()).isEmpty();
+    }
+
+    @Test
+    void shouldNotSayThatAFrozenNodeHasReceivedADatagram() {
+        DatagramView append = bidUntilAppend();
+        feed.handle(DatagramAction.HOLD, append.id());
+        feed.nodes().inject(Map.of(append.to().node(), InjectedFault.of(InjectedFault.Kind.PAUSE, 60_000)));
+        auction.pass(100);
+        feed.handle(DatagramAction.DELIVER, append.id());
+
+        assertThat(headline()).contains(append.to().name() + " is frozen, and has yet to read Append");
+    }
+
+    @Test
+    void shouldNotReportARefusedCommandAsDone() {
+        feed.nodes().restart(bidUntilAppend().to().node());
+
+        assertThat(headline()).startsWith("That was refused");
     }
 
     @Test

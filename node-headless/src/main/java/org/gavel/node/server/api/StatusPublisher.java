@@ -30,11 +30,19 @@ public final class StatusPublisher {
 
     private final LinkLayer links;
     private final FaultHandler faults;
-    private final EntrySummaries summaries = new EntrySummaries();
-    private final LogDescriber ringLogs = new LogDescriber(summaries::ofRing);
-    private final LogDescriber auctionLogs = new LogDescriber(summaries::ofAuction);
+    private final Describers published = Describers.create();
+    /** A simulation that looks at this node must not change what it sends, so that uses caches of its own. */
+    private final Describers inspected = Describers.create();
+
     private boolean publishScheduled;
     private boolean answerScheduled;
+
+    private record Describers(LogDescriber ring, LogDescriber auction) {
+        static Describers create() {
+            EntrySummaries summaries = new EntrySummaries();
+            return new Describers(new LogDescriber(summaries::ofRing), new LogDescriber(summaries::ofAuction));
+        }
+    }
 
     StatusPublisher(
             NodeContext context,
@@ -99,6 +107,14 @@ public final class StatusPublisher {
 
     /** Returns the status that a monitor would receive. */
     public NodeStatus snapshot() {
+        return snapshot(published);
+    }
+
+    public NodeStatus inspect() {
+        return snapshot(inspected);
+    }
+
+    private NodeStatus snapshot(Describers logs) {
         RingView view = current.view();
         AuctionGroup auction = auctions.current();
         NodeRef manager = current.leader();
@@ -137,19 +153,21 @@ public final class StatusPublisher {
                 current.ring() == null
                         ? ""
                         : current.ring().election().status().state().name(),
-                current.ring() == null ? null : ringLogs.status(current.ring().group()),
-                auction == null ? null : log(auction),
+                current.ring() == null ? null : logs.ring.status(current.ring().group()),
+                auction == null ? null : logs.auction.status(auction.group()),
                 heard,
                 links.counters().sent(),
                 links.counters().resent(),
                 context.host().wallClockMs(),
-                StatusDetails.of(context, current, health, auction, otherAuctions(auction), links.counters(), faults));
+                StatusDetails.of(
+                        context, current, health, auction, otherAuctions(auction, logs), links.counters(), faults));
     }
 
-    private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first) {
+    private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first, Describers logs) {
         return auctions.all().stream()
                 .filter(auction -> auction != first)
-                .map(auction -> StatusDetails.other(auction, ownRole(auction).word(), log(auction)))
+                .map(auction ->
+                        StatusDetails.other(auction, ownRole(auction).word(), logs.auction.status(auction.group())))
                 .toList();
     }
 
@@ -193,16 +211,12 @@ public final class StatusPublisher {
         return auction == null ? Duty.IDLE : auction.isAuctioneer() ? Duty.ACTIVE : Duty.FOLLOWER;
     }
 
-    private NodeStatus.LogStatus log(AuctionGroup auction) {
-        return auctionLogs.status(auction.group());
-    }
-
     /** Returns a stretch of one of this node's logs. It is empty if the node has no replica of that group. */
     public LogPage page(LogPage.Query query) {
         if (query.group() == Links.RING_GROUP && current.ring() != null) {
-            return ringLogs.page(current.ring().group(), query.fromIndex());
+            return inspected.ring.page(current.ring().group(), query.fromIndex());
         }
         AuctionGroup auction = auctions.byNumber(query.group());
-        return auction == null ? new LogPage(0, List.of()) : auctionLogs.page(auction.group(), query.fromIndex());
+        return auction == null ? new LogPage(0, List.of()) : inspected.auction.page(auction.group(), query.fromIndex());
     }
 }
