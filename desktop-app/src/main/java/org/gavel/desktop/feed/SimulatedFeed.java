@@ -39,6 +39,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private final long seed;
     private final String cluster;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(TASKS_MAX);
+    private final Runnable backTask = this::goBack;
     private final SteppedRun steps;
     private final SimulatedCalls calls;
     private final AuctionHouse house;
@@ -317,20 +318,27 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public void back() {
-        post(() -> {
-            if (!steps.canGoBack()) {
-                return;
-            }
-            Published now = published;
-            published = new Published(now.run(), now.nowMs(), now.run().stepper().instant(new StepReport.Rewinding(), true), now.reports());
-            if (steps.back(() -> closed)) {
-                SimulatedRun.User current = user;
-                steps.perform(run -> run.introduce(current));
-                steps.run().buffer().jumped();
-                calls.afterBack();
-                applyCrashes();
-            }
-        });
+        post(backTask);
+    }
+
+    /** Presses that have piled up during a replay share the next one. */
+    private void goBack() {
+        int presses = 1;
+        for (; tasks.peek() == backTask; presses++) {
+            tasks.remove();
+        }
+        if (!steps.canGoBack()) {
+            return;
+        }
+        Published now = published;
+        published = new Published(now.run(), now.nowMs(), now.run().stepper().instant(new StepReport.Rewinding(), true), now.reports());
+        if (steps.back(presses, () -> closed)) {
+            SimulatedRun.User current = user;
+            steps.perform(run -> run.introduce(current));
+            steps.run().buffer().jumped();
+            calls.afterBack();
+            applyCrashes();
+        }
     }
 
     @Override

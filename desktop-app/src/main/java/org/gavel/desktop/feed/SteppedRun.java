@@ -160,9 +160,11 @@ final class SteppedRun {
         return script.isComplete() && !undos.isEmpty();
     }
 
-    /** Replaces the run with one that has not made the last step, and returns whether that succeeded. */
-    boolean back(BooleanSupplier stop) {
-        Undo undo = undos.remove(undos.size() - 1);
+    /** Replaces the run with one that has not made the last steps, and returns whether that succeeded. */
+    boolean back(int steps, BooleanSupplier stop) {
+List<Undo> undone = undos.subList(Math.max(0, undos.size() - steps), undos.size());
+Undo undo = undone.get(0);
+undone.clear();
         Optional<SimulatedRun> earlier = script.rewind(undo.point(), stop);
         run = earlier.orElse(run);
         report = earlier.isPresent()

@@ -134,8 +134,7 @@ public final class Accounting {
     private Remedy remedy(Uid viewpoint) {
         Set<Uid> voters = voters(viewpoint);
         List<GroupMember> all = members(voters, viewpoint);
-        // A node that hears no voter has only the ring's list of the group, which does not say who votes.
-        boolean needsAll = seen.observer() == Observer.NODE && viewpoint.isNobody() && leader.isNobody();
+        boolean needsAll = table != null && !table.namesVoters();
         List<Remedy.Need> needs = new ArrayList<>();
         for (List<Uid> configuration : configurations(viewpoint)) {
             List<GroupMember> trusted = all.stream()

@@ -42,7 +42,12 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
         return new Replicas(Quorum.majorityOf(voters), 0, 0, rows, null);
     }
 
-    /** The state of a replica's log. */
+    /** Returns false for a table of {@link #unheard} nodes, any of which may be a voter. */
+boolean namesVoters() {
+return rows.stream().anyMatch(row -> !"0".equals(row.logId()));
+}
+
+/** The state of a replica's log. */
     public enum Log {
         @SerializedName("trusted")
         TRUSTED,

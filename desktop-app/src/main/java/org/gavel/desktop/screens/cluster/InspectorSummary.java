@@ -13,6 +13,7 @@ import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.wire.InjectedFault;
 
 /** The view model of the inspector's summary: the status, a few rows, and one phrase for each section. */
 record InspectorSummary(NodeView node, ClusterView view) {
@@ -29,7 +30,7 @@ record InspectorSummary(NodeView node, ClusterView view) {
     String duty(List<BoardLine> board) {
         String duty = ClusterPhrases.duty(node, board);
         if (!hasReported()) {
-            return "Member of the ring";
+            return node.status().view().isEmpty() ? "Outside the ring" : "Member of the ring";
         }
         return node.health().isLiving() ? ClusterPhrases.capitalised(duty) : "Was " + duty;
     }
@@ -51,7 +52,7 @@ record InspectorSummary(NodeView node, ClusterView view) {
         return switch (view.power().of(node.uid())) {
             case STARTING -> new Status(Tone.WARNING, "Starting", "");
             case OFF -> new Status(Tone.BAD, "Power off", "");
-            case ABSENT -> new Status(Tone.BAD, "Off", "since before the app opened");
+            case ABSENT -> new Status(Tone.BAD, node.has(InjectedFault.Kind.KEEP_DOWN) ? "Kept down" : "Off", "since before the app opened");
             case ON -> new Status(Tone.BAD, "Down", "for " + NodeWords.time(node.downMs()));
         };
     }

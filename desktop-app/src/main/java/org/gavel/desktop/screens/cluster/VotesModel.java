@@ -11,6 +11,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.DeposedLeader;
 import org.gavel.desktop.model.Failure;
+import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.ReportedLog;
@@ -193,7 +194,11 @@ record VotesModel(
     private static Row row(
             GroupMember member, LogColumns columns, GroupAccount account, ClusterView view, MoneyFormat money) {
         boolean isHeard = member.presence().isHeard();
-        List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> EntryCell.of(cell, isHeard, money, view));
+        List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> {
+EntryCell shown = EntryCell.of(cell, isHeard, money, view);
+boolean isRuledOut = cell.state() == LogCell.State.HELD && account.members().stream().anyMatch(other -> log(other).rulesOut(cell));
+return isRuledOut ? shown.superseded() : shown;
+});
         boolean isBlank = cells.stream().allMatch(cell -> cell.look() == EntryCell.Look.ABSENT);
         String note = member.log()
                 .map(own ->

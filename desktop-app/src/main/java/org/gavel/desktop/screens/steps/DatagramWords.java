@@ -208,7 +208,7 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
                     .map(entry -> new Field(
                             "Entry " + entry.index(),
                             switch (entry.kind()) {
-                                case EMPTY -> "Epoch " + entry.epoch() + " begins";
+                                case EMPTY -> "A no-op of epoch " + entry.epoch();
                                 case CONFIG -> "The voters change";
                                 case COMMAND -> command(envelope.group(), entry.client(), entry.body());
                             }))

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.cluster.FaultyCluster.Shape;
 import org.gavel.desktop.screens.cluster.Latecomers.Statement;
@@ -78,7 +79,8 @@ class OneAccountTest {
         NodeView down = view.node(twoVoters.get(0).uid()).orElseThrow();
 
         assertThat(view.nodes()).hasSize(7);
-        assertThat(view.responding()).isEqualTo(6);
+        assertThat(InjectedFaults.of(view).note(down.uid())).isEqualTo("kept down");
+assertThat(view.responding()).isEqualTo(6);
         assertThat(NodeAction.RESTART.whyNot(down, view.power().of(down.uid()))).isEmpty();
 
         cluster.restart(twoVoters);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.gavel.desktop.feed.PausedAuction;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.feed.steps.DatagramAction;
@@ -112,6 +113,22 @@ class StepSentencesTest {
     }
 
     @Test
+void shouldGoBackOneStepForEachOfSeveralQuickPresses() {
+bidUntilAppend();
+String before = headline();
+IntStream.range(0, 3).forEach(press -> feed.step());
+assertThat(headline()).isNotEqualTo(before);
+
+// The simulation's own thread queues these, so they pile up.
+auction.look(world -> {
+IntStream.range(0, 3).forEach(press -> feed.back());
+return true;
+});
+
+assertThat(headline()).isEqualTo(before);
+}
+
+@Test
     void shouldStoreADuplicateOnlyOnce() {
         DatagramView append = bidUntilAppend();
         feed.handle(DatagramAction.DUPLICATE, append.id());
