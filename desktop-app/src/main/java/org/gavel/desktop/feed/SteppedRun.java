@@ -162,9 +162,9 @@ final class SteppedRun {
 
     /** Replaces the run with one that has not made the last steps, and returns whether that succeeded. */
     boolean back(int steps, BooleanSupplier stop) {
-List<Undo> undone = undos.subList(Math.max(0, undos.size() - steps), undos.size());
-Undo undo = undone.get(0);
-undone.clear();
+        List<Undo> undone = undos.subList(Math.max(0, undos.size() - steps), undos.size());
+        Undo undo = undone.get(0);
+        undone.clear();
         Optional<SimulatedRun> earlier = script.rewind(undo.point(), stop);
         run = earlier.orElse(run);
         report = earlier.isPresent()

@@ -57,8 +57,9 @@ public final class InjectedFaults {
     private boolean isCurrent(NodeView node, Kind kind) {
         return switch (kind) {
             case KILL, HEAL -> false;
-            case KEEP_DOWN -> view.power().of(node.uid()) == NodePower.ON || view.power().of(node.uid()) == NodePower.ABSENT;
-case PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;
+            case KEEP_DOWN ->
+                view.power().of(node.uid()) == NodePower.ON || view.power().of(node.uid()) == NodePower.ABSENT;
+            case PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;
             case LOSE, DELAY -> node.health().isLiving() || Failure.of(node.why()) == Failure.SILENT;
             default ->
                 node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.heartbeatMs(node.status())

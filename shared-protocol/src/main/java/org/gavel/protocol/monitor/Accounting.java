@@ -191,8 +191,11 @@ public final class Accounting {
             return Replicas.Log.TRUSTED;
         }
         // A node without a report may be about to get the log, but only from a replica that is running.
-boolean hasNone = seen.observer() != Observer.NODE && !group.auctionId().isEmpty() && responds(voter) && reports.keySet().stream().noneMatch(this::responds);
-if (hasNone || row.state() == Replicas.Log.LOST || row.inMemory() && ownPresence(voter) == NodePresence.DOWN) {
+        boolean hasNone = seen.observer() != Observer.NODE
+                && !group.auctionId().isEmpty()
+                && responds(voter)
+                && reports.keySet().stream().noneMatch(this::responds);
+        if (hasNone || row.state() == Replicas.Log.LOST || row.inMemory() && ownPresence(voter) == NodePresence.DOWN) {
             return Replicas.Log.LOST;
         }
         return claimsToServe() || !responds(voter) || !reports.containsKey(voter)

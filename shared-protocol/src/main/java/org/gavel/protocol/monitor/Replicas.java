@@ -28,14 +28,17 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
     }
 
     /** Describes the nodes of a group, of which it is only known how many vote, which are up, and which have no log. */
-    public static Replicas unheard(List<NodeRef> nodes, int voters, Predicate<NodeRef> isUp, Predicate<NodeRef> hasNoLog) {
+    public static Replicas unheard(
+            List<NodeRef> nodes, int voters, Predicate<NodeRef> isUp, Predicate<NodeRef> hasNoLog) {
         List<Row> rows = nodes.stream()
                 .map(node -> new Row(
                         node.uid().toString(),
                         "0",
                         true,
                         hasNoLog.test(node) ? Log.LOST : Log.TRUSTED,
-                        false, isUp.test(node), -1,
+                        false,
+                        isUp.test(node),
+                        -1,
                         !node.process().isLasting(),
                         Owner.of(node, false)))
                 .toList();
@@ -43,11 +46,11 @@ public record Replicas(int needed, int present, int margin, List<Row> rows, List
     }
 
     /** Returns false for a table of {@link #unheard} nodes, any of which may be a voter. */
-boolean namesVoters() {
-return rows.stream().anyMatch(row -> !"0".equals(row.logId()));
-}
+    boolean namesVoters() {
+        return rows.stream().anyMatch(row -> !"0".equals(row.logId()));
+    }
 
-/** The state of a replica's log. */
+    /** The state of a replica's log. */
     public enum Log {
         @SerializedName("trusted")
         TRUSTED,

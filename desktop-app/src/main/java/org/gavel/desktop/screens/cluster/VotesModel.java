@@ -195,10 +195,11 @@ record VotesModel(
             GroupMember member, LogColumns columns, GroupAccount account, ClusterView view, MoneyFormat money) {
         boolean isHeard = member.presence().isHeard();
         List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> {
-EntryCell shown = EntryCell.of(cell, isHeard, money, view);
-boolean isRuledOut = cell.state() == LogCell.State.HELD && account.members().stream().anyMatch(other -> log(other).rulesOut(cell));
-return isRuledOut ? shown.superseded() : shown;
-});
+            EntryCell shown = EntryCell.of(cell, isHeard, money, view);
+            boolean isRuledOut = cell.state() == LogCell.State.HELD
+                    && account.members().stream().anyMatch(other -> log(other).rulesOut(cell));
+            return isRuledOut ? shown.superseded() : shown;
+        });
         boolean isBlank = cells.stream().allMatch(cell -> cell.look() == EntryCell.Look.ABSENT);
         String note = member.log()
                 .map(own ->

@@ -80,7 +80,7 @@ class OneAccountTest {
 
         assertThat(view.nodes()).hasSize(7);
         assertThat(InjectedFaults.of(view).note(down.uid())).isEqualTo("kept down");
-assertThat(view.responding()).isEqualTo(6);
+        assertThat(view.responding()).isEqualTo(6);
         assertThat(NodeAction.RESTART.whyNot(down, view.power().of(down.uid()))).isEmpty();
 
         cluster.restart(twoVoters);
@@ -103,18 +103,23 @@ assertThat(view.responding()).isEqualTo(6);
     }
 
     @Test
-void shouldNotWaitForTheOnlyRunningVoterIfItHasLostItsLog() {
-cluster.stop("kill", cluster.world.nodes().stream().filter(node -> FaultyCluster.replica(node, LAMP).isPresent()).toList(), SimulatedNode::kill);
-user.watch(1_000);
-cluster.damage(twoVoters.get(0), true);
-cluster.restart(twoVoters.subList(0, 1));
+    void shouldNotWaitForTheOnlyRunningVoterIfItHasLostItsLog() {
+        cluster.stop(
+                "kill",
+                cluster.world.nodes().stream()
+                        .filter(node -> FaultyCluster.replica(node, LAMP).isPresent())
+                        .toList(),
+                SimulatedNode::kill);
+        user.watch(1_000);
+        cluster.damage(twoVoters.get(0), true);
+        cluster.restart(twoVoters.subList(0, 1));
 
-assertThat(ask().statements()).isNotEmpty().allMatch(one -> one.state() == GroupState.PAUSED);
-user.obey(Statement.of(Witness.APP, user.view().accounts().inFocus(LAMP)));
-user.requireBid(LAMP);
-}
+        assertThat(ask().statements()).isNotEmpty().allMatch(one -> one.state() == GroupState.PAUSED);
+        user.obey(Statement.of(Witness.APP, user.view().accounts().inFocus(LAMP)));
+        user.requireBid(LAMP);
+    }
 
-@Test
+    @Test
     void shouldAdviseARecoveryIfMostLogsAreLost() {
         cluster.stop("kill", twoVoters, SimulatedNode::kill);
         twoVoters.forEach(node -> cluster.damage(node, true));

@@ -113,22 +113,22 @@ class StepSentencesTest {
     }
 
     @Test
-void shouldGoBackOneStepForEachOfSeveralQuickPresses() {
-bidUntilAppend();
-String before = headline();
-IntStream.range(0, 3).forEach(press -> feed.step());
-assertThat(headline()).isNotEqualTo(before);
+    void shouldGoBackOneStepForEachOfSeveralQuickPresses() {
+        bidUntilAppend();
+        String before = headline();
+        IntStream.range(0, 3).forEach(press -> feed.step());
+        assertThat(headline()).isNotEqualTo(before);
 
-// The simulation's own thread queues these, so they pile up.
-auction.look(world -> {
-IntStream.range(0, 3).forEach(press -> feed.back());
-return true;
-});
+        // The simulation's own thread queues these, so they pile up.
+        auction.look(world -> {
+            IntStream.range(0, 3).forEach(press -> feed.back());
+            return true;
+        });
 
-assertThat(headline()).isEqualTo(before);
-}
+        assertThat(headline()).isEqualTo(before);
+    }
 
-@Test
+    @Test
     void shouldStoreADuplicateOnlyOnce() {
         DatagramView append = bidUntilAppend();
         feed.handle(DatagramAction.DUPLICATE, append.id());

@@ -44,13 +44,14 @@ public final class AnswerWaiter {
 
     private static void reportIfPaused(
             ClusterStatus status, String auction, CompletableFuture<?> answer, AtomicBoolean notified, Lines lines) {
+        String advice = status.quorums().group(auction).advice();
         status.auctions().stream()
                 .filter(a -> a.auctionId().equals(auction) && a.standsStill() && !answer.isDone())
                 .map(AuctionInfo::notice)
                 .findFirst()
                 .filter(notice -> notified.compareAndSet(false, true))
                 .ifPresent(notice ->
-                        lines.err(Tables.plain(notice + "; your bid waits for an answer until --timeout expires. "
-                                + status.quorums().group(auction).advice())));
+                        lines.err(Tables.plain(notice + "; your bid waits for an answer until --timeout expires"
+                                + (advice.isEmpty() ? "; 'status' shows which nodes are back" : ". " + advice))));
     }
 }

@@ -49,8 +49,14 @@ final class RemedyLines {
         String condition = auction.mayRunElsewhere()
                 ? "If you have made sure that they are permanently off, "
                 : "If they never come back, ";
-        String advice = quorums.groups().isEmpty() ? "'status' says how to bring them back." : verdict.advice();
-        return plain(Stream.of(auction.notice(), advice, faults(auction, quorums), condition + lastResort(auction)));
+        if (verdict.advice().isEmpty()) {
+            return plain(Stream.of(
+                    auction.notice(),
+                    "Reconnect their machines or switch them on, or end an injected fault with 'heal'.",
+                    condition + lastResort(auction)));
+        }
+        return plain(Stream.of(
+                auction.notice(), verdict.advice(), faults(auction, quorums), condition + lastResort(auction)));
     }
 
     private static String faults(AuctionInfo auction, Quorums quorums) {
