@@ -36,7 +36,8 @@ class DissectorIT {
                         .process());
             }
             desks.await(2, "status --bind lan", " 1000 ", " 2000 ", " 3000 ");
-            Path words = Files.writeString(home.resolve("words.txt"), desks.run(2, "phrase").out());
+            Path words = Files.writeString(
+                    home.resolve("words.txt"), desks.run(2, "phrase").out());
             desks.fail(2, "status --bind lan --timeout 1s --passphrase-file " + words);
             Matcher manager = Pattern.compile("manager \\S+ \\((\\d)000")
                     .matcher(desks.await(2, "status --bind lan", ", manager "));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -51,7 +52,14 @@ class ElectionRecordTest {
     @Test
     void shouldCountTheSameCandidatesWhenOneCrashesAfterSendingItsId() {
         SimulatedNode victim = nodes.get(3);
+        // The victim must send its own ID, and not the winner's token, which would count it as a candidate.
+        SimulatedNode winner = nodes.get(4);
+        AtomicBoolean isElecting = new AtomicBoolean();
+        world.network().cutWhen((from, to) -> from == winner.host() && isElecting.get() && victim.isAlive());
         world.traces(event -> {
+            if (event.is(TraceKind.DEAD)) {
+                isElecting.set(true);
+            }
             if (event.is(TraceKind.TOKEN_SENT) && event.node().equals(victim.uid())) {
                 world.in(0, victim::kill);
             }

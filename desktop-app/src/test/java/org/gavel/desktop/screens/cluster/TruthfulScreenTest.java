@@ -48,7 +48,8 @@ class TruthfulScreenTest {
     /** Each of these has exposed another false statement or useless advice. */
     @Tag("full")
     @ParameterizedTest
-    @ValueSource(longs = {16, 114, 168, 5014, 5020, 5032, 5079, 5209, 6022, 7112, 8407, 10222, 10319, 10355, 20304, 20412})
+    @ValueSource(
+            longs = {16, 114, 168, 5014, 5020, 5032, 5079, 5209, 6022, 7112, 8407, 10222, 10319, 10355, 20304, 20412})
     void shouldPassTheTellingSeeds(long seed) {
         shouldSayWhatIsTrueAndAdviseWhatHelps(seed);
     }

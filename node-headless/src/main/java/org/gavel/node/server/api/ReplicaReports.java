@@ -244,7 +244,11 @@ public final class ReplicaReports {
                 .filter(node -> !context.isSelf(node))
                 .toList();
         List<NodeRef> nodes = others.isEmpty() ? auction.group().members() : others;
-        Replicas replicas = Replicas.unheard(nodes, Math.min(votersOf(auction), nodes.size()), node -> !context.policy().keepsSilentVoters() && isOtherInReach(node), context::isSelf);
+        Replicas replicas = Replicas.unheard(
+                nodes,
+                Math.min(votersOf(auction), nodes.size()),
+                node -> !context.policy().keepsSilentVoters() && isOtherInReach(node),
+                context::isSelf);
         return new Received(
                 context.self(),
                 new Message.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""),
@@ -267,12 +271,17 @@ public final class ReplicaReports {
                     && !current.desk().hasRecentReport(auction.auctionId());
         }
         // One member cannot elect, and it would have reported if it had a log.
-List<NodeRef> inReach = auction.group().members().stream().filter(this::isOtherInReach).toList();
-boolean isAlone = inReach.size() == 1 && !context.policy().keepsSilentVoters() && !inReach.get(0).uid().equals(auction.group().active());
-return own == null && !auction.group().members().isEmpty() && (inReach.isEmpty() || isAlone);
-}
+        List<NodeRef> inReach =
+                auction.group().members().stream().filter(this::isOtherInReach).toList();
+        boolean isAlone = inReach.size() == 1
+                && !context.policy().keepsSilentVoters()
+                && !inReach.get(0).uid().equals(auction.group().active());
+        return own == null && !auction.group().members().isEmpty() && (inReach.isEmpty() || isAlone);
+    }
 
-private boolean isOtherInReach(NodeRef node) {
-return !context.isSelf(node) && health.isReachable(node) && current.ring().isMember(node.peer());
-}
+    private boolean isOtherInReach(NodeRef node) {
+        return !context.isSelf(node)
+                && health.isReachable(node)
+                && current.ring().isMember(node.peer());
+    }
 }
