@@ -3,8 +3,10 @@ package org.gavel.desktop.feed;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import org.gavel.node.client.AuctionHouse;
 
@@ -43,17 +45,19 @@ final class RenamableClient {
      * @param otherBidder true if the client has another bidder ID, and false if only the name has changed
      */
     synchronized void switchTo(AuctionHouse next, boolean otherBidder) {
-        Set<AuctionHouse> unused = clients();
+        List<AuctionHouse> unused = clients();
         previousClient = commandClient;
         commandClient = next;
         watchClient = otherBidder ? next : watchClient;
-        unused.removeAll(clients());
+        clients().forEach(used -> unused.removeIf(client -> client == used));
         unused.forEach(AuctionHouse::close);
     }
 
-    private Set<AuctionHouse> clients() {
-        Set<AuctionHouse> all = new LinkedHashSet<>(); // A simulation must close them in the same order each time.
-        Collections.addAll(all, queryClient, watchClient, previousClient, commandClient);
+    /** Returns each client once, in a fixed order, which a simulation needs to repeat itself. */
+    private List<AuctionHouse> clients() {
+        Set<AuctionHouse> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<AuctionHouse> all = new ArrayList<>(List.of(queryClient, watchClient, previousClient, commandClient));
+        all.removeIf(client -> !seen.add(client));
         return all;
     }
 

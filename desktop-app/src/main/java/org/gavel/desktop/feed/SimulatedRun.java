@@ -210,7 +210,8 @@ final class SimulatedRun {
             String uid = node.uid().toString();
             NodeReport heard = reports.get(uid);
             if (node.isAlive()) {
-                boolean starting = heard != null && heard.power() == NodePower.STARTING && !node.isMember();
+                // A node is a member as soon as it has read its disk, but is back only once it has found the others.
+boolean starting = heard != null && heard.power() == NodePower.STARTING && node.status().inm().isEmpty();
                 reports.put(
                         uid,
                         new NodeReport(
