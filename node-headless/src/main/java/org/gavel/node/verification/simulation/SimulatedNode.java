@@ -99,10 +99,6 @@ public final class SimulatedNode implements NodeControl {
         return refusal;
     }
 
-    public boolean isMember() {
-        return inspection.isMember();
-    }
-
     /** Returns the number of its ring, or 0 if it has none. */
     public long foundation() {
         return inspection.foundation();
