@@ -16,7 +16,8 @@ final class QuorumBanners {
         lackingSinceMs = new HashMap<>();
         List<Banner> banners = new ArrayList<>();
         accounts.all()
-                .filter(account -> account.isCounted() && account.lacksQuorum())
+                // Only an old recording has no table of the ring. An auction has none if only its followers were heard.
+.filter(account -> (account.isCounted() || accounts.ring().isCounted()) && account.lacksQuorum())
                 .forEach(account -> {
                     long sinceMs = before.getOrDefault(account.group(), nowMs);
                     lackingSinceMs.put(account.group(), sinceMs);

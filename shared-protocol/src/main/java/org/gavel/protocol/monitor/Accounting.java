@@ -134,7 +134,7 @@ public final class Accounting {
     private Remedy remedy(Uid viewpoint) {
         Set<Uid> voters = voters(viewpoint);
         List<GroupMember> all = members(voters, viewpoint);
-        boolean needsAll = table != null && !table.namesVoters();
+        boolean needsAll = table == null || !table.namesVoters();
         List<Remedy.Need> needs = new ArrayList<>();
         for (List<Uid> configuration : configurations(viewpoint)) {
             List<GroupMember> trusted = all.stream()
