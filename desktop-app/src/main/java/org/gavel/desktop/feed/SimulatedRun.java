@@ -211,7 +211,9 @@ final class SimulatedRun {
             NodeReport heard = reports.get(uid);
             if (node.isAlive()) {
                 // A node is a member as soon as it has read its disk, but is back only once it has found the others.
-boolean starting = heard != null && heard.power() == NodePower.STARTING && node.status().inm().isEmpty();
+                boolean starting = heard != null
+                        && heard.power() == NodePower.STARTING
+                        && node.status().inm().isEmpty();
                 reports.put(
                         uid,
                         new NodeReport(

@@ -17,7 +17,7 @@ final class QuorumBanners {
         List<Banner> banners = new ArrayList<>();
         accounts.all()
                 // Only an old recording has no table of the ring. An auction has none if only its followers were heard.
-.filter(account -> (account.isCounted() || accounts.ring().isCounted()) && account.lacksQuorum())
+                .filter(account -> (account.isCounted() || accounts.ring().isCounted()) && account.lacksQuorum())
                 .forEach(account -> {
                     long sinceMs = before.getOrDefault(account.group(), nowMs);
                     lackingSinceMs.put(account.group(), sinceMs);

@@ -86,7 +86,9 @@ class PowerCutWindowTest {
         press(PowerSwitch.RESTORE_ID);
         see("all are starting", view -> view.power().count(NodePower.STARTING) == NODES);
         feed.paused(false);
-TestWindow.await("the card is back in place of the steps", () -> robot.lookup("#power-figures").tryQuery().isPresent());
+        TestWindow.await(
+                "the card is back in place of the steps",
+                () -> robot.lookup("#power-figures").tryQuery().isPresent());
         TestWindow.await("the result", () -> figures().contains("bids kept"));
         assertThat(figures()).containsSequence("2 of 2", "bids kept");
         TestWindow.await("the countdown runs", () -> !auction().paused());
