@@ -9,7 +9,7 @@ public enum GroupState {
     /** A quorum responds, but no leader serves yet. */
     @SerializedName("electing")
     ELECTING,
-    /** No quorum can exist, not even among the nodes that are not heard. */
+    /** No quorum can exist, not even among the nodes that do not respond. */
     @SerializedName("paused")
     PAUSED,
     /** It may be paused, or serving out of sight. */

@@ -86,7 +86,7 @@ public final class BidSender {
         shown.setTitle(name);
         shown.market(standing, desk.view().get().nowMs());
         if (desk.feed().simulation().flatMap(SimulationControls::instant).isPresent()) {
-            shown.endHold(); // The clock stands still between steps, so the hold would never end.
+            shown.endHold(); // The clock is paused between steps, so the hold would never end.
         }
         for (BidForm form : forms) {
             form.offerOtherName(sale.isSingleAuction() && sale.isClerk() && !desk.readOnly());

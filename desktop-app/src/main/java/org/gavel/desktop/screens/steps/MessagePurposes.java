@@ -66,7 +66,7 @@ final class MessagePurposes {
             case PATH_CHECK -> "The sender tests a path to a peer.";
             case PROCESS_CHECK -> "The sender checks whether two processes share an ID.";
             case RELAY, RELAYED -> "A datagram takes a detour through a third node.";
-            case FORGOTTEN -> "An operator has given a node up for good.";
+            case FORGOTTEN -> "An operator has removed a node permanently.";
             case PRE_VOTE -> "A voter asks whether another one lacks a leader too.";
             case PRE_VOTE_REPLY -> "A voter says whether it lacks a leader too.";
             case RECOVER -> "The manager asks a node to continue an auction alone.";

@@ -172,7 +172,7 @@ final class WatchingUser {
         }
     }
 
-    /** Whoever claims to know the state must be right. A settled group does not elect. */
+    /** A witness that names a state must be right. A settled group does not elect. */
     private static boolean areTrue(List<Statement> all, boolean commits) {
         return all.stream()
                 .allMatch(one -> one.state() == GroupState.UNKNOWN

@@ -10,7 +10,7 @@ import org.gavel.protocol.wire.MalformedException;
 
 /**
  * The public keys of the nodes that have served phones in a secured cluster. The ring keeps them, because an auctioneer
- * may have no link to such a node. A key outlasts its address, because an evicted node goes on serving its guests.
+ * may have no link to such a node. A key outlasts its address, because an evicted node keeps serving its guests.
  */
 final class WebNodeKeys {
     /** Every member may serve phones. */

@@ -243,7 +243,7 @@ function rejection(bid, { reasonCode, code, minimumCents }) {
 export const isTooLow = (code = "") => /^(bid-too-low|below-start-price|maximum-too-low)$/.test(code);
 
 /**
- * Tells a guest who was outbid that the own bid is the highest again, as after an undo. That bid is binding, so the
+ * Tells a guest who was outbid that their bid is the highest again, as after an undo. That bid is binding, so the
  * message stays until it is dismissed.
  * @param {Lot} lot
  * @param {Standing | undefined} before
