@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Gives single auctions, whose items name no currency, that of the event. A guest then has one bill for everything. */
 public final class SingleAuctions {
@@ -46,10 +47,10 @@ public final class SingleAuctions {
                     .toList();
             long leftCents = Math.min(bill.paidCents(), Amount.sum(rows, ResultRow::totalCents) - bill.balanceCents());
             for (ResultRow row : likeliestFirst(rows, leftCents)) {
-                // A smaller rest is a part payment, unless the guest has paid as much in the event's currency.
+                // A smaller rest is a part payment, unless the guest has paid for the row in the event's currency.
                 if (leftCents > 0
                         && (leftCents >= row.totalCents()
-                                || paidCents(ledger, bill.guest(), currency) < row.totalCents())) {
+                                || surplusCents(ledger, bill.guest(), currency) < row.totalCents())) {
                     paid.add(row.saleId());
                     leftCents -= row.totalCents();
                 }
@@ -58,20 +59,33 @@ public final class SingleAuctions {
         return paid;
     }
 
-    /** Puts a row that equals the payment first, and those that exceed it last. Otherwise the oldest comes first. */
+    /**
+     * Keeps the oldest rows first if they add up to the payment. Otherwise a row that equals it comes first, and those
+     * that exceed it come last.
+     */
     private static List<ResultRow> likeliestFirst(List<ResultRow> rows, long paidCents) {
+        if (IntStream.rangeClosed(1, rows.size())
+                .anyMatch(count -> Amount.sum(rows.subList(0, count), ResultRow::totalCents) == paidCents)) {
+            return rows;
+        }
         return rows.stream()
                 .sorted(Comparator.comparing((ResultRow row) -> row.totalCents() != paidCents)
                         .thenComparing(row -> row.totalCents() > paidCents))
                 .toList();
     }
 
-    private static long paidCents(Ledger ledger, Guest guest, String currency) {
+    private static long surplusCents(Ledger ledger, Guest guest, String currency) {
         return ledger.bills().stream()
                 .filter(bill -> bill.guest().equals(guest))
                 .filter(bill -> Amount.currencyKey(bill.currency()).equals(Amount.currencyKey(currency)))
-                .mapToLong(Bill::paidCents)
+                .mapToLong(SingleAuctions::surplusCents)
                 .sum();
+    }
+
+    /** Returns what was paid beyond the purchases and the charges that came before the last payment. */
+    private static long surplusCents(Bill bill) {
+        int last = bill.payments().stream().mapToInt(Bill.Paid::entry).max().orElse(0);
+        return Amount.sum(bill.extras(), extra -> extra.entry() > last ? extra.cents() : 0) - bill.balanceCents();
     }
 
     private static SaleResult withCurrency(SaleResult one, String currency) {

@@ -75,6 +75,28 @@ class SingleAuctionsTest {
         assertThat(balancesInEuros(evening)).containsExactlyInAnyOrder("0.00", "€30.00");
     }
 
+    @Test
+    void shouldNotGiveAnEarlierPaymentToALaterPurchaseOfTheSameAmount() {
+        Evening evening =
+                new Evening().single("lamp", new Uid(5), "Ann", 20_00).single("vase", new Uid(5), "Ann", 30_00);
+        pay(evening, 50_00, "");
+        evening.single("clock", new Uid(5), "Ann", 50_00);
+
+        assertThat(SingleAuctions.inCurrency("€", evening.sales(), evening.entries(), List.of()))
+                .map(SaleResult::currency)
+                .containsExactly("", "", "€");
+    }
+
+    @Test
+    void shouldKeepAPartPaymentWhenSomethingElseIsPaidInTheEventsCurrency() {
+        Evening evening = new Evening().single("lamp", new Uid(5), "Ann", 20_00);
+        pay(evening, 5_00, "");
+        evening.record(new Change.Charge(evening.guest("Ann").bidders().get(0), "Dinner", new Amount(25_00, "€")));
+        pay(evening, 25_00, "€");
+
+        assertThat(balancesInEuros(evening)).containsExactlyInAnyOrder("15.00", "€0.00");
+    }
+
     private static void pay(Evening evening, long cents, String currency) {
         evening.record(new Change.Payment(
                 evening.guest("Ann").bidders().get(0),
