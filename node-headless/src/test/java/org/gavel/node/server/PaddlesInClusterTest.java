@@ -91,7 +91,7 @@ class PaddlesInClusterTest {
     }
 
     @Test
-    void shouldWarnAtOnceIfTheManagerRefusesAReservation() {
+    void shouldWarnOfARefusedReservationAndRepeatItAtTheNextUse() {
         cluster.startNode(0x8000L << 48);
         cluster.startNode(0x9000L << 48);
         cluster.settle();
@@ -103,14 +103,21 @@ class PaddlesInClusterTest {
         List<String> warnings = new ArrayList<>();
         other.onWarning(warnings::add);
 
-        evening.await(other.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 1_00, 0, 0, "600", "")))));
+        evening.await(other.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 1_00, 0, 0, "501", "")))));
         cluster.run(5_000);
 
         assertThat(warnings)
                 .singleElement()
                 .asString()
                 .contains("the desk is closed")
-                .endsWith("guest list: 600");
+                .endsWith("guest list: 501");
+        assertThat(evening.await(other.list()).warning()).as("the app's banner").isEqualTo(warnings.get(0));
+
+        evening.say(SaleWord.openDesk());
+        cluster.run(5_000);
+        evening.await(other.say(sale, SaleWord.lots(List.of(new SaleLot("2", "Tea", "", 1_00, 0, 0, "501", "")))));
+        assertThat(evening.checkIn(evening.webNode(), "Cleo").paddle()).isEqualTo(502);
+        assertThat(evening.await(other.list()).warning()).isNull();
     }
 
     @Test

@@ -132,7 +132,8 @@ public final class AuctionClient {
 
     /** Returns the first 1,000 available items and every running auction. */
     public CompletableFuture<AuctionList> list() {
-        return items.list(ItemQuery.ALL);
+        return items.list(ItemQuery.ALL)
+                .thenApply(list -> list.warning() == null ? list.withWarning(reservations.recentRefusal()) : list);
     }
 
     /** Returns the calls that search and change the catalogue. */

@@ -29,6 +29,9 @@ public final class PaddleReservations {
     /** A sale continues without a manager, so the clerk's answer waits no longer than this. */
     private static final long WAIT_MS = 2_000;
 
+    /** A refusal is shown for this long, because the client cannot tell whether its advice has been followed. */
+    private static final long REFUSAL_SHOWN_MS = 60_000;
+
     private record HeldAnswer(Set<Integer> awaited, Runnable release) {}
 
     private final Host host;
@@ -37,9 +40,12 @@ public final class PaddleReservations {
     private final Set<Integer> requested = new HashSet<>();
 
     private final Set<Integer> unconfirmed = new TreeSet<>();
+    private final Set<Integer> refused = new TreeSet<>();
     private final Queue<HeldAnswer> held = new ArrayDeque<>();
     private Consumer<String> warnings = sentence -> {};
     private boolean asking;
+    private long refusedAtMs;
+    private String refusalCause = "";
 
     public PaddleReservations(Host host, ServerCalls calls) {
         this.host = host;
@@ -66,16 +72,23 @@ public final class PaddleReservations {
     /** Stops asking, and warns of the reservations that the ring has not confirmed. */
     public void close() {
         if (!unconfirmed.isEmpty()) {
-            warn("no manager has answered", unconfirmed);
+            warnings.accept(warning("no manager has answered", unconfirmed));
         }
         unconfirmed.clear();
         releaseAnswers();
     }
 
-    private void warn(String cause, Collection<Integer> paddles) {
-        warnings.accept("these paddles could not be reserved (" + cause + "), so a guest who checks in may get one;"
+    /** Returns the warning of a recent refusal, for programs that poll, or else null. */
+    public String recentRefusal() {
+        return refused.isEmpty() || host.nowMs() - refusedAtMs > REFUSAL_SHOWN_MS
+                ? null
+                : warning(refusalCause, refused);
+    }
+
+    private static String warning(String cause, Collection<Integer> paddles) {
+        return "these paddles could not be reserved (" + cause + "), so a guest who checks in may get one;"
                 + " add them to the guest list: "
-                + paddles.stream().map(String::valueOf).collect(Collectors.joining(", ")));
+                + paddles.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     private List<Integer> newPaddles(SaleWord command, BidResult result) {
@@ -97,6 +110,7 @@ public final class PaddleReservations {
         held.add(answer);
         if (requested.addAll(paddles)) {
             unconfirmed.addAll(paddles);
+            paddles.forEach(refused::remove);
             host.schedule(WAIT_MS, () -> {
                 answer.awaited().clear();
                 releaseAnswers();
@@ -114,6 +128,15 @@ public final class PaddleReservations {
         }
     }
 
+    /** The next use of these paddles asks again. */
+    private void onRefusal(String cause, List<Integer> paddles) {
+        paddles.forEach(requested::remove);
+        refused.addAll(paddles);
+        refusalCause = cause;
+        refusedAtMs = host.nowMs();
+        warnings.accept(warning(cause, paddles));
+    }
+
     private void ask() {
         asking = !unconfirmed.isEmpty();
         if (!asking) {
@@ -127,7 +150,7 @@ public final class PaddleReservations {
         calls.call("reserve", argument).whenComplete((body, failure) -> {
             boolean isRefused = failure instanceof RefusedException;
             if (isRefused && !unconfirmed.isEmpty()) {
-                warn(failure.getMessage(), paddles);
+                onRefusal(failure.getMessage(), paddles);
             }
             if (failure == null || isRefused) {
                 paddles.forEach(unconfirmed::remove);
