@@ -7,6 +7,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.SaleResult;
 
 /** Gives an event's sales another currency, which is possible only while no amount has been agreed in the old one. */
 final class CurrencyChange {
@@ -31,26 +32,34 @@ final class CurrencyChange {
                     .filter(sale -> isSame(sale.currency(), old))
                     .map(sale -> house.sale(sale.saleId()))
                     .toList();
-            boolean hasSingle =
-                    !stated.isEmpty() && ledger.sales().stream().anyMatch(sale -> sale.single() && !sale.finished());
+            List<String> singles = ledger.sales().stream()
+                    .filter(sale -> !stated.isEmpty() && sale.single() && !sale.finished())
+                    .map(SaleResult::saleId)
+                    .toList();
             return CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
-                    .thenCompose(
-                            read -> hasSingle ? checkSingleAuctions(house) : CompletableFuture.completedFuture(read))
+                    .thenCompose(read -> singles.isEmpty()
+                            ? CompletableFuture.completedFuture(read)
+                            : checkSingleAuctions(house, singles))
                     .thenCompose(read -> change(
                             house, sales.stream().map(CompletableFuture::join).toList(), currency));
         });
     }
 
     /** A single auction has the event's currency, so its bids would change their value. */
-    private static CompletableFuture<Void> checkSingleAuctions(AuctionHouse house) {
-        return house.status().thenAccept(status -> {
-            for (AuctionInfo auction : status.auctions()) {
-                if (!auction.isSale() && !auction.status().isOver() && auction.bids() > 0) {
-                    throw new RefusedException(
-                            "'" + auction.title() + "' already has bids, so the currency cannot be changed");
-                }
-            }
-        });
+    private static CompletableFuture<Void> checkSingleAuctions(AuctionHouse house, List<String> ids) {
+        return house.status().thenAccept(status -> status.auctions().stream()
+                .filter(auction -> ids.contains(auction.auctionId()))
+                .forEach(CurrencyChange::requireNoBids));
+    }
+
+    private static void requireNoBids(AuctionInfo auction) {
+        if (auction.bids() > 0) {
+            throw new RefusedException("'" + auction.title() + "' already has bids, so the currency cannot be changed");
+        }
+        if (!auction.isReported() && !auction.status().isOver()) {
+            throw new RefusedException(
+                    "it is not known yet whether '" + auction.title() + "' has bids; try again once it is running");
+        }
     }
 
     /** Every sale is checked first, so that a refusal usually leaves all of them as they were. */

@@ -1,0 +1,44 @@
+package org.gavel.node.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.SaleResult;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CurrencyChangeTest {
+    @ParameterizedTest
+    @CsvSource({
+        "running, 0, 9000, changed without a refusal",
+        "finished, 0, 0, changed without a refusal",
+        "running, 1, 9000, already has bids",
+        "electing, 0, 0, try again",
+        "finished, 1, 0, already has bids"
+    })
+    void shouldChangeOnlyIfASingleAuctionIsKnownToHaveNoBids(String state, long bids, long leftMs, String outcome) {
+        var unfinished = new SaleResult("lamp-1", "Lamp", "€", 0, true, false, List.of(), List.of());
+        var lamp = new AuctionInfo("lamp-1", 2, "lamp", "Lamp", state, null, List.of(), 0, null, bids, leftMs, null);
+        Map<String, Object> answers = Map.of(
+                "ledger",
+                Ledger.of(List.of(unfinished), List.of()),
+                "status",
+                new ClusterStatus("fair", "", "", List.of(), List.of(lamp), null));
+        var house = (AuctionHouse) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {AuctionHouse.class},
+                (proxy, method, arguments) -> CompletableFuture.completedFuture(answers.get(method.getName())));
+
+        assertThat(CurrencyChange.ofSales(house, "€", "CHF")
+                        .thenApply(done -> "changed without a refusal")
+                        .exceptionally(Throwable::getMessage)
+                        .join())
+                .contains(outcome);
+    }
+}
