@@ -25,8 +25,20 @@ import org.gavel.protocol.ledger.SaleResult;
 public record BidsSheet(List<List<Object>> rows) {
     public static final BidsSheet NONE = new BidsSheet(List.of());
 
+    /** No header says "title", because the sheet would then be taken for a list of lots when it is imported. */
     static final List<String> HEADERS = List.of(
-            "sale", "lot", "order", "time", "action", "bidder", "amount", "currency", "how", "struck", "reason");
+            "sale",
+            "lot",
+            "order",
+            "time",
+            "action",
+            "bidder",
+            "amount",
+            "currency",
+            "how",
+            "struck",
+            "reason",
+            "in sale");
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     /** The results must be saved even if the cluster has stopped answering. */
@@ -72,12 +84,13 @@ public record BidsSheet(List<List<Object>> rows) {
     }
 
     private static List<Object> gap(SaleResult sale, String sentence) {
-        return Arrays.asList(sale.title(), null, null, null, "incomplete", null, null, null, null, null, sentence);
+        return Arrays.asList(
+                sale.saleId(), null, null, null, "incomplete", null, null, null, null, null, sentence, sale.title());
     }
 
     private static List<Object> row(SaleResult sale, HistoryLine line) {
         return Arrays.asList(
-                sale.title(),
+                sale.saleId(),
                 line.lot(),
                 line.seq() == 0 ? null : line.seq(),
                 line.atMs().isEmpty() ? null : time(line.atMs().getAsLong()),
@@ -87,6 +100,7 @@ public record BidsSheet(List<List<Object>> rows) {
                 sale.currency(),
                 HistoryWords.how(line),
                 line.struck() ? "yes" : null,
-                HistoryWords.why(line, cents -> Amount.format(cents, sale.currency())));
+                HistoryWords.why(line, cents -> Amount.format(cents, sale.currency())),
+                sale.title());
     }
 }
