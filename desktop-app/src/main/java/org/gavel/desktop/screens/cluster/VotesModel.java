@@ -261,7 +261,8 @@ record VotesModel(
     }
 
     private static String howDown(GroupMember member, ClusterView view) {
-        if (view.power().of(member.uid()) == NodePower.OFF) {
+        NodePower power = view.power().of(member.uid());
+        if (power == NodePower.OFF || power == NodePower.ABSENT) {
             return "Off";
         }
         return switch (Failure.of(view.node(member.uid()).map(NodeView::why).orElse(""))) {

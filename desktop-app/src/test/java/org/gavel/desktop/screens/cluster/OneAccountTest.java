@@ -7,6 +7,7 @@ import java.util.Random;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.InjectedFaults;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.cluster.FaultyCluster.Shape;
@@ -74,6 +75,11 @@ class OneAccountTest {
         assertThat(late.view().nodes())
                 .extracting(NodeView::name)
                 .contains(twoVoters.get(0).name(), twoVoters.get(1).name());
+        assertThat(VotesModel.of(late.view(), LAMP, MoneyFormat.PLAIN).rows())
+                .filteredOn(row -> FaultyCluster.uids(twoVoters).contains(row.uid()))
+                .hasSize(2)
+                .allSatisfy(
+                        row -> assertThat(row.standing()).startsWith(row.kind().word()));
     }
 
     @Test
