@@ -113,9 +113,7 @@ final class NodeStatusPrinter {
         }
         return members
                 + (members == 1 ? " member" : " members")
-                + (now.foundersMissing() == 0
-                        ? ""
-                        : "; " + now.foundersMissing() + " more needed before auctions can start");
+                + (now.foundersMissing() == 0 ? "" : "; " + now.foundersMissing() + " more needed to form the cluster");
     }
 
     private static String role(NodeSummary now) {

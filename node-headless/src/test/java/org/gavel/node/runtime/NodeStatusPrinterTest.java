@@ -51,7 +51,7 @@ class NodeStatusPrinterTest {
         assertThat(lines)
                 .containsExactly(
                         "looking for other nodes",
-                        "1 member; 2 more needed before auctions can start; this node is the manager",
+                        "1 member; 2 more needed to form the cluster; this node is the manager",
                         "4 members; this node is idle; the manager is dune",
                         "this node is a follower of lamp-1",
                         "this node is the auctioneer of lamp-1",

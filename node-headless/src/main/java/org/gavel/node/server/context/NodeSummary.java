@@ -8,7 +8,7 @@ import org.gavel.protocol.ring.Duty;
  *
  * @param members the names of the ring's members in ring order; empty while the node has no ring
  * @param missing the members that the node is waiting for because the ring has no quorum
- * @param foundersMissing how many more members must join before an auction can start
+ * @param foundersMissing how many more members must join to form a new cluster, which sells nothing until then
  * @param manager the manager's name, or empty if there is none
  * @param duty this node's role
  * @param auctionId the auction that this node serves, or empty
