@@ -25,14 +25,7 @@ class SaleFormTest {
     void shouldShowEveryAmountOfThePreviewWhole(@TempDir Path folder) throws IOException {
         Path list = Files.writeString(folder.resolve("fair.csv"), "Item,Start,Value\nQuilt,1250.50 CHF,12500 CHF\n");
         try (Studio studio = new Studio(1_200, 780)) {
-            studio.open(ScreenId.AUCTIONS);
-            TestWindow.run(() -> studio.app().newAuction());
-            studio.press(Ids.Sale.NEW);
-            TestWindow.run(() -> ((SaleForm) studio.app().scene().lookup("#" + Ids.Sale.FORM)).read(list));
-            studio.type(Ids.Sale.FORM_TITLE, "Fair");
-            TestWindow.await(
-                    "the list is read",
-                    () -> !studio.app().scene().lookup("#" + Ids.Sale.FORM_OPEN).isDisabled());
+            fillIn(studio, list);
             studio.type("sale-form-currency", "CHF");
             studio.press("import-show-result");
             TestWindow.await("the preview", () -> drawnInPreview(studio).contains("Quilt"));
@@ -41,6 +34,17 @@ class SaleFormTest {
                     .anyMatch(text -> text.contains("250.50") && text.contains("CHF"))
                     .anyMatch(text -> text.contains("12,500.00") && text.contains("CHF"));
         }
+    }
+
+    private static void fillIn(Studio studio, Path list) {
+        studio.open(ScreenId.AUCTIONS);
+        TestWindow.run(() -> studio.app().newAuction());
+        studio.press(Ids.Sale.NEW);
+        TestWindow.run(() -> ((SaleForm) studio.app().scene().lookup("#" + Ids.Sale.FORM)).read(list));
+        studio.type(Ids.Sale.FORM_TITLE, "Fair");
+        TestWindow.await(
+                "the list is read",
+                () -> !studio.app().scene().lookup("#" + Ids.Sale.FORM_OPEN).isDisabled());
     }
 
     private static List<String> drawnInPreview(Studio studio) {
@@ -57,16 +61,9 @@ class SaleFormTest {
                 "Lot,Item,Start,Fixed price,Qty,Value\n1,Quilt,40,,,90\n2,Dinner ticket,,10,4,\n3,Appeal,,50,,\n");
         LocalDate day = LocalDate.now().plusDays(2);
         try (Studio studio = new Studio(1_200, 780)) {
-            studio.open(ScreenId.AUCTIONS);
-            TestWindow.run(() -> studio.app().newAuction());
-            studio.press(Ids.Sale.NEW);
-            TestWindow.run(() -> ((SaleForm) studio.app().scene().lookup("#" + Ids.Sale.FORM)).read(list));
-            studio.type(Ids.Sale.FORM_TITLE, "Fair");
+            fillIn(studio, list);
             studio.press(Ids.Sale.way("silent"));
             studio.type("sale-form-closes", day + " 21:30");
-            TestWindow.await(
-                    "the list is read",
-                    () -> !studio.app().scene().lookup("#" + Ids.Sale.FORM_OPEN).isDisabled());
             studio.press(Ids.Sale.FORM_OPEN);
             studio.passUntil("the clerk's screen", () -> studio.shows(Ids.Sale.CLERK_LINE));
 
