@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Measures how long an app that joins a sale at lot 400 of 800 takes from the click on 'Auctions' until the whole sale
- * is shown, both right after start-up and a little later (docs/internals/measurements.md). The five nodes and the app
- * are separate processes.
+ * is shown, both right after start-up and a little later. The five nodes and the app are separate processes.
  *
  * <p>It is not part of the build. Run it with {@code mvn -pl desktop-app -am test -Dtest=WindowSaleMeasurement
  * -Dsurefire.failIfNoSpecifiedTests=false}.

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Takes a large event on three computers through failures while phones bid, checks every bill, and reports the waits
- * and the memory (measurements.md). It needs Linux, root and the packaged jar. The build does not run this class.
+ * and the memory. It needs Linux, root and the packaged jar. The build does not run this class.
  *
  * <p>A bid's wait includes the phone's repetitions. The property {@code gavel.percent} sets a slow computer's share of
  * a core. The memory is the sum of resident sizes, which counts Java's own files twice.

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Holds six running nodes to a few percent of a core each, while one client bids and another asks for the status every
- * second (measurements.md). It needs Linux, root and the packaged jar. The build does not run this class.
+ * second. It needs Linux, root and the packaged jar. The build does not run this class.
  */
 class SlowMachinesMeasurement {
     private static final int NODES = 6;

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Measures the first load, the time until a bid is on 300 phones, and the nodes' memory (measurements.md). It needs
- * Linux and the packaged jar. The build does not run this class.
+ * Measures the first load, the time until a bid is on 300 phones, and the nodes' memory. It needs Linux and the
+ * packaged jar. The build does not run this class.
  */
 class WebMeasurement {
     /** All of them serve the page. Phones use the auctioneer and its followers, which have the most other work. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the CPU time that the app's checkout model needs to find a guest, record a payment and answer all of the
- * screen's questions, at a small and a large event (measurements.md). The build does not run this class.
+ * screen's questions, at a small and a large event. The build does not run this class.
  */
 class CheckoutEntryMeasurement {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();

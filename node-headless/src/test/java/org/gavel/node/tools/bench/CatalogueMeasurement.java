@@ -21,8 +21,8 @@ import org.gavel.protocol.client.ItemQuery;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures searches from a client through a node process to PostgreSQL, and that node's memory (measurements.md). The
- * view has integer IDs and numeric prices, so no index helps it. The build does not run this class.
+ * Measures searches from a client through a node process to PostgreSQL, and that node's memory. The view has integer
+ * IDs and numeric prices, so no index helps it. The build does not run this class.
  */
 class CatalogueMeasurement {
     private static final int PAGE = 50;

@@ -39,8 +39,8 @@ import org.gavel.protocol.wire.DatagramCodec;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures bidding in a secured cluster on this machine while it is flooded with invalid datagrams (measurements.md).
- * The build does not run it.
+ * Measures bidding in a secured cluster on this machine while it is flooded with invalid datagrams. The build does not
+ * run it.
  *
  * <p>{@code -Dgavel.rain=N} sets the total number of datagrams, and {@code -Dgavel.rain.rate=N} the number per second.
  * Generating the flood takes CPU too, so the rounds alternate between no flood, a flood sent to an unused socket and a

@@ -13,9 +13,8 @@ import org.gavel.protocol.client.StartResult;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures the CPU time that the nodes' event history adds to a bid (docs/internals/measurements.md). One process
- * alternates between blocks of bids with and without the history. It takes a minute, so its name keeps it out of the
- * build.
+ * Measures the CPU time that the nodes' event history adds to a bid. One process alternates between blocks of bids with
+ * and without the history. It takes a minute, so its name keeps it out of the build.
  */
 class RecorderCost {
     /** The first pairs run before the JIT compiler has finished. */

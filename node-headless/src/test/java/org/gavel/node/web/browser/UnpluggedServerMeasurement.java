@@ -6,8 +6,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.RepeatedTest;
 
 /**
- * Measures in Chromium how long a guest waits when the machine that serves the page is unplugged (measurements.md). The
- * browser's own clock times what the page shows. The build does not run this class.
+ * Measures in Chromium how long a guest waits when the machine that serves the page is unplugged. The browser's own
+ * clock times what the page shows. The build does not run this class.
  */
 class UnpluggedServerMeasurement extends SharedSale {
     private static final int RUNS = 5;

@@ -30,9 +30,9 @@ import org.gavel.protocol.ledger.ResultRow;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures the CPU time of one ledger entry at a small and a large event (measurements.md). A desk records entries in a
- * real cluster. After each one, another client does what a web node does when it polls: it reads the directory and the
- * ledger, and finds the accounts that have changed. The build does not run this class.
+ * Measures the CPU time of one ledger entry at a small and a large event. A desk records entries in a real cluster.
+ * After each one, another client does what a web node does when it polls: it reads the directory and the ledger, and
+ * finds the accounts that have changed. The build does not run this class.
  */
 class LedgerEntryMeasurement {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
