@@ -120,7 +120,7 @@ public final class AuctionClient {
         return context.host();
     }
 
-    /** Sets who is warned when two clusters answer under this client's cluster name: once, until only one is left. */
+    /** Sets who is warned when two clusters answer under this client's cluster name (once), or a paddle cannot be reserved. */
     public void onWarning(Consumer<String> listener) {
         calls.warning().listen(listener);
         reservations.onWarning(listener);

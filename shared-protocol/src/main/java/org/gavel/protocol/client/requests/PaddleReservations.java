@@ -130,6 +130,9 @@ public final class PaddleReservations {
 
     /** The next use of these paddles asks again. */
     private void onRefusal(String cause, List<Integer> paddles) {
+        if (recentRefusal() == null) {
+            refused.clear();
+        }
         paddles.forEach(requested::remove);
         refused.addAll(paddles);
         refusalCause = cause;
