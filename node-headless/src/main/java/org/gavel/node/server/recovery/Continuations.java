@@ -174,7 +174,7 @@ public final class Continuations {
         if (current.ring() != null
                 && current.ring().leader() != null
                 && !context.isSelf(current.ring().leader())) {
-            // A paused generation announces nothing, and that manager would otherwise take this node in again.
+            // That manager may not hear the other generation, and would then take this node in again.
             context.links()
                     .sendUnreliable(
                             current.ring().leader(),
@@ -189,10 +189,31 @@ public final class Continuations {
         }
     }
 
+    public void beat() {
+        announcePausedGeneration();
+        startOverIfForeign();
+    }
+
+    /**
+     * Tells the computers that were given up about this generation while no manager announces it. If this node missed
+     * their {@code Hello} when they returned, they would otherwise keep selling in the generation that it supersedes.
+     */
+    private void announcePausedGeneration() {
+        if (context.policy().recoversByItself()
+                && current.membership().phase() == Membership.Phase.MEMBER
+                && !current.ring().isLed()
+                && EpochGeneration.of(current.view().id().epoch()) > 0) {
+            context.links()
+                    .broadcast(
+                            Links.NODE_GROUP,
+                            current.membership().hello(current.view().id()));
+        }
+    }
+
     /**
      * Starts over if this node keeps a sale's log from another history than the ring's, which no leader would replace.
      */
-    public void beat() {
+    private void startOverIfForeign() {
         boolean isForeign = context.policy().recoversByItself()
                 && current.membership().phase() == Membership.Phase.MEMBER
                 && current.ring().isLed()

@@ -20,6 +20,7 @@ import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks when a computer that has been away gives its logs up, and that it keeps what only it has. */
@@ -142,6 +143,41 @@ class ReturningComputerTest {
         others.get(2).switchOn();
 
         new Settlement(evening.venue, evening.organiser, evening.sales).require(evening.random);
+    }
+
+    /**
+     * Two of five computers continue the event, and one of them is then lost. The other is unplugged while the three
+     * that were given up return, so it misses their {@code Hello}. They are a majority of the old generation.
+     */
+    @ParameterizedTest
+    @CsvSource({"true, false", "false, false", "true, true", "false, true"})
+    void shouldSupersedeAnOldMajorityFromAPausedGeneration(boolean losesManager, boolean hasFirewall) {
+        Evening evening = Evening.on(5, 1);
+        evening.awaitVotes();
+        List<SimulatedComputer> kept = evening.desks.subList(0, 2);
+        List<SimulatedComputer> givenUp = evening.desks.subList(2, 5);
+        givenUp.forEach(SimulatedComputer::cutPower);
+        evening.await(kept.get(0), Protection.Kind.BIDDING_PAUSED);
+        evening.organiser.continueEvent(kept.get(0));
+        evening.await(kept.get(0), Protection.Kind.TWO_COMPUTERS);
+        SimulatedComputer survivor = kept.get((manager(evening) == kept.get(0)) == losesManager ? 1 : 0);
+        kept.stream().filter(desk -> desk != survivor).forEach(SimulatedComputer::lose);
+        survivor.unplug(15_000);
+        givenUp.forEach(SimulatedComputer::switchOn);
+        evening.world.run(14_000);
+        assertThat(givenUp).anyMatch(desk -> desk.node().inside().isManager());
+        if (hasFirewall) {
+            survivor.impair(MachineFault.FIREWALL, evening.random);
+        }
+
+        evening.world.run(6_000);
+
+        assertThat(givenUp)
+                .allSatisfy(
+                        desk -> assertThat(desk.node().host().setAsideLogs()).isNotEmpty());
+        if (!hasFirewall) {
+            new Settlement(evening.venue, evening.organiser, evening.sales).require(evening.random);
+        }
     }
 
     /** The deaf computer does not know the newcomer, and so sends it nothing but its broadcasts. */
