@@ -22,13 +22,9 @@ public final class HistoryGuests {
     private static Person named(String saleId, Person person, Ledger people) {
         return person.paddle() == 0
                 ? person
-                : people.guest(bidder(saleId, person))
+                : people.guest(Bidder.of(saleId, person))
                         .filter(guest -> !guest.name().isEmpty())
                         .map(guest -> new Person(person.id(), guest.name(), person.paddle()))
                         .orElse(person);
-    }
-
-    static Bidder bidder(String saleId, Person person) {
-        return new Bidder(saleId, person.id(), person.paddle(), person.name());
     }
 }

@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.identity.Uid;
 
@@ -19,6 +20,16 @@ public record Bidder(String saleId, Uid id, int paddle, String name) {
     /** Returns a bidder who holds up a paddle and has no client. */
     public static Bidder inTheRoom(String saleId, int paddle, String name) {
         return new Bidder(saleId, new Uid(IN_THE_ROOM | paddle), paddle, name);
+    }
+
+    /** Returns the bidder of a history's line. A single auction knows no paddles, so the ID has to tell which one. */
+    public static Bidder of(String saleId, HistoryLine.Person person) {
+        int paddle = roomPaddle(person.id());
+        boolean isPlaceholder = paddle != 0
+                && (person.name().equals("paddle " + paddle)
+                        || person.name().equals(person.id().shortForm()));
+        return new Bidder(
+                saleId, person.id(), paddle == 0 ? person.paddle() : paddle, isPlaceholder ? "" : person.name());
     }
 
     /** Returns the paddle that this ID stands for, or 0 if it is a client's ID. */

@@ -15,6 +15,9 @@ public sealed interface Change {
     /** Takes a sold lot off its buyer's bill. */
     record Voiding(Hammer hammer) implements Change {}
 
+    /** Keeps a paper bid that has not won on record for {@link SecondChances}. It changes no bill. */
+    record PaperBid(Hammer hammer, Bidder bidder, long cents) implements Change {}
+
     /** Gives names to bidders. */
     record Naming(List<NewName> names) implements Change {
         public Naming {

@@ -73,7 +73,7 @@ public final class Changes {
             throw new LedgerException(
                     Kind.NOT_SOLD, "the sale of " + lotName(row) + " was voided; give a paddle to sell it again");
         }
-        return checked(new Change.Correction(hammer(row), buyer, priceCents));
+        return checked(new Change.Correction(Hammer.of(row), buyer, priceCents));
     }
 
     public Change voidSale(String saleId, String lot) {
@@ -85,7 +85,7 @@ public final class Changes {
                             ? lotName(row) + " was not sold"
                             : "the sale of " + lotName(row) + " is already voided");
         }
-        return checked(new Change.Voiding(hammer(row)));
+        return checked(new Change.Voiding(Hammer.of(row)));
     }
 
     /** Sells a lot to one of its bidders, whom the ledger need not know yet. */
@@ -93,15 +93,16 @@ public final class Changes {
         return correct(correctable(saleId, lot), buyer, priceCents);
     }
 
-    /** Sells a sold or voided lot to the runner-up, at the runner-up's bid. */
+    /** Sells a sold or voided lot to the runner-up, as far as {@link SecondChances} can tell without the history. */
     public Change sellToRunnerUp(String saleId, String lot) {
         ResultRow row = correctable(saleId, lot);
-        if (row.runnerUp() == null) {
-            throw new LedgerException(
-                    Kind.UNKNOWN_GUEST,
-                    "no runner-up is on record for " + lotName(row) + "; give a paddle and a price, or void the lot");
-        }
-        return correct(row, ledger.unmerged().row(saleId, lot).runnerUp().reference(), row.runnerUpCents());
+        SecondChances.Offer offer = SecondChances.of(ledger, row, List.of())
+                .runnerUp()
+                .orElseThrow(() -> new LedgerException(
+                        Kind.UNKNOWN_GUEST,
+                        "no runner-up is on record for " + lotName(row)
+                                + "; give a paddle and a price, or void the lot"));
+        return correct(row, offer.bidder(), offer.cents());
     }
 
     /**
@@ -115,10 +116,6 @@ public final class Changes {
     private String lotName(ResultRow row) {
         return (ledger.sale(row.saleId()).single() ? "" : "lot " + row.lot() + " of ")
                 + SaleTitles.quoted(row.saleTitle());
-    }
-
-    private static Hammer hammer(ResultRow row) {
-        return row.hammer() == null ? Hammer.unsold(row.saleId(), row.lot()) : row.hammer();
     }
 
     private ResultRow correctable(String saleId, String lot) {

@@ -26,6 +26,9 @@ record Descriptions(
                     + (it.priceCents() == null ? "" : " for " + price(it.hammer(), it.priceCents()));
         } else if (change instanceof Change.Voiding it) {
             return "voided " + hammer(it.hammer());
+        } else if (change instanceof Change.PaperBid it) {
+            return "noted a losing paper bid of " + price(it.hammer(), it.cents()) + " by " + label(it.bidder())
+                    + " on " + lotName(it.hammer());
         } else if (change instanceof Change.Naming it) {
             return naming(it.names());
         } else if (change instanceof Change.Charge it) {

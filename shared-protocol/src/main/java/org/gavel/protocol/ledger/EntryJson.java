@@ -55,6 +55,16 @@ public final class EntryJson {
                     it.priceCents());
         } else if (change instanceof Change.Voiding it) {
             return Json.object("kind", "void", "hammer", toJson(it.hammer()));
+        } else if (change instanceof Change.PaperBid it) {
+            return Json.object(
+                    "kind",
+                    "paper-bid",
+                    "hammer",
+                    toJson(it.hammer()),
+                    "bidder",
+                    toJson(it.bidder()),
+                    "cents",
+                    it.cents());
         } else if (change instanceof Change.Naming it) {
             return Json.object(
                     "kind",
@@ -130,6 +140,11 @@ public final class EntryJson {
                 switch (kind) {
                     case "correction" -> correction(only(json, "kind", "hammer", "buyer", "priceCents"));
                     case "void" -> new Change.Voiding(hammer(only(json, "kind", "hammer")));
+                    case "paper-bid" ->
+                        new Change.PaperBid(
+                                hammer(only(json, "kind", "hammer", "bidder", "cents")),
+                                bidder(json, "bidder"),
+                                number(json, "cents", 0, Money.AMOUNT_CENTS_MAX));
                     case "naming" ->
                         new Change.Naming(
                                 some(only(json, "kind", "names").list("names", NAMES_MAX, EntryJson::newName)));

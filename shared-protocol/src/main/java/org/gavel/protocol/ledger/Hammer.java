@@ -19,6 +19,11 @@ public record Hammer(String saleId, String lot, long count, Uid buyer, long pric
                 lot.winner().priceCents());
     }
 
+    /** Returns the hammer that an entry about this row names. */
+    static Hammer of(ResultRow row) {
+        return row.hammer() == null ? unsold(row.saleId(), row.lot()) : row.hammer();
+    }
+
     /** Stands for the hammer of a lot that ended unsold, so that a correction can sell it afterwards. */
     static Hammer unsold(String saleId, String lot) {
         return new Hammer(saleId, lot, 0, Uid.NOBODY, 0);

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.PaperBids;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Change;
 
 /** Takes the bids from paper sheets that were collected after the close, and shows what each does while it is typed. */
 final class PaperBidsDialog {
@@ -35,7 +37,7 @@ final class PaperBidsDialog {
                 WIDTH_EM);
         TextArea typed = form.area("lines", "One line for each: lot, paddle and amount, such as 12 17 130", text, ROWS);
         Label preview = form.note("preview");
-        form.show(desk, "Record the winning bids", () -> {
+        form.show(desk, "Record the bids", () -> {
             PaperBids bids = PaperBids.read(typed.getText(), source.ledger(), sale.get(), MoneyFormat.notation());
             preview.setText(bids.lines().stream()
                     .filter(line -> line.effect() != PaperBids.Effect.MISTAKE)
@@ -43,7 +45,9 @@ final class PaperBidsDialog {
                             LedgerModel.sentence(line.sentence()) + " " + String.join(" ", line.doubts())))
                     .collect(Collectors.joining("\n")));
             List<PaperBids.Line> mistakes = bids.with(PaperBids.Effect.MISTAKE);
-            if (!mistakes.isEmpty() || bids.changes().isEmpty()) {
+            if (!mistakes.isEmpty()
+                    || bids.changes().isEmpty()
+                            && bids.losingBids(source.ledger()).isEmpty()) {
                 throw new IllegalArgumentException(
                         mistakes.isEmpty() ? "" : mistakes.get(0).sentence());
             }
@@ -70,10 +74,13 @@ final class PaperBidsDialog {
         SaleInfo info = sale.get();
         AuctionHouse house = desk.house();
         house.ledger()
-                .thenApply(ledger -> PaperBids.read(text, ledger, info, MoneyFormat.notation())
-                        .changes())
-                .thenCompose(
-                        changes -> house.recordAll(changes, PaperBids.REASON).thenApply(ledger -> changes.size()))
+                .thenCompose(ledger -> {
+                    PaperBids bids = PaperBids.read(text, ledger, info, MoneyFormat.notation());
+                    List<Change> changes = new ArrayList<>(bids.changes());
+                    changes.addAll(bids.losingBids(ledger));
+                    return house.recordAll(changes, PaperBids.REASON)
+                            .thenApply(after -> bids.changes().size());
+                })
                 .whenCompleteAsync(
                         (count, failure) -> {
                             source.reload();

@@ -107,7 +107,7 @@ final class ResultsPane extends VBox implements SaleTab {
         correction(
                 "Sell to the runner-up…",
                 "results-runner-up-lot",
-                row -> row.runnerUp() != null,
+                row -> !source.ledger().hasFixedPrice(row),
                 row -> dialogs.sellToRunnerUp(row, sale.info().lot(row.lot())));
         correction(
                 "Put up again…",

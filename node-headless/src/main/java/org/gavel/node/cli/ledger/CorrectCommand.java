@@ -73,7 +73,7 @@ public final class CorrectCommand extends EntryCommand {
 
     @Option(
             names = "--next-bidder",
-            description = "sell the lot to the best bidder who has not had it yet, at that bidder's bid")
+            description = "sell the lot to the best bidder who has not declined it, at that bidder's bid")
     boolean nextBidder;
 
     @Option(names = "--again", description = "void the lot and put it up again in its running sale")
@@ -127,11 +127,12 @@ public final class CorrectCommand extends EntryCommand {
         reason = reason.isBlank() ? PaperBids.REASON : reason;
         Ledger after = await(house.ledger());
         // Another desk may have entered a higher bid while the question was open.
-        for (Change change :
-                PaperBids.read(sheets, after, sale, AmountNotation.TERMINAL).changes()) {
+        PaperBids latest = PaperBids.read(sheets, after, sale, AmountNotation.TERMINAL);
+        for (Change change : latest.changes()) {
             after = recordAndShow(house, change);
         }
-        return after;
+        List<Change> losing = latest.losingBids(after);
+        return losing.isEmpty() ? after : await(house.recordAll(losing, reason.strip()));
     }
 
     private String readPaper() {
@@ -172,12 +173,12 @@ public final class CorrectCommand extends EntryCommand {
     private Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
         Optional<NextBidder> next =
                 await(nextBidder ? NextBidder.find(house, ledger, row) : NextBidder.runnerUp(house, ledger, row));
-        if (next.isEmpty() && row.runnerUp() != null) {
+        if (next.isEmpty() && (row.runnerUp() != null || row.isCorrected())) {
             throw new CliException(ExitCode.REFUSED, NextBidder.NONE_LEFT);
         }
-        next.filter(one -> NextBidder.hasHad(ledger, row, one.bidder()))
-                .ifPresent(one -> notice(row.address() + " was sold to " + one.label()
-                        + " before; --next-bidder goes further down the list of bidders"));
+        next.filter(one -> one.isBuyer(ledger, row))
+                .ifPresent(one -> notice(row.address() + " is already sold to " + one.label()
+                        + "; --next-bidder goes further down the list of bidders"));
         // The ledger says why a lot has no runner-up at all.
         return next.map(bidder -> bidder.sale(ledger, row))
                 .orElseGet(() -> ledger.changes().sellToRunnerUp(row.saleId(), row.lot()));

@@ -3,17 +3,22 @@ package org.gavel.node.client.prompts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.Digits;
@@ -47,7 +52,7 @@ public record PaperBids(List<Line> lines) {
      *
      * @param sentence says what the line does, or what is wrong with it
      * @param doubts the reasons to look at a winning line again
-     * @param change the correction of a winning line, and otherwise null
+     * @param change the correction of a winning line, the note of a losing one that is a valid bid, or else null
      */
     public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change) {}
 
@@ -145,7 +150,13 @@ public record PaperBids(List<Line> lines) {
                     + notation.billed(offer.lot.priceCents(), row.currency());
         }
         if (!loss.isEmpty()) {
-            return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, List.of(), null);
+            boolean isBelowStart = offer.lot.bids() == 0 && offer.cents < offer.lot.priceCents();
+            return new Line(
+                    offer.number,
+                    Effect.LOSES,
+                    offer.words(ledger, notation) + " " + loss,
+                    List.of(),
+                    isBelowStart ? null : asBid(offer.change).orElseThrow());
         }
         List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.change, notation));
         aboutTheWinner(offer, ledger, sale).ifPresent(doubts::add);
@@ -206,5 +217,36 @@ public record PaperBids(List<Line> lines) {
     /** Returns the corrections to record. */
     public List<Change> changes() {
         return with(Effect.WINS).stream().map(Line::change).toList();
+    }
+
+    /** Returns the losing bids that are not on record yet, which count if a buyer backs out. */
+    public List<Change> losingBids(Ledger ledger) {
+        Set<List<Object>> known = Stream.concat(
+                        changes().stream(),
+                        ledger.entries().stream()
+                                .filter(entry -> !ledger.isReversed(entry.number()))
+                                .map(LedgerEntry::change))
+                .flatMap(change -> asBid(change).stream())
+                .map(PaperBids::identity)
+                .collect(Collectors.toCollection(HashSet::new));
+        List<Change> added = new ArrayList<>();
+        for (Line line : with(Effect.LOSES)) {
+            if (line.change instanceof Change.PaperBid bid && known.add(identity(bid))) {
+                added.add(bid);
+            }
+        }
+        return added;
+    }
+
+    /** Leaves out the bidder's name, which may have changed since a sheet was first entered. */
+    private static List<Object> identity(Change.PaperBid bid) {
+        return List.of(bid.hammer(), bid.bidder().paddle(), bid.cents());
+    }
+
+    private static Optional<Change.PaperBid> asBid(Change change) {
+        if (change instanceof Change.Correction it && it.buyer() != null && it.priceCents() != null) {
+            return Optional.of(new Change.PaperBid(it.hammer(), it.buyer(), it.priceCents()));
+        }
+        return change instanceof Change.PaperBid bid ? Optional.of(bid) : Optional.empty();
     }
 }

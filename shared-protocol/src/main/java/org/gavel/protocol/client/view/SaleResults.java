@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
@@ -86,13 +87,10 @@ public final class SaleResults {
         return new SaleResult(id, auction.title(), "", 0, true, over, List.of(), List.of(lot));
     }
 
-    /** A paddle of the room can win from a phone. The auction knows no paddles, so the ID has to tell which one. */
     private static Bidder winner(AuctionInfo auction) {
-        Uid uid = Uid.parseHex(auction.winner());
-        int paddle = Bidder.roomPaddle(uid);
-        String name = orEmpty(auction.leader());
-        boolean isPlaceholder = paddle != 0 && (name.equals("paddle " + paddle) || name.equals(uid.shortForm()));
-        return new Bidder(auction.auctionId(), uid, paddle, isPlaceholder ? "" : name);
+        return Bidder.of(
+                auction.auctionId(),
+                new HistoryLine.Person(Uid.parseHex(auction.winner()), orEmpty(auction.leader()), 0));
     }
 
     private static Lot lot(String saleId, LotInfo lot) {

@@ -1,0 +1,147 @@
+package org.gavel.node.cli.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.gavel.node.cli.Terminal;
+import org.gavel.node.client.NextBidder;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests who gets a lot when its buyer backs out, against a simulated cluster. */
+class SecondChanceTest {
+    @TempDir
+    Path folder;
+
+    private Terminal desk;
+
+    @BeforeEach
+    void beginASale() throws IOException {
+        desk = new Terminal(5, folder);
+        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,increment\n1,Lamp,10,5\n2,Sofa,10,5\n");
+        desk.run("sell @lots.csv --way silent --each 1h --name fair");
+    }
+
+    private void closeAfter(String... bids) {
+        for (String bid : bids) {
+            desk.run("clerk fair-1 #1 " + bid);
+        }
+        desk.run("clerk fair-1 close 1");
+    }
+
+    private void enterPaper(String sheet) throws IOException {
+        Files.writeString(folder.resolve("paper.txt"), sheet);
+        desk.run("correct fair-1 --paper @paper.txt --reason sheets");
+    }
+
+    private void assertSells(String option, String sale) {
+        assertThat(desk.run("correct fair-1/1 " + option)).contains("sold to paddle " + sale + ".00");
+    }
+
+    private void assertNobodyIsLeft() {
+        assertThat(desk.run(4, "correct fair-1/1 --next-bidder")).contains(NextBidder.NONE_LEFT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--runner-up", "--next-bidder"})
+    void shouldReturnToTheBidderWhomAPaperBidHasOutbid(String option) throws IOException {
+        closeAfter("11 20", "12 100");
+        enterPaper("1 13 130");
+
+        assertSells(option, "12 for 100");
+        assertSells("--runner-up", "12 for 100");
+        assertSells("--next-bidder", "11 for 20");
+        assertSells("--runner-up", "11 for 20");
+        assertNobodyIsLeft();
+    }
+
+    @Test
+    void shouldRankPaperBidsThatLostOrWereOutbid() throws IOException {
+        closeAfter("11 20", "12 100");
+        enterPaper("1 13 130\n1 14 120\n1 15 100");
+        enterPaper("1 17 140");
+        desk.run("correct fair-1/1 --void");
+
+        assertSells("--runner-up", "13 for 130");
+        assertSells("--next-bidder", "14 for 120");
+        assertSells("--next-bidder", "12 for 100");
+        assertSells("--next-bidder", "15 for 100");
+        assertSells("--next-bidder", "11 for 20");
+        assertNobodyIsLeft();
+    }
+
+    @Test
+    void shouldRecordALosingPaperBidOnceAndBillNothingForIt() throws IOException {
+        closeAfter("12 100");
+        String sheet = "1 13 130\n1 14 120\n1 14 120\n1 13 130";
+        enterPaper(sheet);
+        String entries = desk.run("ledger");
+        enterPaper(sheet);
+
+        assertThat(desk.run("ledger")).isEqualTo(entries).hasLineCount(2).contains("paper bid of 120.00 by paddle 14");
+        assertThat(desk.run("results")).doesNotContain("paddle 14");
+    }
+
+    @Test
+    void shouldOfferAMistypedPaperBidAtItsCorrectedPrice() throws IOException {
+        closeAfter("12 100");
+        enterPaper("1 13 310");
+        desk.run("correct fair-1/1 --price 130");
+        enterPaper("1 14 140");
+
+        assertSells("--runner-up", "13 for 130");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--runner-up", "--next-bidder"})
+    void shouldSkipTheBuyersOwnBill(String option) {
+        closeAfter("11 20", "12 50", "13 100");
+        desk.run("guests --merge 12 --into 13");
+
+        assertSells(option, "11 for 20");
+        assertNobodyIsLeft();
+    }
+
+    @Test
+    void shouldChangeNoBillWhenTheRunnerUpIsAskedForAgain() {
+        closeAfter("11 20", "12 50", "13 100");
+        assertSells("--runner-up", "12 for 50");
+        desk.run("correct fair-1/1 --price 45");
+
+        assertSells("--runner-up", "12 for 45");
+    }
+
+    @Test
+    void shouldStayWithTheRunnerUpAfterACheaperSaleByHand() {
+        closeAfter("11 20", "12 50", "13 100");
+        desk.run("correct fair-1/1 --paddle 14 --price 15");
+
+        assertSells("--runner-up", "12 for 50");
+        assertSells("--runner-up", "12 for 50");
+        assertSells("--next-bidder", "11 for 20");
+        assertNobodyIsLeft();
+    }
+
+    @Test
+    void shouldStayWithTheRunnerUpWhoseBillIsMergedLater() {
+        closeAfter("11 20", "12 50", "13 100");
+        assertSells("--runner-up", "12 for 50");
+        desk.run("guests --merge 12 --into 13");
+
+        assertSells("--runner-up", "12, 13 for 50");
+    }
+
+    @Test
+    void shouldForgetADeclineWhoseEntryIsReversed() {
+        closeAfter("11 20", "12 50", "13 100");
+        assertSells("--next-bidder", "12 for 50");
+        desk.run("ledger --reverse 1");
+
+        assertSells("--next-bidder", "12 for 50");
+    }
+}
