@@ -8,6 +8,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.node.web.view.LiveModel;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -22,6 +25,8 @@ import org.gavel.protocol.web.EventField;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no guest gets a paddle that a clerk has used for somebody else. */
 @Tag("full")
@@ -52,46 +57,65 @@ class PaddlesInClusterTest {
         evening.say(SaleWord.lots(List.of(new SaleLot("2", "Jam", "", 1_00, 0, 0, seller, ""))));
     }
 
+    private long bidsOnRecord() {
+        AuctionState sale = cluster.group(cluster.active(WebEvening.SALE), WebEvening.SALE)
+                .machine()
+                .state();
+        return sale.history().lines().stream()
+                .filter(HistoryLine::isStandingBid)
+                .count();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotAllotAPaddleOnceTheSaleHasItsBidOrItsName(boolean isNaming) {
+        WebModel web = evening.webNode();
+        AuctionState sale = cluster.group(cluster.active(WebEvening.SALE), WebEvening.SALE)
+                .machine()
+                .state();
+        evening.clerk.client.say(
+                WebEvening.SALE, isNaming ? SaleWord.paddle(501, "Ida") : SaleWord.bid("1", 20_00, 501));
+        cluster.await("the paddle", () -> sale.participants().stream().anyMatch(one -> one.paddle() == 501), 5_000);
+        evening.clerk.host.crash(); // The clerk's computer never receives the answer.
+
+        assertThat(evening.checkIn(web, "Cleo").paddle()).isEqualTo(502);
+    }
+
     @Test
-    void shouldReserveAPaddleWithTheNextManager() {
+    void shouldRefuseANewPaddleWithoutAManagerAndTakeItAfterwards() {
         List<SimulatedCluster.Running> stopped = stopAllButTheSale();
-        assertThat(evening.await(bid(20_00, 501)).accepted()).isTrue();
-        cluster.run(20_000);
+        assertThat(cluster.refusal(bid(20_00, 501))).contains("paddle 501", "no manager", "nothing was entered");
+        assertThat(bidsOnRecord()).isZero();
+
         stopped.forEach(cluster::restartWithDisk);
         cluster.settle();
-        cluster.run(5_000);
-
+        assertThat(evening.await(bid(20_00, 501)).accepted()).isTrue();
         assertThat(evening.checkIn(evening.webNode(), "Cleo").paddle()).isEqualTo(502);
     }
 
     @Test
-    void shouldWaitOnceAndAnswerInOrderWithoutAManager() {
+    void shouldTakeThePaddlesThatTheSaleKnowsWithoutAManager() {
+        WebModel web = evening.webNode();
+        evening.bid(web, evening.checkIn(web, "Cleo"), "1", 10_00, "first");
+        evening.await(bid(20_00, 502));
         stopAllButTheSale();
-        List<Integer> answered = new ArrayList<>();
-        bid(20_00, 501).thenRun(() -> answered.add(1));
-        bid(30_00, 7).thenRun(() -> answered.add(2));
-        evening.clerk.client.say(WebEvening.SALE, SaleWord.undo("1", "")).thenRun(() -> answered.add(3));
-        cluster.run(3_000);
 
-        assertThat(answered).containsExactly(1, 2, 3);
-        assertThat(cluster.await("a prompt answer", bid(40_00, 501), 500).accepted())
-                .isTrue();
+        for (int paddle : List.of(7, 501, 502)) {
+            assertThat(cluster.await("a prompt answer", bid(paddle * 10_00L, paddle), 500)
+                            .accepted())
+                    .isTrue();
+        }
     }
 
     @Test
-    void shouldWarnWhenItClosesBeforeAReservationIsConfirmed() {
-        List<String> warnings = new ArrayList<>();
-        evening.clerk.client.onWarning(warnings::add);
-        evening.await(bid(20_00, 501));
-        stopAllButTheSale();
-        evening.await(bid(30_00, 502));
-        evening.clerk.client.close();
+    void shouldKeepTheOrderOfCommandsBehindAReservation() {
+        List<CompletableFuture<BidResult>> answers = List.of(bid(20_00, 501), bid(30_00, 7), bid(40_00, 502));
 
-        assertThat(warnings).singleElement().asString().endsWith("guest list: 502");
+        assertThat(answers.stream().map(evening::await)).allMatch(BidResult::accepted);
     }
 
     @Test
-    void shouldWarnOfARefusedReservationAndRepeatItAtTheNextUse() {
+    void shouldLetAnOrganiserReserveWhileAnotherSalesDeskIsClosed() {
         cluster.startNode(0x8000L << 48);
         cluster.startNode(0x9000L << 48);
         cluster.settle();
@@ -100,24 +124,13 @@ class PaddlesInClusterTest {
         String sale = evening.await(other.startSale(SaleRequest.of("other", "Other", terms)))
                 .auctionId();
         evening.say(SaleWord.closeDesk());
-        List<String> warnings = new ArrayList<>();
-        other.onWarning(warnings::add);
 
         evening.await(other.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 1_00, 0, 0, "501", "")))));
-        cluster.run(5_000);
-
-        assertThat(warnings)
-                .singleElement()
-                .asString()
-                .contains("the desk is closed")
-                .endsWith("guest list: 501");
-        assertThat(evening.await(other.list()).warning()).as("the app's banner").isEqualTo(warnings.get(0));
+        assertThat(cluster.refusal(cluster.bidder("stranger").client.say(sale, SaleWord.bid("1", 1_00, 502))))
+                .contains("the desk is closed", "nothing was entered");
 
         evening.say(SaleWord.openDesk());
-        cluster.run(5_000);
-        evening.await(other.say(sale, SaleWord.lots(List.of(new SaleLot("2", "Tea", "", 1_00, 0, 0, "501", "")))));
         assertThat(evening.checkIn(evening.webNode(), "Cleo").paddle()).isEqualTo(502);
-        assertThat(evening.await(other.list()).warning()).isNull();
     }
 
     @Test

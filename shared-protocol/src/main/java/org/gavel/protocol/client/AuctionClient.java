@@ -105,7 +105,7 @@ public final class AuctionClient {
         ledgerReader = new LedgerReader(host, calls, webDirectory, replicas, this::sale, saleId -> sessions.containsKey(saleId) && sessions.get(saleId).isReconnecting(),
                 this::forgetEndedSessions);
         erasures = new ErasureCalls(host, links, settings, calls);
-        reservations = new PaddleReservations(host, calls);
+        reservations = new PaddleReservations(calls, this::sale);
         ledgerWriter = new LedgerWriter(host, calls, ledgerReader, settings.name(),
                 (saleId, wanted) -> sessions.containsKey(saleId) && sessions.get(saleId).replica().state().lacks(wanted));
         web = new WebCalls(calls, name, webDirectory, ledgerReader, ledgerWriter);
@@ -120,10 +120,9 @@ public final class AuctionClient {
         return context.host();
     }
 
-    /** Sets who is warned when two clusters answer under this client's cluster name (once), or a paddle cannot be reserved. */
+    /** Sets who is warned when two clusters answer under this client's cluster name (once). */
     public void onWarning(Consumer<String> listener) {
         calls.warning().listen(listener);
-        reservations.onWarning(listener);
     }
 
     private String warning() {
@@ -132,8 +131,7 @@ public final class AuctionClient {
 
     /** Returns the first 1,000 available items and every running auction. */
     public CompletableFuture<AuctionList> list() {
-        return items.list(ItemQuery.ALL)
-                .thenApply(list -> list.warning() == null ? list.withWarning(reservations.recentRefusal()) : list);
+        return items.list(ItemQuery.ALL);
     }
 
     /** Returns the calls that search and change the catalogue. */
@@ -236,10 +234,9 @@ public final class AuctionClient {
 
     /** Says something to a sale of many lots: a bid for one of them, or a clerk's word. Answered exactly once, as any bid is. */
     public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-        Supplier<CompletableFuture<BidResult>> call = () -> withSession(saleId, session -> session.say(word));
+        Supplier<CompletableFuture<BidResult>> call = () -> reservations.before(saleId, word, () -> withSession(saleId, session -> session.say(word)));
         CompletableFuture<BidResult> answer = name.afterClaim(() -> word.type().equals("clerk") ? asClerk(call) : call.get());
-        CompletableFuture<BidResult> ordered = reservations.after(word, answer);
-        return LedgerWriter.concernsCheckout(word) ? ordered.thenCompose(result -> ledgerWriter.applyToCheckout(saleId, word, result)) : ordered;
+        return LedgerWriter.concernsCheckout(word) ? answer.thenCompose(result -> ledgerWriter.applyToCheckout(saleId, word, result)) : answer;
     }
 
     /** Returns the running auctions and those that ended last. One running node is enough. */
@@ -369,7 +366,6 @@ public final class AuctionClient {
     public void close() {
         closed = true;
         webDirectory.close();
-        reservations.close();
         calls.close();
         faults.close();
         erasures.close();

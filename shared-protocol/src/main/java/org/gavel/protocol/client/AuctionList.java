@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param notice what a person should know, such as 'read-only: 2 of 6 members here'; or null
  * @param switchOn which machines to switch on so that a ring without a majority goes on, such as 'cedar or delta'; else null
- * @param warning  says that two clusters have this name, and which one answered, or that a paddle could not be reserved; else null
+ * @param warning  says that two clusters have this name, and which one answered; else null
  * @param next     the cursor for {@link ItemQuery#after} if more items match; else null
  * @param catalogue the state of an external catalogue, whose items are missing while it has a problem; else null
  * @param doubt    the warning of a node that has answered without a quorum; else null

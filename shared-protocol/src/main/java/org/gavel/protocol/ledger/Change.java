@@ -1,27 +1,51 @@
 package org.gavel.protocol.ledger;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What one entry of the ledger changes. {@link Changes} prepares them, and {@link EntryJson} encodes them. */
 public sealed interface Change {
+    /** Returns the bidders whom this change mentions. The ring gives none of their paddles to a new guest. */
+    List<Bidder> bidders();
+
     /**
      * Changes the buyer or the price of a sold lot. A new buyer also ends an earlier void.
      *
      * @param buyer the right buyer, or null to keep the buyer
      * @param priceCents the right price, or null to keep the price
      */
-    record Correction(Hammer hammer, Bidder buyer, Long priceCents) implements Change {}
+    record Correction(Hammer hammer, Bidder buyer, Long priceCents) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return Stream.ofNullable(buyer).toList();
+        }
+    }
 
     /** Takes a sold lot off its buyer's bill. */
-    record Voiding(Hammer hammer) implements Change {}
+    record Voiding(Hammer hammer) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of();
+        }
+    }
 
     /** Keeps a paper bid that has not won on record for {@link SecondChances}. It changes no bill. */
-    record PaperBid(Hammer hammer, Bidder bidder, long cents) implements Change {}
+    record PaperBid(Hammer hammer, Bidder bidder, long cents) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of(bidder);
+        }
+    }
 
     /** Gives names to bidders. */
     record Naming(List<NewName> names) implements Change {
         public Naming {
             names = List.copyOf(names);
+        }
+
+        @Override
+        public List<Bidder> bidders() {
+            return names.stream().map(NewName::bidder).toList();
         }
     }
 
@@ -29,7 +53,12 @@ public sealed interface Change {
     record NewName(Bidder bidder, String name) {}
 
     /** Adds a line without premium to a guest's bill. */
-    record Charge(Bidder guest, String title, Amount amount) implements Change {}
+    record Charge(Bidder guest, String title, Amount amount) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of(guest);
+        }
+    }
 
     /**
      * Records money that was received, or refunded if an amount is negative.
@@ -40,6 +69,11 @@ public sealed interface Change {
     record Payment(Bidder guest, PaymentMethod method, List<Amount> amounts, int seen) implements Change {
         public Payment {
             amounts = List.copyOf(amounts);
+        }
+
+        @Override
+        public List<Bidder> bidders() {
+            return List.of(guest);
         }
     }
 
@@ -52,20 +86,50 @@ public sealed interface Change {
         public Collection {
             lots = List.copyOf(lots);
         }
+
+        @Override
+        public List<Bidder> bidders() {
+            return List.of(guest);
+        }
     }
 
     /** Leaves a sale out of the bills, or takes it back in. */
-    record Exclusion(String saleId, boolean excluded) implements Change {}
+    record Exclusion(String saleId, boolean excluded) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of();
+        }
+    }
 
     /** Leaves a sale out of the bills, and hides it from phones and the projector. */
-    record Cancellation(String saleId) implements Change {}
+    record Cancellation(String saleId) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of();
+        }
+    }
 
     /** Makes two guests one, who has both paddles and the name of {@code into}. */
-    record Merge(Bidder from, Bidder into) implements Change {}
+    record Merge(Bidder from, Bidder into) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of(from, into);
+        }
+    }
 
     /** Sets the event's title. */
-    record Title(String title) implements Change {}
+    record Title(String title) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of();
+        }
+    }
 
     /** Cancels the effect of an earlier entry, which stays on record. */
-    record Reversal(int number) implements Change {}
+    record Reversal(int number) implements Change {
+        @Override
+        public List<Bidder> bidders() {
+            return List.of();
+        }
+    }
 }

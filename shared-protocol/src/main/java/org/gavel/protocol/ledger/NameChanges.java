@@ -38,11 +38,15 @@ final class NameChanges {
                                 + "; give each guest a paddle of their own");
             }
         }
+        boolean hasErasedNames = Pseudonyms.occurIn(ledger);
         List<Change> changes = new ArrayList<>();
         List<Change.NewName> batch = new ArrayList<>();
         names.forEach((paddle, name) -> {
             if (!isListed(paddle, name)) {
                 requireNoOtherClient(paddle, name);
+                if (hasErasedNames) {
+                    requireNoErasedBidder(paddle, name);
+                }
                 List<Change.NewName> more = newNames(paddle, name);
                 if (batch.size() + more.size() > EntryJson.NAMES_MAX) {
                     changes.add(new Change.Naming(batch));
@@ -69,6 +73,27 @@ final class NameChanges {
                                 + " first if they are one person");
             }
         }
+    }
+
+    /** Once names are erased, nobody can tell that a list means the guest who has bid, so it must mean a new one. */
+    private void requireNoErasedBidder(int paddle, String name) {
+        for (Guest holder : ledger.guests(paddle)) {
+            boolean isUsed = Pseudonyms.isPseudonym(holder.name())
+                    ? hasBidInEndedSale(holder) || !ledger.bills(holder).isEmpty()
+                    : holder.name().isEmpty() && hasBidInEndedSale(holder);
+            if (isUsed && !Names.isSame(name, holder.name())) {
+                throw new LedgerException(
+                        Kind.INVALID,
+                        "the list gives paddle " + paddle + " to " + name + ", but names were erased and "
+                                + holder.label() + " has bids or a bill, so nothing was imported; give " + name
+                                + " another paddle, or rename paddle " + paddle + " first if they are one person");
+            }
+        }
+    }
+
+    private boolean hasBidInEndedSale(Guest guest) {
+        return ledger.sales().stream().filter(SaleResult::finished).anyMatch(sale -> guest.bidders().stream()
+                .anyMatch(one -> one.saleId().equals(sale.saleId())));
     }
 
     private boolean isListed(int paddle, String name) {

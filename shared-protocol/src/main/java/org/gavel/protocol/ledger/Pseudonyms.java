@@ -30,10 +30,14 @@ public final class Pseudonyms {
 
     /** Returns true if names have been erased, and no guest has been named since. */
     public static boolean haveReplacedAllNames(Ledger ledger) {
-        return !anyRealName(ledger) && ledger.guests().stream().anyMatch(guest -> isPseudonym(guest.name()));
+        return !anyRealName(ledger) && occurIn(ledger);
     }
 
-    private static boolean isPseudonym(String name) {
+    static boolean occurIn(Ledger ledger) {
+        return ledger.guests().stream().anyMatch(guest -> isPseudonym(guest.name()));
+    }
+
+    static boolean isPseudonym(String name) {
         return name.matches("G(?i:uest) [A-Z]{1,3}");
     }
 

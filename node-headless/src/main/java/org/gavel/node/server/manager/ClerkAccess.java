@@ -4,6 +4,7 @@ import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.CheckoutDesk;
+import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.DeskAdmission;
@@ -46,6 +47,16 @@ final class ClerkAccess {
         return desk.isClosed() && !ring.state().web().event().isEvent()
                 ? Optional.of("the desk is closed, so only " + clerks)
                 : Optional.empty();
+    }
+
+    /** The organiser of a running sale may reserve paddles for it, even if another sale has closed the desk. */
+    Optional<String> refusalToReserve(NodeRef client, Uid author) {
+        boolean isOrganiser = !ring.state().people().isOwnedByOther(author, keyOf(client))
+                && ring.state().auctionsRunning().stream()
+                        .map(DirectoryEntry::assignment)
+                        .anyMatch(sale ->
+                                sale.item().sale() != null && sale.seller().equals(author));
+        return isOrganiser ? Optional.empty() : refusal(client, author, "use new paddles");
     }
 
     /** A sale that is over cannot be joined, so the newcomer is admitted by ID, through any such sale. */

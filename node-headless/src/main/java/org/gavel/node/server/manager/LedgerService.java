@@ -68,7 +68,7 @@ public final class LedgerService {
         });
     }
 
-    /** Keeps a paddle that a clerk has used from being allotted. */
+    /** Keeps a paddle that a clerk is about to use from being allotted. */
     public void onReserve(NodeRef client, Message.Request request) {
         decide(client, request, RingCommand.Reserve::read);
     }
@@ -134,7 +134,9 @@ public final class LedgerService {
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        Optional<String> refusal = access.refusal(client, request.client(), "change the bills");
+        Optional<String> refusal = command instanceof RingCommand.Reserve
+                ? access.refusalToReserve(client, request.client())
+                : access.refusal(client, request.client(), "change the bills");
         answers.decide(
                 client,
                 request.requestId(),

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.KeptPaddles;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.WebChange;
@@ -246,7 +247,8 @@ public final class Difference {
                 .filter(guest -> isBlocked(copy, guest) && !isBlocked(event.ring(), guest))
                 .forEach(guest -> {
                     String id = missingId + "/" + guest.paddle();
-                    inferred.put(id, new RingCommand.Web(id, new WebChange.Block(guest.paddle(), true), false));
+                    inferred.put(
+                            id, new RingCommand.Web(id, new WebChange.Block(guest.paddle(), true), KeptPaddles.NONE));
                 });
     }
 

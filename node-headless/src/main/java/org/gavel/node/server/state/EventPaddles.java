@@ -36,7 +36,7 @@ public final class EventPaddles {
     private final Map<Uid, Integer> paddles = new LinkedHashMap<>();
     private final NavigableMap<Integer, Uid> holders = new TreeMap<>();
 
-    /** The numbers from {@link #FIRST} on that the guest list or a clerk has taken. They are never allotted. */
+    /** The numbers from {@link #FIRST} on that the ledger or a sale has used for the room. They are never allotted. */
     private final Set<Integer> reserved = new TreeSet<>();
 
     /** The last number of each gap, by the number that precedes the gap. */
@@ -93,9 +93,9 @@ public final class EventPaddles {
                 : Optional.ofNullable(holders.get(paddle));
     }
 
-    /** Keeps the paddles of these named bidders for the room, except those that are already allotted. */
-    void reserve(Collection<Uid> named) {
-        named.forEach(id -> reserve(Bidder.roomPaddle(id)));
+    /** Keeps the paddles of these bidders for the room, except those that are already allotted. */
+    void reserve(Collection<Uid> bidders) {
+        bidders.forEach(id -> reserve(Bidder.roomPaddle(id)));
     }
 
     private void reserve(int paddle) {

@@ -3,10 +3,13 @@ package org.gavel.node.server.state;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
@@ -31,6 +34,7 @@ public final class LedgerEntries {
     private final List<LedgerEntry> entries = new ArrayList<>();
     private final List<String> requestIds = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Set<Uid> bidderIds = new LinkedHashSet<>();
     private long totalBytes;
     /** The event's title, or null if it must be looked up again. */
     private String title;
@@ -83,6 +87,11 @@ public final class LedgerEntries {
         return GivenNames.of(entries);
     }
 
+    /** Returns the ID of every bidder whom an entry mentions, even one that is reversed. */
+    Set<Uid> bidderIds() {
+        return Collections.unmodifiableSet(bidderIds);
+    }
+
     /** Returns true if a change that was appended takes names back. */
     boolean revokesNames(Change change) {
         return change instanceof Change.Reversal it
@@ -111,6 +120,7 @@ public final class LedgerEntries {
 
     private void add(String requestId, LedgerEntry entry) {
         entries.add(entry);
+        entry.change().bidders().forEach(bidder -> bidderIds.add(bidder.id()));
         if (entry.change() instanceof Change.Title || entry.change() instanceof Change.Reversal) {
             title = null;
         }

@@ -307,16 +307,17 @@ public sealed interface RingCommand {
     /**
      * Allots a paddle for the whole event to a bidder who has none.
      *
-     * @param reserveListed whether the paddles on the guest list are first kept for the room; false before log format 8
+     * @param kept the paddles of the ledger that are first kept for the room
      */
-    record Paddle(String requestId, Uid bidder, boolean reserveListed) implements RingCommand {
+    record Paddle(String requestId, Uid bidder, KeptPaddles kept) implements RingCommand {
         public Paddle(String requestId, Uid bidder) {
-            this(requestId, bidder, true);
+            this(requestId, bidder, KeptPaddles.ENTERED);
         }
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "bidder", bidder.toString(), "reserveListed", reserveListed ? true : null);
+            Json.add(json, "requestId", requestId, "bidder", bidder.toString());
+            kept.addTo(json);
         }
     }
 
@@ -342,15 +343,16 @@ public sealed interface RingCommand {
     }
 
     /** Changes the guests, the web addresses or the pictures. */
-    record Web(String requestId, WebChange change, boolean reserveListed) implements RingCommand {
-        /** Creates a command that first keeps the paddles on the guest list for the room, as a {@link Paddle} does. */
+    record Web(String requestId, WebChange change, KeptPaddles kept) implements RingCommand {
+        /** Creates a command that first keeps the ledger's paddles for the room, as a {@link Paddle} does. */
         public Web(String requestId, WebChange change) {
-            this(requestId, change, true);
+            this(requestId, change, KeptPaddles.ENTERED);
         }
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "change", change.toJson(), "reserveListed", reserveListed ? true : null);
+            Json.add(json, "requestId", requestId, "change", change.toJson());
+            kept.addTo(json);
         }
     }
 
@@ -394,11 +396,11 @@ public sealed interface RingCommand {
             case "said" -> new Said(OperatorLog.Command.fromJson(in.object("word", "the operator's command")));
             case "enter" -> Enter.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("by"), in.number("atMs"));
             case "desk" -> Desk.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
-            case "paddle" -> new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"), in.flagOr("reserveListed", false));
+            case "paddle" -> new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"), KeptPaddles.of(in));
             case "reserve" -> Reserve.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "erase" -> Erase.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "web" -> new Web(in.text("requestId", REQUEST_ID_CHARS_MAX), WebChange.fromJson(in.object("change", "the change")),
-                    in.flagOr("reserveListed", false));
+                    KeptPaddles.of(in));
             case "dissolve" -> new Dissolve(in.textOr("reason", TEXT_CHARS_MAX, ""));
             default -> throw new MalformedException("unknown ring command");
         };

@@ -260,7 +260,7 @@ public final class RingState implements StateMachine {
     }
 
     private RingOutcome allot(RingCommand.Paddle command) {
-        return outcome(command, paddlesFor(command.reserveListed()).allot(command.bidder()));
+        return outcome(command, paddlesFor(command.kept()).allot(command.bidder()));
     }
 
     private RingOutcome reserve(RingCommand.Reserve command) {
@@ -268,17 +268,15 @@ public final class RingState implements StateMachine {
         return outcome(command, Optional.empty());
     }
 
-    private EventPaddles paddlesFor(boolean reserveListed) {
-        if (reserveListed) {
-            paddles.reserve(ledger.givenNames().keySet());
-        }
+    private EventPaddles paddlesFor(KeptPaddles kept) {
+        paddles.reserve(kept.in(ledger));
         return paddles;
     }
 
     /** Check-ins keep no answer, because a few hundred of them would displace the answers that other clients still wait for. */
     private RingOutcome changeWeb(RingCommand.Web command) {
         Supplier<RingOutcome> rule = () -> outcome(command, dissolved ? Optional.of(MERGING)
-                : web.apply(command.change(), paddlesFor(command.reserveListed()), view));
+                : web.apply(command.change(), paddlesFor(command.kept()), view));
         return command.change().isIdempotent() ? rule.get() : once(command.requestId(), command, rule);
     }
 

@@ -127,10 +127,25 @@ class LedgerOfRingTest {
     }
 
     @Test
+    void shouldSkipEnteredPaddlesOnlyForEntriesThatSaySo() throws MalformedException {
+        enter("r1", new Change.Merge(Bidder.inTheRoom("eve-1", 501, ""), Bidder.inTheRoom("eve-1", 502, "")));
+        enter("r2", new Change.Collection(Bidder.inTheRoom("eve-1", 503, ""), List.of("eve-1/1")));
+        String ofFormat18 = "{'type':'paddle','requestId':'r3','bidder':'" + CLARA + "','reserveListed':true}";
+
+        lab.say(ofFormat18.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        RingState restored = new RingState();
+        restored.restore(ring.snapshot());
+        restored.apply(new RingCommand.Paddle("r4", DORA).toBytes());
+
+        assertThat(restored.paddles().of(CLARA)).hasValue(501);
+        assertThat(restored.paddles().of(DORA)).hasValue(504);
+    }
+
+    @Test
     void shouldSkipListedPaddlesOnlyForEntriesThatSaySo() throws MalformedException {
         List<Changes.Listed> list = List.of(new Changes.Listed(501, "Bo"), new Changes.Listed(502, "Cy"));
         enter("r1", Ledger.EMPTY.changes().guestList(list).get(0));
-        byte[] stored = new RingCommand.Paddle("r2", CLARA, false).toBytes();
+        byte[] stored = new RingCommand.Paddle("r2", CLARA, KeptPaddles.NONE).toBytes();
         assertThat(stored).asString(StandardCharsets.UTF_8).doesNotContain("reserveListed");
 
         lab.say(stored);

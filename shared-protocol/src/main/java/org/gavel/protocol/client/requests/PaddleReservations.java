@@ -1,167 +1,130 @@
 package org.gavel.protocol.client.requests;
 
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.RefusedException;
-import org.gavel.protocol.host.Host;
-import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.text.Sellers;
 import org.gavel.protocol.wire.Json;
 
 /**
- * Tells the ring when a clerk has used a paddle from the range that it allots. The guest who later checked in with that
- * number would otherwise be billed for the clerk's bids, or be named as a seller.
+ * Holds a clerk's command back until the ring has reserved the paddles that it brings into a sale. A guest who checks
+ * in therefore has the paddle before the command is sent, or never gets it. If the ring does not confirm, the command
+ * is refused. Paddles of the room's own range, and those that the sale has already, need no ring.
  */
 public final class PaddleReservations {
-    /** A sale continues without a manager, so the clerk's answer waits no longer than this. */
-    private static final long WAIT_MS = 2_000;
+    /** This outlasts the election of a manager. The client's later commands wait too, to keep their order. */
+    private static final long WAIT_MS = 5_000;
 
-    /** A refusal is shown for this long, because the client cannot tell whether its advice has been followed. */
-    private static final long REFUSAL_SHOWN_MS = 60_000;
+    private record Held(
+            CompletableFuture<Void> cleared,
+            Supplier<CompletableFuture<BidResult>> send,
+            CompletableFuture<BidResult> answer) {}
 
-    private record HeldAnswer(Set<Integer> awaited, Runnable release) {}
-
-    private final Host host;
     private final ServerCalls calls;
-    /** The paddles that are reserved or being reserved, of which there are at most {@link SaleWord#PADDLE_MAX}. */
-    private final Set<Integer> requested = new HashSet<>();
+    private final Function<String, CompletableFuture<SaleInfo>> sales;
 
-    private final Set<Integer> unconfirmed = new TreeSet<>();
-    private final Set<Integer> refused = new TreeSet<>();
-    private final Queue<HeldAnswer> held = new ArrayDeque<>();
-    private Consumer<String> warnings = sentence -> {};
-    private boolean asking;
-    private long refusedAtMs;
-    private String refusalCause = "";
+    /** The paddles that the ring has reserved or allotted, of which there are at most {@link SaleWord#PADDLE_MAX}. */
+    private final Set<Integer> confirmed = new HashSet<>();
 
-    public PaddleReservations(Host host, ServerCalls calls) {
-        this.host = host;
+    private final Queue<Held> held = new ArrayDeque<>();
+
+    public PaddleReservations(ServerCalls calls, Function<String, CompletableFuture<SaleInfo>> sales) {
         this.calls = calls;
+        this.sales = sales;
     }
 
-    public void onWarning(Consumer<String> listener) {
-        warnings = listener;
-    }
-
-    /** Passes on answers in the order of their arrival. The first use of a paddle waits briefly for its reservation. */
-    public CompletableFuture<BidResult> after(SaleWord command, CompletableFuture<BidResult> answer) {
-        CompletableFuture<BidResult> passed = new CompletableFuture<>();
-        answer.whenComplete((result, failure) -> {
-            if (failure == null) {
-                hold(result.accepted() ? newPaddles(command, result) : List.of(), () -> passed.complete(result));
-            } else {
-                hold(List.of(), () -> passed.completeExceptionally(failure));
-            }
-        });
-        return passed;
-    }
-
-    /** Stops asking, and warns of the reservations that the ring has not confirmed. */
-    public void close() {
-        if (!unconfirmed.isEmpty()) {
-            warnings.accept(warning("no manager has answered", unconfirmed));
+    /** Sends a command after those before it, once no check-in can get its paddles. */
+    public CompletableFuture<BidResult> before(
+            String saleId, SaleWord command, Supplier<CompletableFuture<BidResult>> send) {
+        List<Integer> paddles = newPaddles(command);
+        if (paddles.isEmpty() && held.isEmpty()) {
+            return send.get();
         }
-        unconfirmed.clear();
-        releaseAnswers();
+        Held waiting = new Held(
+                paddles.isEmpty() ? CompletableFuture.completedFuture(null) : clear(saleId, paddles),
+                send,
+                new CompletableFuture<>());
+        held.add(waiting);
+        waiting.cleared().whenComplete((nothing, failure) -> release());
+        return waiting.answer();
     }
 
-    /** Returns the warning of a recent refusal, for programs that poll, or else null. */
-    public String recentRefusal() {
-        return refused.isEmpty() || host.nowMs() - refusedAtMs > REFUSAL_SHOWN_MS
-                ? null
-                : warning(refusalCause, refused);
-    }
-
-    private static String warning(String cause, Collection<Integer> paddles) {
-        return "these paddles could not be reserved (" + cause + "), so a guest who checks in may get one;"
-                + " add them to the guest list: "
-                + paddles.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    }
-
-    private List<Integer> newPaddles(SaleWord command, BidResult result) {
-        IntStream used = command.bidKind() != null && command.paddle() > 0 && isForTheRoom(result)
+    private List<Integer> newPaddles(SaleWord command) {
+        IntStream used = command.bidKind() != null || command.action() == SaleAction.PADDLE
                 ? IntStream.of(command.paddle())
                 : command.lots().stream().flatMapToInt(lot -> Sellers.paddle(lot.seller()).stream());
-        return used.filter(paddle -> paddle >= SaleWord.FIRST_OWN_PADDLE && !requested.contains(paddle))
+        return used.filter(paddle -> paddle >= SaleWord.FIRST_OWN_PADDLE && paddle <= SaleWord.PADDLE_MAX)
+                .filter(paddle -> !confirmed.contains(paddle))
+                .distinct()
                 .boxed()
                 .toList();
     }
 
-    private static boolean isForTheRoom(BidResult result) {
-        String by = result.outcome().by();
-        return !by.isEmpty() && Participant.isInTheRoom(Uid.parseHex(by));
-    }
-
-    private void hold(List<Integer> paddles, Runnable release) {
-        HeldAnswer answer = new HeldAnswer(new HashSet<>(paddles), release);
-        held.add(answer);
-        if (requested.addAll(paddles)) {
-            unconfirmed.addAll(paddles);
-            paddles.forEach(refused::remove);
-            host.schedule(WAIT_MS, () -> {
-                answer.awaited().clear();
-                releaseAnswers();
-            });
-            if (!asking) {
-                ask();
+    /** Asks the ring and the sale at once, because the answer of either may be enough. */
+    private CompletableFuture<Void> clear(String saleId, List<Integer> paddles) {
+        CompletableFuture<Void> cleared = new CompletableFuture<>();
+        CompletableFuture<SaleInfo> asked = sales.apply(saleId).whenComplete((sale, failure) -> {
+            if (failure == null && paddles.stream().allMatch(paddle -> has(sale, paddle))) {
+                cleared.complete(null);
             }
-        }
-        releaseAnswers();
-    }
-
-    private void releaseAnswers() {
-        while (!held.isEmpty() && held.peek().awaited().stream().noneMatch(unconfirmed::contains)) {
-            held.remove().release().run();
-        }
-    }
-
-    /** The next use of these paddles asks again. */
-    private void onRefusal(String cause, List<Integer> paddles) {
-        if (recentRefusal() == null) {
-            refused.clear();
-        }
-        paddles.forEach(requested::remove);
-        refused.addAll(paddles);
-        refusalCause = cause;
-        refusedAtMs = host.nowMs();
-        warnings.accept(warning(cause, paddles));
-    }
-
-    private void ask() {
-        asking = !unconfirmed.isEmpty();
-        if (!asking) {
-            return;
-        }
-        List<Integer> paddles = List.copyOf(unconfirmed);
+        });
         String argument = Json.object("paddles", Json.array(paddles, paddle -> Bidder.inTheRoom("", paddle, "")
                         .id()
                         .toString()))
                 .toString();
-        calls.call("reserve", argument).whenComplete((body, failure) -> {
-            boolean isRefused = failure instanceof RefusedException;
-            if (isRefused && !unconfirmed.isEmpty()) {
-                onRefusal(failure.getMessage(), paddles);
-            }
-            if (failure == null || isRefused) {
-                paddles.forEach(unconfirmed::remove);
-                ask();
-                releaseAnswers();
-            } else if (!unconfirmed.isEmpty()) {
-                host.schedule(ServerCalls.REPEAT_MS, this::ask);
+        calls.call("reserve", leftMs -> argument, WAIT_MS).whenComplete((body, failure) -> {
+            if (failure == null) {
+                confirmed.addAll(paddles);
+                cleared.complete(null);
+            } else {
+                asked.whenComplete((sale, unread) -> cleared.completeExceptionally(refusal(paddles, failure)));
             }
         });
+        return cleared;
+    }
+
+    private static boolean has(SaleInfo sale, int paddle) {
+        return sale.bidders().stream().anyMatch(bidder -> bidder.paddle() == paddle);
+    }
+
+    private static Throwable refusal(List<Integer> paddles, Throwable failure) {
+        if (failure instanceof NoClusterException) {
+            return failure;
+        }
+        return new RefusedException("nothing was entered, because " + (paddles.size() == 1 ? "paddle " : "paddles ")
+                + paddles.stream().map(String::valueOf).collect(Collectors.joining(", "))
+                + " could not be reserved ("
+                + (failure instanceof RefusedException ? failure.getMessage() : "no manager has answered")
+                + "); try again, or use a paddle below " + SaleWord.FIRST_OWN_PADDLE);
+    }
+
+    private void release() {
+        while (!held.isEmpty() && held.peek().cleared().isDone()) {
+            Held next = held.remove();
+            next.cleared().thenCompose(nothing -> next.send().get()).whenComplete((result, failure) -> {
+                if (failure == null) {
+                    next.answer().complete(result);
+                } else {
+                    next.answer()
+                            .completeExceptionally(
+                                    failure instanceof CompletionException ? failure.getCause() : failure);
+                }
+            });
+        }
     }
 }

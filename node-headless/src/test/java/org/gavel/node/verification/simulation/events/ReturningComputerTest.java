@@ -172,9 +172,8 @@ class ReturningComputerTest {
 
         evening.world.run(6_000);
 
-        assertThat(givenUp)
-                .allSatisfy(
-                        desk -> assertThat(desk.node().host().setAsideLogs()).isNotEmpty());
+        assertThat(givenUp).allSatisfy(desk -> assertThat(desk.node().host().setAsideLogs())
+                .isNotEmpty());
         if (!hasFirewall) {
             new Settlement(evening.venue, evening.organiser, evening.sales).require(evening.random);
         }
