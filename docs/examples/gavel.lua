@@ -2,7 +2,7 @@
 -- plugins folder. It recognises Gavel on any UDP port. DatagramHeader and MessageCodec define the layout.
 local gavel = Proto("gavel", "Gavel")
 
-local VERSION = 26
+local VERSION = 27
 local MAGIC, SURVEY_MAGIC = 0x6A7E, 0x6A7F
 local PREFIX_BYTES, HEADER_BYTES, FRAME_BYTES, FRAGMENT_BYTES = 20, 92, 13, 12
 local FRAGMENT, ANNOUNCE, RESET, ENCRYPTED, REFUSAL = 2, 8, 32, 64, 128
