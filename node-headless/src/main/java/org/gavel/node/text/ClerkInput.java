@@ -36,7 +36,7 @@ public final class ClerkInput {
     private static final Pattern MAXIMUM = Pattern.compile("(?i)max(?:imum)?\\s*(.*)");
     private static final Pattern BUY_NOW = Pattern.compile("(?i)buy(?:[\\s-]*now)?\\s*(.*)");
     private static final Pattern PADDLES_BUY = Pattern.compile("(?i)(\\p{Nd}[\\p{Nd},\\s]*[,\\s])buys?(?:[\\s-]*now)?");
-    private static final Pattern PADDLE_UNDO = Pattern.compile("(?i)(\\p{Nd}+)\\s+undo");
+    private static final Pattern PADDLE_UNDO = Pattern.compile("(?i)(\\p{Nd}+)\\s+undo(\\s+because\\b.*)?");
     private static final Pattern SEVERAL_NUMBERS = Pattern.compile(".*\\p{Nd}\\s+\\p{Nd}.*");
     private static final List<String> LOT_COMMANDS = ClerkSyntax.wordsAfterLot();
 
@@ -119,9 +119,9 @@ public final class ClerkInput {
             }
             return SaleWord.next(lot.lot());
         }
-        Optional<SaleWord> purchase = atFixedPrice(lot, rest);
-        if (purchase.isPresent()) {
-            return purchase.get();
+        Optional<SaleWord> ofPaddles = undoOfPaddle(lot, rest).or(() -> atFixedPrice(lot, rest));
+        if (ofPaddles.isPresent()) {
+            return ofPaddles.get();
         }
         if (!word.matches("\\p{Nd}+")) {
             throw new IllegalArgumentException(
@@ -142,16 +142,18 @@ public final class ClerkInput {
         String forms = lot.hasFixedPrice()
                 ? start + " buy' sells one, " + start + " " + paddle + " buy' two, and " + start
                         + " undo' takes one back"
-                : start + " 130' bids, " + start + " max 200' enters a maximum, and '#" + lot.lot()
+                : start + " 130' bids, " + start + " max 200' enters a maximum, and " + start
                         + " undo' takes it back";
         return "'" + text + "' is not understood; " + forms + "; for a name, write 'name " + paddle + " NAME'";
     }
 
     /** Parses a line that starts with a paddle. */
     private SaleWord ofPaddle(String text) {
-        Optional<SaleWord> purchase = isSilent(sale) ? Optional.empty() : atFixedPrice(sale.inFront(), text);
-        if (purchase.isPresent()) {
-            return purchase.get();
+        Optional<SaleWord> ofPaddles = isSilent(sale)
+                ? Optional.empty()
+                : undoOfPaddle(sale.inFront(), text).or(() -> atFixedPrice(sale.inFront(), text));
+        if (ofPaddles.isPresent()) {
+            return ofPaddles.get();
         }
         if (!isOffer(afterFirstWord(text))) {
             UnmarkedNames.requireName(firstWord(text), afterFirstWord(text));
@@ -175,7 +177,16 @@ public final class ClerkInput {
         return bid;
     }
 
-    /** Parses paddles before {@code buy}, or one before {@code undo}. Returns nothing for any other line. */
+    /** Parses a paddle before {@code undo}. Returns nothing for any other line. */
+    private Optional<SaleWord> undoOfPaddle(LotInfo lot, String text) {
+        Matcher undo = PADDLE_UNDO.matcher(text);
+        return lot == null || !undo.matches()
+                ? Optional.empty()
+                : Optional.of(SaleWord.undoOf(
+                        lot.lot(), paddle(undo.group(1)), reason(afterFirstWord(afterFirstWord(text)))));
+    }
+
+    /** Parses paddles before {@code buy}. Returns nothing for any other line. */
     private Optional<SaleWord> atFixedPrice(LotInfo lot, String text) {
         Matcher buy = PADDLES_BUY.matcher(text);
         if (lot == null || !lot.hasFixedPrice()) {
@@ -186,10 +197,6 @@ public final class ClerkInput {
                         "lot " + lot.lot() + " has no fixed price, so only one paddle can buy it");
             }
             return Optional.empty();
-        }
-        Matcher undo = PADDLE_UNDO.matcher(text);
-        if (undo.matches()) {
-            return Optional.of(SaleWord.undoPurchase(lot.lot(), paddle(undo.group(1))));
         }
         if (!buy.matches()) {
             return Optional.empty();

@@ -73,7 +73,7 @@ public record ClerkSyntax(
             case UNDO ->
                 forLot("undo", (in, word, rest) -> in.undo(rest))
                         .help("undo, undo 12", "reverses 'sold' or 'passed', or the last bid, maximum or purchase")
-                        .help("#2 5 undo", "takes back one that paddle 5 holds of lot 2, which has a fixed price")
+                        .help("#2 5 undo", "takes back the last bid, maximum or purchase of paddle 5 on lot 2")
                         .help("undo because ...", "the same with a reason, which all participants see");
             case CLOSE_LOTS ->
                 forLot("close", (in, word, rest) -> ClerkInput.closeLots(word, rest))
@@ -117,7 +117,7 @@ public record ClerkSyntax(
             case OPEN_DESK -> NONE.help("desk open", "lets others become clerks with 'desk' again");
             case REMOVE_BIDS ->
                 typed("remove-bids", (in, word, rest) -> in.removeBids(rest))
-                        .help("remove-bids 47", "removes all bids of paddle 47 from the lots that are still running");
+                        .help("remove-bids 47", "removes all bids of paddle 47 from the lots that are not sold");
             case LOTS, EDIT, REMOVE, UNKNOWN -> NONE;
         };
     }

@@ -380,6 +380,11 @@ public final class AuctionState {
         return sale == null ? RemovalPreview.of(List.of(), history(), paddle) : sale.previewRemoval(paddle, timeMs);
     }
 
+    /** Says what undoing a paddle's last command on one lot would do. It needs the history. */
+    public RemovalPreview previewUndo(String lot, int paddle) {
+        return sale == null ? new RemovalPreview(List.of(), List.of()) : sale.previewUndo(lot, paddle);
+    }
+
     Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
         return outcome(type, result, by, amountCents, why, type.equals("closed") ? highBid.details() : BidDetails.NONE);
     }

@@ -3,15 +3,21 @@ package org.gavel.protocol.auction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import org.gavel.protocol.auction.LotCorrection.Result;
 
 /**
- * Takes back bids that only the history still knows. A node works the new prices out, and a client's replica takes them
+ * Takes bids back. A node works the new prices out from the history. A client's replica has none, and takes the prices
  * from the node's outcome.
  */
 final class BidCorrections {
-
-    /** The effect of removing a guest's bids from one lot. */
-    private record Removal(LotState before, LotState after, List<HistoryLine> lines, int bids) {}
+    /** The effect of a correction on one lot. */
+    private record Effect(LotState before, LotLines stored, Result result) {
+        /** Returns how many fewer bids of this paddle stand afterwards. */
+        int lostBids(int paddle) {
+            return (int) (standingBids(stored.lines(), paddle) - standingBids(result.lines(), paddle));
+        }
+    }
 
     private final LineRecorder recorder;
     private Recomputed result = Recomputed.NOTHING;
@@ -29,54 +35,97 @@ final class BidCorrections {
         return result;
     }
 
-    private Optional<LotLines> stored(LotState lot) {
-        return Optional.ofNullable(recorder.history())
-                .flatMap(history -> history.find(lot.lot().number()));
-    }
-
-    /** Takes back the last step of an open lot, unless lines from before it are gone. */
-    Recomputed undo(LotState lot, LotReplay.Rules rules) {
-        stored(lot).ifPresent(stored -> {
-            List<HistoryLine> before = stored.lines();
-            LotReplay whole = new LotReplay(lot, before, stored.gapSeq(), rules, recorder.nowMs());
-            if (whole.lastStepSeq() > stored.gapSeq()) {
-                List<HistoryLine> rest = Strikes.ofStep(
-                        before, whole.lastStepSeq(), whole.replayed().withoutLastBid());
-                LotReplay shorter = new LotReplay(lot, rest, stored.gapSeq(), rules, recorder.nowMs());
-                recorder.rewrite(lot, any -> shorter.lines());
-                result = new Recomputed(
-                        List.of(shorter.result(before)), whole.replayed().lastEntered(rules.bidders()));
-            }
-        });
+    /** Takes back the last command of a paddle, or the lot's last step if the paddle is 0. */
+    Recomputed undo(LotState lot, int paddle, SaleContext sale) {
+        for (Effect undo : undos(List.of(lot), paddle, sale)) {
+            recorder.rewrite(lot, any -> undo.result.lines());
+            result = new Recomputed(List.of(undo.result.lot()), undo.result.undone());
+        }
         return result;
     }
 
-    Recomputed remove(List<LotState> running, Participant guest, Reason remark, LotReplay.Rules rules) {
-        List<Removal> removals = removals(running, guest.paddle(), rules);
-        for (Removal removal : removals) {
-            recorder.rewrite(removal.after, any -> removal.lines);
+    Recomputed remove(List<LotState> lots, Participant guest, Reason remark, SaleContext sale) {
+        List<Effect> removals = removals(lots, guest.paddle(), sale);
+        List<Integer> lostBids =
+                removals.stream().map(one -> one.lostBids(guest.paddle())).toList();
+        for (Effect removal : removals) {
+            recorder.rewrite(removal.before, any -> removal.result.lines());
+            removal.stored.notes().onRemoved(guest.uid());
         }
         // Adding a line may trim the other lots, so it follows all rewriting.
-        removals.forEach(removal -> recorder.onRemoved(removal.after, guest, removal.bids, remark));
+        for (int i = 0; i < removals.size(); i++) {
+            recorder.onRemoved(removals.get(i).before, guest, lostBids.get(i), remark);
+        }
         if (!removals.isEmpty()) {
-            result = new Recomputed(removals.stream().map(Removal::after).toList(), null);
+            result = new Recomputed(
+                    removals.stream().map(one -> one.result.lot()).toList(), null);
         }
         return result;
     }
 
-    RemovalPreview preview(List<LotState> running, int paddle, LotReplay.Rules rules) {
-        if (rules.bidders().isShared(paddle)) {
+    RemovalPreview previewRemoval(List<LotState> lots, int paddle, SaleContext sale) {
+        return RemovalPreview.of(changes(removals(lots, paddle, sale), paddle, sale), recorder.history(), paddle);
+    }
+
+    RemovalPreview previewUndo(List<LotState> lots, int paddle, SaleContext sale) {
+        return new RemovalPreview(changes(undos(lots, paddle, sale), paddle, sale), List.of());
+    }
+
+    private List<Effect> undos(List<LotState> lots, int paddle, SaleContext sale) {
+        return effects(
+                lots,
+                sale,
+                lot -> paddle == 0
+                        ? lot.undoLastStep()
+                        : Optional.ofNullable(sale.bidders().ofPaddle(paddle)).flatMap(lot::undoLastOf));
+    }
+
+    private List<Effect> removals(List<LotState> lots, int paddle, SaleContext sale) {
+        Participant guest = sale.bidders().ofPaddle(paddle);
+        return guest == null ? List.of() : effects(lots, sale, lot -> lot.remove(guest));
+    }
+
+    private List<Effect> effects(
+            List<LotState> lots, SaleContext sale, Function<LotCorrection, Optional<Result>> correct) {
+        List<Effect> effects = new ArrayList<>();
+        for (LotState lot : recorder.history() == null ? List.<LotState>of() : lots) {
+            recorder.history().find(lot.lot().number()).ifPresent(stored -> correct.apply(correction(lot, stored, sale))
+                    .ifPresent(found -> effects.add(new Effect(lot, stored, found))));
+        }
+        return effects;
+    }
+
+    /** A lot keeps the older rules for as long as it has a bid from before the upgrade. */
+    private LotCorrection correction(LotState lot, LotLines stored, SaleContext sale) {
+        List<HistoryLine> lines = stored.lines();
+        ReplayNotes notes = stored.notes();
+        boolean isNoted = !notes.isEmpty()
+                && lines.stream()
+                        .filter(line -> Strikes.isCommand(line) || line.isStandingBid())
+                        .allMatch(line -> notes.pricesAt(line.seq()) != null);
+        return isNoted
+                ? new ReplayedCorrection(lot, lines, notes, stored.gapSeq(), sale.terms())
+                : new OlderCorrection(lot, lines, stored.gapSeq(), sale, recorder.nowMs());
+    }
+
+    private static List<RemovalPreview.Change> changes(List<Effect> effects, int paddle, SaleContext sale) {
+        if (paddle != 0 && sale.bidders().isShared(paddle)) {
             throw new IllegalArgumentException(
                     ReasonCode.PADDLE_SHARED.with(paddle).sentence());
         }
-        List<RemovalPreview.Change> changes = removals(running, paddle, rules).stream()
+        return effects.stream()
                 .map(one -> new RemovalPreview.Change(
                         one.before.lot().number(),
-                        one.bids,
-                        highBid(one.before, rules.bidders()),
-                        highBid(one.after, rules.bidders())))
+                        Math.max(0, one.lostBids(paddle)),
+                        highBid(one.before, sale.bidders()),
+                        highBid(one.result.lot(), sale.bidders())))
                 .toList();
-        return RemovalPreview.of(changes, recorder.history(), paddle);
+    }
+
+    private static long standingBids(List<HistoryLine> lines, int paddle) {
+        return lines.stream()
+                .filter(line -> line.isStandingBid() && line.bidder().paddle() == paddle)
+                .count();
     }
 
     private static PlacedBid highBid(LotState lot, Bidders bidders) {
@@ -89,22 +138,5 @@ final class BidCorrections {
                         leader.paddle(),
                         lot.standing().priceCents(),
                         false);
-    }
-
-    private List<Removal> removals(List<LotState> running, int paddle, LotReplay.Rules rules) {
-        List<Removal> removals = new ArrayList<>();
-        for (LotState lot : running) {
-            List<HistoryLine> before = stored(lot).map(LotLines::lines).orElse(List.of());
-            List<HistoryLine> rest = Strikes.ofGuest(before, paddle);
-            if (!rest.equals(before)) {
-                LotReplay replay =
-                        new LotReplay(lot, rest, stored(lot).orElseThrow().gapSeq(), rules, recorder.nowMs());
-                long bids = before.stream()
-                        .filter(line -> line.isStandingBid() && line.bidder().paddle() == paddle)
-                        .count();
-                removals.add(new Removal(lot, replay.result(before), replay.lines(), (int) bids));
-            }
-        }
-        return removals;
     }
 }

@@ -39,6 +39,8 @@ public final class BidHistory {
     private static final int NEW_PEOPLE_MAX = 2 * AuctionState.PARTICIPANTS_MAX;
 
     private static final int FORMAT = 1;
+    /** This format ends with each lot's {@link ReplayNotes}. Only a running sale has any. */
+    private static final int FORMAT_WITH_NOTES = 2;
 
     private final LineTable accepted = new LineTable(LOT_LINES, LINES);
     private final LineTable refused = new LineTable(LOT_REFUSALS, REFUSALS);
@@ -86,10 +88,15 @@ public final class BidHistory {
             List<HistoryLine> before = stored.lines();
             List<HistoryLine> after = change.apply(before);
             if (!after.equals(before)) {
-                stored.replace(after);
+                stored.rewrite(after);
                 revision++;
             }
         });
+    }
+
+    /** Returns the notes of a lot, for a command whose line follows. */
+    ReplayNotes notesOf(String lot) {
+        return accepted.open(lot, people).notes();
     }
 
     void setUnrecorded(String lot, long bids) {
@@ -104,9 +111,10 @@ public final class BidHistory {
         return originMs == 0 ? OptionalLong.empty() : OptionalLong.of(originMs + auctionTimeMs);
     }
 
-    /** Forgets the amounts of all maxima, which nothing needs after the end. */
+    /** Forgets the amounts of all maxima and the notes for a replay, which nothing needs after the end. */
     void finish(List<Uid> sellerAndClerks) {
         staff = List.copyOf(sellerAndClerks);
+        accepted.all().forEach(lot -> lot.setNotes(new ReplayNotes()));
         accepted.all()
                 .forEach(lot -> rewrite(
                         lot.lot(),
@@ -277,7 +285,7 @@ public final class BidHistory {
                 shown.add(line.withoutSecret());
             } else if (line.kind().isPrivate()) {
                 hidden = line;
-            } else {
+            } else if (!Strikes.revealsMaximum(line)) {
                 boolean isOfHidden = hidden != null
                         && hidden.seq() == line.seq()
                         && hidden.bidder().equals(line.bidder());
@@ -291,8 +299,9 @@ public final class BidHistory {
 
     /** Returns the history in Base64. */
     public String encode() {
+        boolean hasNotes = accepted.all().stream().anyMatch(lot -> !lot.notes().isEmpty());
         Varints out = new Varints()
-                .put(FORMAT)
+                .put(hasNotes ? FORMAT_WITH_NOTES : FORMAT)
                 .put(seq)
                 .put(revision)
                 .put(originMs)
@@ -302,6 +311,9 @@ public final class BidHistory {
         people.write(out);
         accepted.write(out);
         refused.write(out);
+        if (hasNotes) {
+            accepted.all().forEach(lot -> lot.notes().write(out));
+        }
         return out.toBase64();
     }
 
@@ -323,7 +335,8 @@ public final class BidHistory {
     }
 
     private static BidHistory read(Varints.Reader in) {
-        if (in.number() != FORMAT) {
+        long format = in.number();
+        if (format != FORMAT && format != FORMAT_WITH_NOTES) {
             throw new IllegalArgumentException("it has an unknown format");
         }
         BidHistory read = new BidHistory();
@@ -335,6 +348,9 @@ public final class BidHistory {
         read.people = HistoryPeople.read(in);
         read.accepted.read(in, read.people);
         read.refused.read(in, read.people);
+        if (format == FORMAT_WITH_NOTES) {
+            read.accepted.all().forEach(lot -> lot.setNotes(ReplayNotes.read(in)));
+        }
         return read;
     }
 }

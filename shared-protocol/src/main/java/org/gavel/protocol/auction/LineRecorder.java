@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryLine.Source;
@@ -118,6 +119,21 @@ final class LineRecorder {
                 Reason.NONE));
     }
 
+    /** Notes the terms under which this entry bids on a lot of a sale; see {@link ReplayNotes#onEntry}. */
+    void onTerms(SaleLot lot, List<Integer> partners, Uid maximumSetter) {
+        if (isRecording) {
+            history.notesOf(lot.number()).onEntry(seq, lot, partners, maximumSetter);
+        }
+    }
+
+    /** Discards the bids of a lot that is offered afresh. */
+    void onNewOffer(LotState lot) {
+        rewrite(lot, Strikes::ofNewOffer);
+        if (isRecording) {
+            history.find(lot.lot().number()).ifPresent(stored -> stored.setNotes(new ReplayNotes()));
+        }
+    }
+
     /** Records the bid with which a maximum meets a reserve, if the price has changed. */
     void onLifted(LotState before, Standing after) {
         if (after.bids() > before.standing().bids()) {
@@ -165,14 +181,25 @@ final class LineRecorder {
         boolean hasOne = isRecording
                 && history.find(lot).stream()
                         .flatMap(stored -> stored.lines().stream())
-                        .filter(line -> !line.struck() && line.bidder().id().equals(bidder))
+                        .filter(line -> (!line.struck() || Strikes.isCommand(line))
+                                && line.bidder().id().equals(bidder))
                         .map(HistoryLine::kind)
                         .filter(kind -> kind == Kind.MAXIMUM || kind == Kind.MAXIMUM_ENDED)
                         .reduce((earlier, later) -> later)
                         .equals(Optional.of(Kind.MAXIMUM));
+        if (isRecording) {
+            history.find(lot).ifPresent(stored -> stored.notes().onMaximumEnded(bidder));
+        }
         if (hasOne) {
             add(lot, Kind.MAXIMUM_ENDED, Source.CLOCK, person(bidder), 0, 1, Reason.NONE);
         }
+    }
+
+    /** Returns the bidders whose maximum on this lot a replay may bring back. */
+    Stream<Uid> maximumSetters(LotState lot) {
+        return Stream.ofNullable(history)
+                .flatMap(kept -> kept.find(lot.lot().number()).stream())
+                .flatMap(stored -> stored.notes().maximumSetters());
     }
 
     void onNamed(Participant participant) {

@@ -1,20 +1,12 @@
 package org.gavel.protocol.auction;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.gavel.protocol.auction.HistoryLine.Kind;
-import org.gavel.protocol.auction.HistoryLine.Source;
-import org.gavel.protocol.identity.Uid;
 
 /** The lines of one lot. They stay encoded, so that they need little memory and a snapshot only copies them. */
 final class LotLines {
-
-    /** Of the lines that have this in common, the last is worth keeping. */
-    private record Subject(Uid bidder, Kind kind, boolean isAutomatic) {}
 
     private final String lot;
     private final List<LineBlock> blocks = new ArrayList<>();
@@ -28,6 +20,8 @@ final class LotLines {
 
     /** The lines after this place in the order are complete. */
     private long gapSeq;
+
+    private ReplayNotes notes = new ReplayNotes();
 
     LotLines(String lot, HistoryPeople people) {
         this.lot = lot;
@@ -78,38 +72,34 @@ final class LotLines {
         replace(lines);
     }
 
-    /**
-     * Keeps the newest lines and all purchases. It also keeps up to half as many older ones: each bidder's last of each
-     * kind, so that a flood of bids does not wipe out the other bidders. Those of the high bidder always stay.
-     */
+    /** Keeps the newest lines, and the older ones that {@link KeptLines} chooses. */
     void trimTo(int newest) {
         addedSinceTrim = 0;
         if (size <= newest) {
             return;
         }
         List<HistoryLine> lines = lines();
-        List<HistoryLine> kept = new ArrayList<>();
-        Set<Subject> seen = new HashSet<>();
-        Uid leader = lines.stream()
-                .filter(HistoryLine::isStandingBid)
-                .map(line -> line.bidder().id())
-                .reduce(Uid.NOBODY, (earlier, later) -> later);
-        for (int i = size - 1; i >= 0; i--) {
-            HistoryLine line = lines.get(i);
-            boolean isNeeded = i >= size - newest || line.kind() == Kind.PURCHASE && !line.struck();
-            if (isNeeded
-                    || !line.struck()
-                            && (seen.size() < newest / 2 || line.bidder().id().equals(leader))
-                            && seen.add(
-                                    new Subject(line.bidder().id(), line.kind(), line.source() == Source.MAXIMUM))) {
-                kept.add(line);
-            } else {
-                dropped++;
-                gapSeq = Math.max(gapSeq, lines.get(size - newest - 1).seq());
-            }
+        BitSet isKept = notes.isEmpty() ? KeptLines.forReading(lines, newest) : KeptLines.forReplay(lines, newest);
+        if (isKept.cardinality() < size) {
+            dropped += size - isKept.cardinality();
+            gapSeq = Math.max(gapSeq, lines.get(size - newest - 1).seq());
+            notes.onTrimmed(lines, isKept);
+            replace(isKept.stream().mapToObj(lines::get).toList());
         }
-        Collections.reverse(kept);
-        replace(kept);
+    }
+
+    /** Replaces the lines after a correction. Those that a replay has inserted bring the next trim nearer. */
+    void rewrite(List<HistoryLine> lines) {
+        addedSinceTrim += notes.isEmpty() ? 0 : lines.size() - size;
+        replace(lines);
+    }
+
+    ReplayNotes notes() {
+        return notes;
+    }
+
+    void setNotes(ReplayNotes others) {
+        notes = others;
     }
 
     String lot() {

@@ -2,233 +2,230 @@ package org.gavel.protocol.auction;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Works out an open lot's prices again, from the commands in its history that are not struck (protocol.md section 12).
+ * Works out a lot as it would be without the commands that were taken back (protocol.md section 12). It applies each
+ * remaining command of the history under the prices, bills and blocks of its own time, and corrects the lines to match.
  *
- * <p>After {@code remove-bids}, plain bids stand. A bid that a maximum would no longer place is struck, and one that it
- * would now place is inserted at its command. The present prices and bills apply, but never hold a guest to a maximum
- * that was lowered in time. No lot's end moves. The command is rejected if two participants hold the paddle.
- *
- * <p>A lot's state holds the last three steps for {@code undo}. Further steps are worked out in the same way, back to
- * the newest line that is gone. Clients cannot do that without the history, so the outcome brings them the new prices
- * ({@code Recomputed}), which their listeners do not receive.
+ * <p>A command that the rules would now refuse is struck, but it is not taken back, so the next replay tries it again.
  */
 final class LotReplay {
-
-    /**
-     * The rules under which a sale's bids are placed.
-     *
-     * @param bills see {@link Amendments#bills}
-     */
-    record Rules(SaleTerms terms, Bidders bidders, Map<Integer, Integer> bills) {}
-
-    private final LotState present;
-    private final Rules rules;
-    private final long gapSeq;
-    private final OptionalLong nowMs;
-    private final List<HistoryLine> lines = new ArrayList<>();
+    private final ReplayNotes notes;
+    private final SaleTerms terms;
+    private final long fromSeq;
+    private final Predicate<HistoryLine> mustNotBid;
+    private final long endsAtMs;
     private final Map<Uid, Person> people = new HashMap<>();
-
-    /**
-     * The commands that lowered a maximum below the price that it would reach under the present terms or bills. Each
-     * also limits its bidder's earlier maxima, so that nobody is held to an offer that was taken back in time.
-     */
-    private final Set<HistoryLine> lowerings = new HashSet<>();
+    private final List<HistoryLine> lines = new ArrayList<>();
 
     private LotState lot;
+    private boolean isPassed;
+    private HistoryLine lastStep;
 
-    /** The place of the last command that an undo would take back. */
-    private long lastStepSeq;
-
-    LotReplay(LotState present, List<HistoryLine> history, long gapSeq, Rules rules, OptionalLong nowMs) {
-        this.present = present;
-        this.rules = rules;
-        this.gapSeq = gapSeq;
-        this.nowMs = nowMs;
-        for (int known = -1; known < lowerings.size(); ) {
-            known = lowerings.size();
-            replayAll(history);
-        }
-        matchPriceInGap();
-    }
-
-    private void replayAll(List<HistoryLine> history) {
-        lines.clear();
-        lastStepSeq = 0;
-        lot = present.opened(present.standing().endsAtMs());
+    /**
+     * @param fromSeq the place of the first command that was taken back; earlier lines stay as they are
+     * @param mustNotBid selects the commands that are taken back too, unless they still only change a maximum
+     */
+    LotReplay(
+            LotState present,
+            List<HistoryLine> history,
+            ReplayNotes notes,
+            SaleTerms terms,
+            long fromSeq,
+            Predicate<HistoryLine> mustNotBid) {
+        this.notes = notes;
+        this.terms = terms;
+        this.fromSeq = fromSeq;
+        this.mustNotBid = mustNotBid;
+        endsAtMs = present.standing().endsAtMs();
+        lot = present.opened(endsAtMs);
         int start = 0;
         for (int end = 1; end <= history.size(); end++) {
-            long seq = history.get(start).seq();
-            if (end == history.size() || seq == 0 || history.get(end).seq() != seq) {
+            if (end == history.size()
+                    || history.get(end).seq() != history.get(start).seq()) {
                 replay(history.subList(start, end));
                 start = end;
             }
         }
-    }
-
-    /** An automatic bid, or the command behind it, may be among the lines that are gone. */
-    private void matchPriceInGap() {
-        lines.replaceAll(line -> line.isStandingBid()
-                        && (lot.standing().bids() == 0
-                                || line.amountCents() > lot.standing().priceCents())
-                ? struck(line)
-                : line);
-        RunnerUp winning = new RunnerUp(lot.standing().leader(), lot.standing().priceCents());
-        if (lot.standing().bids() > 0 && lines.stream().noneMatch(line -> shows(line, winning))) {
-            int end = (int)
-                    lines.stream().filter(line -> line.seq() <= lastStepSeq).count();
-            lines.add(end, lineOf(winning, lines.subList(end - 1, end)));
+        if (lot.standing().bids() == 0) {
+            lot = present.opened(endsAtMs);
         }
     }
 
-    private static HistoryLine struck(HistoryLine bid) {
-        return (bid.source() == Source.MAXIMUM ? bid.withReason(ReasonCode.NO_LONGER_NEEDED.with()) : bid).asStruck();
-    }
-
-    private static boolean shows(HistoryLine line, RunnerUp bid) {
-        return line.isStandingBid()
-                && line.bidder().id().equals(bid.bidder())
-                && line.amountCents() == bid.amountCents();
-    }
-
-    private long amountOf(HistoryLine command) {
-        return lowerings.stream()
-                .filter(later -> command.kind() == Kind.MAXIMUM
-                        && later.bidder().equals(command.bidder())
-                        && later.seq() > command.seq())
-                .mapToLong(HistoryLine::amountCents)
-                .reduce(command.amountCents(), Math::min);
-    }
-
-    private void replay(List<HistoryLine> entry) {
-        List<HistoryLine> placed = new ArrayList<>();
-        for (HistoryLine line : entry) {
-            people.put(line.bidder().id(), line.bidder());
-            if (line.kind() == Kind.MAXIMUM_ENDED) {
-                lot = lot.withoutMaximums(line.bidder().id()::equals);
-            } else if (line.kind() == Kind.PASSED) {
-                lot = lot.withoutMaximums();
-            } else if (!line.struck()
-                    && (line.kind() == Kind.MAXIMUM || line.kind() == Kind.BID && line.source() != Source.MAXIMUM)) {
-                place(line).forEach(bid -> placed.add(lineOf(bid, entry)));
-            }
-        }
-        if (entry.get(0).seq() <= gapSeq
-                || placed.equals(
-                        entry.stream().filter(HistoryLine::isStandingBid).toList())) {
-            lines.addAll(entry);
-            return;
-        }
-        entry.stream()
-                .filter(line -> !placed.contains(line))
-                .map(line -> line.isStandingBid() ? struck(line) : line)
-                .forEach(lines::add);
-        lines.addAll(placed);
-    }
-
-    /** Returns the bids that a command places. It was valid when it came, so it need not reach a full increment now. */
-    private List<RunnerUp> place(HistoryLine command) {
-        long cents = amountOf(command);
-        // The start price may have been raised while the lot was withdrawn.
-        Standing before = lot.standing().bids() > 0
-                ? lot.standing()
-                : Standing.opening(
-                        Math.min(lot.standing().priceCents(), cents),
-                        lot.standing().endsAtMs());
-        Person person = command.bidder();
-        BidKind kind = command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID;
-        boolean changesOwnMaximum = kind == BidKind.MAXIMUM && before.leader().equals(person.id());
-        if (changesOwnMaximum && cents < before.priceCents()) {
-            lowerings.add(command);
-            return List.of();
-        }
-        if (!changesOwnMaximum && before.bids() > 0 && cents <= before.priceCents()) {
-            return List.of();
-        }
-        Participant bidder = new Participant(person.id(), person.name(), 0, person.paddle());
-        PriceRules prices = PriceRules.of(lot.lot(), rules.terms);
-        BidEffect effect = kind == BidKind.MAXIMUM && cents > lot.maximumCents() && sharesBillWithLeader(person)
-                ? prices.takeOver(before, bidder, cents)
-                : prices.place(kind, before, lot.maximumCents(), bidder, cents);
-        boolean isStep = effect.placesBid() || command.source() == Source.CLERK;
-        lastStepSeq = isStep ? command.seq() : lastStepSeq;
-        if (!effect.placesBid()) {
-            lot = isStep ? lot.withClerksMaximum(cents) : lot.withMaximum(cents);
-            return List.of();
-        }
-        // The history has no sessions, but its places tell the commands apart just as well.
-        CommandId leading =
-                effect.isWonBy(person.id()) ? new CommandId(person.id(), 0, command.seq()) : lot.leadingBid();
-        lot = lot.withBid(effect, leading, before.endsAtMs());
-        RunnerUp winning = new RunnerUp(effect.after().leader(), effect.after().priceCents());
-        return effect.after().bids() - before.bids() > 1 ? List.of(effect.loser(), winning) : List.of(winning);
-    }
-
-    private boolean sharesBillWithLeader(Person bidder) {
-        Person leader = people.getOrDefault(lot.standing().leader(), Person.NOBODY);
-        Integer bill = rules.bills.get(bidder.paddle());
-        return bill != null && leader.paddle() != bidder.paddle() && bill.equals(rules.bills.get(leader.paddle()));
-    }
-
-    /** Returns the entry's line of that bid, or a new one if only now does a maximum place it. */
-    private HistoryLine lineOf(RunnerUp bid, List<HistoryLine> entry) {
-        HistoryLine first = entry.get(0);
-        return entry.stream()
-                .filter(line -> shows(line, bid))
-                .findFirst()
-                .orElseGet(() -> new HistoryLine(
-                        first.seq(),
-                        nowMs,
-                        first.lot(),
-                        Kind.BID,
-                        Source.MAXIMUM,
-                        people.get(bid.bidder()),
-                        Person.NOBODY,
-                        bid.amountCents(),
-                        1,
-                        false,
-                        ReasonCode.WORKED_OUT_AGAIN.with()));
+    /** Returns the open lot after the last line. Its number of bids leaves out the lines that are gone. */
+    LotState lot() {
+        return lot;
     }
 
     List<HistoryLine> lines() {
         return lines;
     }
 
-    long lastStepSeq() {
-        return lastStepSeq;
+    /** Returns the last command that has placed a bid, or with which a clerk has changed a maximum. */
+    Optional<HistoryLine> lastStep() {
+        return Optional.ofNullable(lastStep);
     }
 
-    /** Returns the lot with its last steps, for an undo. Its number of bids leaves out the lines that are gone. */
-    LotState replayed() {
-        return lot;
+    private void replay(List<HistoryLine> entry) {
+        List<HistoryLine> decided = new ArrayList<>();
+        List<RunnerUp> placed = new ArrayList<>();
+        for (HistoryLine line : entry) {
+            people.put(line.bidder().id(), line.bidder());
+            decided.add(Strikes.isCommand(line) ? decide(line, placed) : line);
+            if (!line.struck()) {
+                onEvent(line, placed);
+            }
+        }
+        lines.addAll(entry.get(0).seq() < fromSeq ? entry : withBids(decided, placed));
     }
 
-    /**
-     * Returns the new state of the lot.
-     *
-     * @param before the lines that belong to its present state
-     */
-    LotState result(List<HistoryLine> before) {
-        Standing now = lot.standing();
-        long bids = now.bids() == 0
-                ? 0
-                : Math.max(1, present.standing().bids() - standingBids(before) + standingBids(lines));
-        return lot.settled()
-                .withStanding(new Standing(
-                        now.priceCents(), now.leader(), now.leaderName(), now.minimumCents(), bids, now.endsAtMs()));
+    /** Applies a command, adds the bids that it places, and returns its line as it must now be. */
+    private HistoryLine decide(HistoryLine command, List<RunnerUp> placed) {
+        Person sender = command.bidder();
+        if (lot.standing().bids() == 0) {
+            lot = lot.withStanding(
+                    Standing.opening(notes.pricesAt(command.seq()).startCents(), endsAtMs));
+        }
+        int leader = people.getOrDefault(lot.standing().leader(), Person.NOBODY).paddle();
+        LotBid bid = new LotBid(
+                lot,
+                pricesAt(command.seq()),
+                new Participant(sender.id(), sender.name(), 0, sender.paddle()),
+                command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID,
+                command.amountCents(),
+                notes.partnersAt(command.seq()).contains(leader) ? leader : 0);
+        BidEffect effect = bid.check().isEmpty() ? bid.effect() : null;
+        if (mustNotBid.test(command) && (effect == null || effect.placesBid())) {
+            return Strikes.takenBack(command);
+        }
+        if (effect == null) {
+            return command.withReason(ReasonCode.NO_LONGER_VALID.with()).asStruck();
+        }
+        apply(command, effect, placed);
+        return standing(command);
     }
 
-    private static long standingBids(List<HistoryLine> lines) {
-        return lines.stream().filter(HistoryLine::isStandingBid).count();
+    private void apply(HistoryLine command, BidEffect effect, List<RunnerUp> placed) {
+        if (effect.placesBid()) {
+            Uid sender = command.bidder().id();
+            // The history has no sessions, but its places tell the commands apart just as well.
+            CommandId leading = effect.isWonBy(sender) ? new CommandId(sender, 0, command.seq()) : lot.leadingBid();
+            lot = lot.withBid(effect, leading, endsAtMs);
+            if (effect.after().bids() - effect.before().bids() > 1) {
+                placed.add(effect.loser());
+            }
+            placed.add(highBid());
+            lastStep = command;
+        } else if (command.source() == Source.CLERK) {
+            lot = lot.withClerksMaximum(effect.maximumCents());
+            lastStep = command;
+        } else {
+            lot = lot.withMaximum(effect.maximumCents());
+        }
+    }
+
+    private void onEvent(HistoryLine line, List<RunnerUp> placed) {
+        switch (line.kind()) {
+            case MAXIMUM_ENDED -> lot = lot.withoutMaximums(line.bidder().id()::equals);
+            case PASSED -> isPassed = true;
+            case WITHDRAWN -> {
+                lot = isPassed ? lot.withoutMaximums() : lot;
+                isPassed = false;
+            }
+            case RESTORED -> liftToReserve(line.seq(), placed);
+            default -> {}
+        }
+    }
+
+    private void liftToReserve(long seq, List<RunnerUp> placed) {
+        Standing before = lot.standing();
+        if (before.bids() > 0) {
+            lot = lot.withStanding(pricesAt(seq).liftedToReserve(before, lot.maximumCents()));
+        }
+        if (lot.standing().bids() > before.bids()) {
+            placed.add(highBid());
+        }
+    }
+
+    private PriceRules pricesAt(long seq) {
+        ReplayNotes.Prices then = notes.pricesAt(seq);
+        return new PriceRules(
+                then.reserveCents(), 0, then.incrementCents(), terms.steps(), terms.way() == SaleWay.LIVE);
+    }
+
+    private RunnerUp highBid() {
+        return new RunnerUp(lot.standing().leader(), lot.standing().priceCents());
+    }
+
+    /** Returns an entry's lines with exactly these bids standing. */
+    private List<HistoryLine> withBids(List<HistoryLine> entry, List<RunnerUp> placed) {
+        List<RunnerUp> listed = entry.stream()
+                .filter(HistoryLine::isStandingBid)
+                .map(LotReplay::bidOf)
+                .toList();
+        if (listed.equals(placed)) {
+            return entry;
+        }
+        List<HistoryLine> others = new ArrayList<>(entry);
+        List<HistoryLine> bids = placed.stream()
+                .map(bid -> takeLine(bid, others, entry.get(0)))
+                .toList();
+        others.replaceAll(line -> line.isStandingBid()
+                ? line.withReason(ReasonCode.NO_LONGER_NEEDED.with()).asStruck()
+                : line);
+        others.addAll(bids);
+        return others;
+    }
+
+    /** Removes and returns the line of a bid, or makes one at the entry's time if only now does a maximum place it. */
+    private HistoryLine takeLine(RunnerUp bid, List<HistoryLine> candidates, HistoryLine ofEntry) {
+        for (HistoryLine line : candidates) {
+            if ((line.isStandingBid() || Strikes.revealsMaximum(line))
+                    && bidOf(line).equals(bid)) {
+                candidates.remove(line);
+                return standing(line);
+            }
+        }
+        return new HistoryLine(
+                ofEntry.seq(),
+                ofEntry.atMs(),
+                ofEntry.lot(),
+                Kind.BID,
+                Source.MAXIMUM,
+                people.get(bid.bidder()),
+                Person.NOBODY,
+                bid.amountCents(),
+                1,
+                false,
+                ReasonCode.WORKED_OUT_AGAIN.with());
+    }
+
+    private static RunnerUp bidOf(HistoryLine line) {
+        return new RunnerUp(line.bidder().id(), line.amountCents());
+    }
+
+    private static HistoryLine standing(HistoryLine line) {
+        return !line.struck()
+                ? line
+                : new HistoryLine(
+                        line.seq(),
+                        line.atMs(),
+                        line.lot(),
+                        line.kind(),
+                        line.source(),
+                        line.bidder(),
+                        line.author(),
+                        line.amountCents(),
+                        line.count(),
+                        false,
+                        Reason.NONE);
     }
 }

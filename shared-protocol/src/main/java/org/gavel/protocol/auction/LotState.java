@@ -17,7 +17,7 @@ import org.gavel.protocol.wire.MalformedException;
  *     opens
  * @param leadingBid the command that made the highest bid, or NONE
  * @param calls 0, 1 (going once) or 2 (going twice)
- * @param earlier up to {@link #EARLIER_MAX} previous states, newest first, to which an undo returns
+ * @param earlier up to {@link #EARLIER_MAX} previous states, newest first
  * @param runnerUp the best bid of another bidder, which is kept when the lot has ended
  * @param maximumCents the high bidder's maximum, which nobody else may be shown; or 0
  * @param purchases what has been bought of a lot with a fixed price, which has neither bids nor a high bidder
@@ -32,7 +32,7 @@ public record LotState(
         RunnerUp runnerUp,
         long maximumCents,
         Purchases purchases) {
-    /** A client can undo this many steps by itself. Further ones are worked out from the history. */
+    /** Before {@link RuleSet#FORMAT_19}, an undo returned to one of these. Clients still list them as recent bids. */
     static final int EARLIER_MAX = 3;
 
     static final int CALLS_MAX = 2;
@@ -247,6 +247,33 @@ public record LotState(
 
     private static Standing named(Standing standing, Uid leader, String name) {
         return standing.leader().equals(leader) ? standing.withLeaderName(name) : standing;
+    }
+
+    /** Returns this lot with the bids that a replay has worked out. */
+    LotState withBidsOf(LotState replayed, long bids) {
+        Standing now = replayed.standing;
+        return new LotState(
+                lot,
+                phase,
+                new Standing(now.priceCents(), now.leader(), now.leaderName(), now.minimumCents(), bids, now.endsAtMs()),
+                withKnownId(replayed.lead()).bid(),
+                phase.isOver() ? calls : 0,
+                phase == LotPhase.OPEN && bids == now.bids()
+                        ? replayed.earlier.stream().map(this::withKnownId).toList()
+                        : List.of(),
+                replayed.runnerUp,
+                replayed.maximumCents,
+                purchases);
+    }
+
+    /** A replayed command keeps its ID if this state still has it, because its sender may be waiting for the answer. */
+    private Lead withKnownId(Lead replayed) {
+        Standing wanted = replayed.standing();
+        return Stream.concat(Stream.of(lead()), earlier.stream())
+                .filter(one -> one.standing().withEnd(wanted.endsAtMs()).equals(wanted))
+                .map(one -> new Lead(wanted, one.bid(), replayed.runnerUp(), replayed.maximumCents()))
+                .findFirst()
+                .orElse(replayed);
     }
 
     /** Returns this lot with its undo history discarded. */

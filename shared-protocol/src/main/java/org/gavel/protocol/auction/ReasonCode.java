@@ -146,12 +146,16 @@ public enum ReasonCode {
             "the reserve of lot {0} has not been reached; wait for a higher bid, or enter 'passed'; "
                     + "'accept' sells it below the reserve"),
     NOTHING_TO_UNDO("nothing-to-undo", "there is nothing to undo yet"),
-    NO_BIDS_TO_REMOVE("no-bids-to-remove", "paddle {0} has no bid on a lot that is still running"),
+    NO_BIDS_TO_REMOVE("no-bids-to-remove", "paddle {0} has no bid on a lot that can still be sold"),
+    NO_COMMAND_TO_UNDO(
+            "no-command-to-undo",
+            "the history of lot {0} has no bid or maximum of paddle {1} that can be undone; 'bids' shows the history"),
     PADDLE_SHARED("paddle-shared", "two bidders have paddle {0} in this sale; take the guest's bids back with undo"),
     UNDO_BEYOND_HISTORY(
             "undo-beyond-history",
             "the history of lot {0} goes no further back; remove that guest's bids, or close the lot and offer it again"),
     NO_LONGER_NEEDED("no-longer-needed", "no longer needed after other bids were taken back"),
+    NO_LONGER_VALID("no-longer-valid", "would have been refused without the bids that were taken back"),
     WORKED_OUT_AGAIN("worked-out-again", "worked out again after other bids were taken back"),
     NO_BID_TO_UNDO("no-bid-to-undo", "lot {0} has no bid that can be undone"),
     TOO_LATE_TO_UNDO(

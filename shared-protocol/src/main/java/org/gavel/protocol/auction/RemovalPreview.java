@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What {@link SaleWord#removeBids} would do now. Further bids may change it.
+ * What {@link SaleWord#removeBids} or {@link SaleWord#undoOf} would do now. Further bids may change it.
  *
- * @param changes the running lots on which the guest has bid
+ * @param changes the unsold lots on which the guest has bid
  * @param closedLots the numbers of the other lots on which the guest has bid or bought, which only the desk can correct
  */
 public record RemovalPreview(List<Change> changes, List<String> closedLots) {

@@ -24,9 +24,14 @@ public enum RuleSet {
      * An undo goes back as far as the history, a clerk can remove all bids of a guest, a seller is recognised in every
      * spelling, and a finished sale keeps its categories.
      */
-    FORMAT_18(18);
+    FORMAT_18(18),
+    /**
+     * Every undo and removal replays the remaining commands under the terms of their own time. A removal covers all lots
+     * that are not sold, and an undo can name the guest.
+     */
+    FORMAT_19(19);
 
-    public static final RuleSet CURRENT = FORMAT_18;
+    public static final RuleSet CURRENT = FORMAT_19;
 
     /** The field that holds the {@link #number} in entries, snapshots and histories. */
     public static final String FIELD = "rules";

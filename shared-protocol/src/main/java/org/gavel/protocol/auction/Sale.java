@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -96,7 +97,12 @@ final class Sale {
     }
 
     List<Uid> maximumHolders() {
-        return lots.all().stream().flatMap(LotState::maximumHolders).distinct().toList();
+        return lots.all().stream()
+                .flatMap(lot -> lot.phase() == LotPhase.SOLD
+                        ? lot.maximumHolders()
+                        : Stream.concat(lot.maximumHolders(), recorder.maximumSetters(lot)))
+                .distinct()
+                .toList();
     }
 
     void endMaximums(Uid bidder) {
@@ -328,7 +334,7 @@ final class Sale {
             lots.put(before.settled());
         }
         front = lot.lot().key();
-        recorder.rewrite(lot, Strikes::ofNewOffer);
+        recorder.onNewOffer(lot);
         nextEndMs = -1;
         return lots.put(lot.opened(endOfSingleLot(timeMs)));
     }
@@ -445,14 +451,19 @@ final class Sale {
         if (isClosing(lot)) {
             return CommandResult.rejected(ReasonCode.LOT_TIME_OVER, lot.lot().number());
         }
-        if (lot.phase() == LotPhase.OPEN && !lot.earlier().isEmpty()) {
+        boolean isForGuest = paddle != 0 && rules.includes(RuleSet.FORMAT_19);
+        if (isForGuest && lot.phase() != LotPhase.SOLD) {
+            return undoCommand(lot, paddle, remark);
+        }
+        if (lot.phase() == LotPhase.OPEN && !lot.earlier().isEmpty() && !rules.includes(RuleSet.FORMAT_19)) {
             return undone(lot.lastEntered(bidders), putCountingBids(lot, lot.withoutLastBid()), remark);
         }
         if (lot.phase() == LotPhase.OPEN && lot.standing().bids() > 0 && rules.includes(RuleSet.FORMAT_18)) {
-            return undoFromHistory(lot, remark);
+            return undoCommand(lot, 0, remark);
         }
         if (terms.way() == SaleWay.LIVE
                 && isCurrent
+                && (!isForGuest || paddle == paddleOfLeader(lot))
                 && (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.PASSED)) {
             soldCents -= lot.phase() == LotPhase.SOLD ? lot.hammerCents() : 0;
             Undone hammer = lot.phase() == LotPhase.SOLD
@@ -487,12 +498,19 @@ final class Sale {
                 remark);
     }
 
-    private CommandResult undoFromHistory(LotState lot, Reason remark) {
-        Recomputed undo = corrections.undo(lot, replayRules());
-        return adopt(undo) && undo.undone() != null
-                ? announceUndo(undo.undone(), lots.lot(lot.lot().number()), remark)
-                : CommandResult.rejected(
-                        ReasonCode.UNDO_BEYOND_HISTORY, lot.lot().number());
+    /** Takes back the last command of a paddle, or the lot's last step if the paddle is 0. */
+    private CommandResult undoCommand(LotState lot, int paddle, Reason remark) {
+        if (paddle != 0 && bidders.isShared(paddle)) {
+            return CommandResult.rejected(ReasonCode.PADDLE_SHARED, paddle);
+        }
+        Recomputed undo = corrections.undo(lot, paddle, context());
+        String number = lot.lot().number();
+        if (adopt(undo) && undo.undone() != null) {
+            return announceUndo(undo.undone(), lots.lot(number), remark);
+        }
+        return paddle == 0
+                ? CommandResult.rejected(ReasonCode.UNDO_BEYOND_HISTORY, number)
+                : CommandResult.rejected(ReasonCode.NO_COMMAND_TO_UNDO, number, paddle);
     }
 
     private CommandResult removeBids(int paddle, Reason remark, long timeMs) {
@@ -503,17 +521,37 @@ final class Sale {
             return CommandResult.rejected(ReasonCode.PADDLE_SHARED, paddle);
         }
         Participant guest = bidders.ofPaddle(paddle);
-        return guest != null && adopt(corrections.remove(running("", timeMs), guest, remark, replayRules()))
+        return guest != null && adopt(corrections.remove(coveredByRemoval(timeMs), guest, remark, context()))
                 ? CommandResult.doneFor(guest).withRemark(remark)
                 : CommandResult.rejected(ReasonCode.NO_BIDS_TO_REMOVE, paddle);
     }
 
-    RemovalPreview previewRemoval(int paddle, long timeMs) {
-        return corrections.preview(running("", timeMs), paddle, replayRules());
+    private List<LotState> coveredByRemoval(long timeMs) {
+        return rules.includes(RuleSet.FORMAT_19)
+                ? lots.all().stream().filter(this::canLoseBids).toList()
+                : running("", timeMs);
     }
 
-    private LotReplay.Rules replayRules() {
-        return new LotReplay.Rules(terms, bidders, bills);
+    /** A clerk's close is final, so a lot that it will sell counts as sold. */
+    private boolean canLoseBids(LotState lot) {
+        return lot.phase() != LotPhase.SOLD && !(isClosing(lot) && lot.canBeSold()) && !lot.lot().hasFixedPrice();
+    }
+
+    RemovalPreview previewRemoval(int paddle, long timeMs) {
+        return corrections.previewRemoval(coveredByRemoval(timeMs), paddle, context());
+    }
+
+    RemovalPreview previewUndo(String number, int paddle) {
+        return corrections.previewUndo(
+                Stream.ofNullable(lots.lot(number))
+                        .filter(lot -> canLoseBids(lot) && !isClosing(lot))
+                        .toList(),
+                paddle,
+                context());
+    }
+
+    private SaleContext context() {
+        return new SaleContext(terms, bidders, bills, rules);
     }
 
     /** Stores the new prices, and returns false if there are none. */
@@ -604,6 +642,9 @@ final class Sale {
         nextEndMs = -1;
         // A new list may have changed the reserve while the lot was withdrawn.
         Standing standing = PriceRules.of(lot.lot(), terms).liftedToReserve(lot.standing(), lot.maximumCents());
+        if (rules.includes(RuleSet.FORMAT_19)) {
+            recorder.onTerms(lot.lot(), List.of(), Uid.NOBODY);
+        }
         recorder.onLifted(lot, standing);
         LotState reopened = lot.withPhase(LotPhase.OPEN).withStanding(standing.withEnd(endOfSingleLot(timeMs)));
         return CommandResult.done(putCountingBids(lot, reopened));
@@ -613,7 +654,7 @@ final class Sale {
      * Discards a lot's bids, but no purchase. It opens at once in a silent sale that has begun, and otherwise waits.
      */
     private LotState offerAfresh(LotState lot, long timeMs) {
-        recorder.rewrite(lot, Strikes::ofNewOffer);
+        recorder.onNewOffer(lot);
         nextEndMs = -1;
         boolean opens = begun && terms.way() == SaleWay.SILENT;
         return lots.put(
@@ -790,21 +831,35 @@ final class Sale {
         if (word.count() != 1) {
             return Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()));
         }
-        // All participants see a rejected plain bid, so its fate must not depend on the secret maximum.
-        boolean isNeedless = word.bidKind() == BidKind.BID
-                || word.bidKind() == BidKind.MAXIMUM && word.amountCents() <= lot.maximumCents();
-        return PriceRules.of(lot.lot(), terms)
-                .check(word.bidKind(), lot.standing(), bidder.uid(), word.amountCents())
-                .or(() -> partnerInLead(lot, bidder).filter(any -> isNeedless).map(ReasonCode.SAME_BILL_WINNING::with));
+        return bidOf(lot, bidder, word).check();
     }
 
-    /** Returns the high bidder's paddle, if that is another paddle of this bidder's bill. */
-    private Optional<Integer> partnerInLead(LotState lot, Participant bidder) {
+    private LotBid bidOf(LotState lot, Participant bidder, SaleWord word) {
+        int leader = bills.containsKey(bidder.paddle()) ? paddleOfLeader(lot) : 0;
+        return new LotBid(
+                lot,
+                PriceRules.of(lot.lot(), terms),
+                bidder,
+                word.bidKind(),
+                word.amountCents(),
+                partnersOf(bidder).contains(leader) ? leader : 0);
+    }
+
+    /** Returns the other paddles of a bidder's bill. */
+    private List<Integer> partnersOf(Participant bidder) {
         Integer bill = bills.get(bidder.paddle());
-        return Optional.ofNullable(
-                        bill == null ? null : bidders.of(lot.standing().leader()))
-                .map(Participant::paddle)
-                .filter(paddle -> paddle != bidder.paddle() && bill.equals(bills.get(paddle)));
+        return bill == null
+                ? List.of()
+                : bills.keySet().stream()
+                        .filter(paddle -> paddle != bidder.paddle() && bill.equals(bills.get(paddle)))
+                        .sorted()
+                        .toList();
+    }
+
+    /** Returns the high bidder's paddle, or 0. */
+    private int paddleOfLeader(LotState lot) {
+        Participant leader = bidders.of(lot.standing().leader());
+        return leader == null ? 0 : leader.paddle();
     }
 
     private String exampleLot() {
@@ -814,11 +869,11 @@ final class Sale {
 
     private CommandResult accepted(LotState lot, Participant bidder, CommandId id, SaleWord word, long timeMs) {
         BidKind kind = word.bidKind();
-        PriceRules prices = PriceRules.of(lot.lot(), terms);
-        Optional<Integer> partner = kind == BidKind.MAXIMUM ? partnerInLead(lot, bidder) : Optional.empty();
-        BidEffect effect = partner.isPresent()
-                ? prices.takeOver(lot.standing(), bidder, word.amountCents())
-                : prices.place(kind, lot.standing(), lot.maximumCents(), bidder, word.amountCents());
+        LotBid bid = bidOf(lot, bidder, word);
+        BidEffect effect = bid.effect();
+        if (rules.includes(RuleSet.FORMAT_19)) {
+            recorder.onTerms(lot.lot(), partnersOf(bidder), kind == BidKind.MAXIMUM ? bidder.uid() : Uid.NOBODY);
+        }
         recorder.onBid(lot.lot().number(), kind, word.amountCents(), bidder, word.isClerks(), effect);
         LotState now;
         if (effect.placesBid()) {
@@ -834,9 +889,7 @@ final class Sale {
             now = end(now.withEnd(timeMs), true, false).lot();
         }
         CommandResult result = CommandResult.acceptedBid(kind, effect, now, bidder, bidders);
-        return partner.map(ReasonCode.SAME_BILL_LEADS::with)
-                .map(result::withRemark)
-                .orElse(result);
+        return bid.takesOver() ? result.withRemark(ReasonCode.SAME_BILL_LEADS.with(bid.partnerInLead())) : result;
     }
 
     /** Returns the lot's end after a bid, which the soft close may extend. */

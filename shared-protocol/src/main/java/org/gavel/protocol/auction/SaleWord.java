@@ -141,7 +141,7 @@ public record SaleWord(
     }
 
     /**
-     * Removes all bids and maxima of a paddle from the lots that are still running, and works their prices out again.
+     * Removes all bids and maxima of a paddle from the lots that are not sold, and works their prices out again.
      */
     public static SaleWord removeBids(int paddle, String reason) {
         return new SaleWord(SaleAction.REMOVE_BIDS, "", paddle, 0, reason, List.of());
@@ -212,7 +212,12 @@ public record SaleWord(
 
     /** Takes back the last unit that a paddle holds of a lot with a fixed price, even if the lot has closed. */
     public static SaleWord undoPurchase(String lot, int paddle) {
-        return new SaleWord(SaleAction.UNDO, lot, paddle, 0, "", List.of());
+        return undoOf(lot, paddle, "");
+    }
+
+    /** Takes back a paddle's last bid or maximum on a lot that is not sold, or its last unit at a fixed price. */
+    public static SaleWord undoOf(String lot, int paddle, String reason) {
+        return new SaleWord(SaleAction.UNDO, lot, paddle, 0, reason, List.of());
     }
 
     public static SaleWord withdraw(String lot, String reason) {

@@ -22,8 +22,31 @@ final class Strikes {
 
     private static List<HistoryLine> where(List<HistoryLine> lines, Predicate<HistoryLine> isStruck) {
         return lines.stream()
-                .map(line -> isStruck.test(line) ? line.asStruck() : line)
+                .map(line -> isStruck.test(line) ? takenBack(line) : line)
                 .toList();
+    }
+
+    /** Strikes a line, so that no replay applies it again. */
+    static HistoryLine takenBack(HistoryLine line) {
+        return has(line, ReasonCode.NO_LONGER_VALID) ? line.withReason(Reason.NONE) : line.asStruck();
+    }
+
+    static boolean has(HistoryLine line, ReasonCode reason) {
+        return line.reason().code().equals(reason.code());
+    }
+
+    /**
+     * Returns true for a bid or a maximum that a bidder has sent, and that has not been taken back. It is struck while a
+     * replay refuses it, but the next replay may accept it again.
+     */
+    static boolean isCommand(HistoryLine line) {
+        return (line.kind() == Kind.MAXIMUM || line.kind() == Kind.BID && line.source() != Source.MAXIMUM)
+                && (!line.struck() || has(line, ReasonCode.NO_LONGER_VALID));
+    }
+
+    /** Returns true for a struck bid that shows how far a maximum goes, although that may be in force again. */
+    static boolean revealsMaximum(HistoryLine line) {
+        return line.kind() == Kind.BID && has(line, ReasonCode.NO_LONGER_NEEDED);
     }
 
     private static Optional<HistoryLine> last(List<HistoryLine> lines, Predicate<HistoryLine> isWanted) {
@@ -40,6 +63,15 @@ final class Strikes {
     static List<HistoryLine> ofGuest(List<HistoryLine> lines, int paddle) {
         return where(
                 lines, line -> OF_BIDDING.contains(line.kind()) && line.bidder().paddle() == paddle);
+    }
+
+    /** Strikes the command of one entry, with the bid that it has placed for its sender. */
+    static List<HistoryLine> ofCommand(List<HistoryLine> lines, HistoryLine command) {
+        return where(
+                lines,
+                line -> OF_BIDDING.contains(line.kind())
+                        && line.seq() == command.seq()
+                        && line.bidder().equals(command.bidder()));
     }
 
     /** @param lot the lot after the undo */

@@ -109,7 +109,9 @@ final class BiddingRoom {
     Outcome send(Uid client, byte[] body) {
         try {
             AuctionState restored = new AuctionState();
-            restored.restore(AuctionSnapshot.fromBytes(state.snapshot().toBytes()));
+            restored.restore(
+                    AuctionSnapshot.fromBytes(state.snapshot().toBytes()),
+                    BidHistory.decode(state.history().encode()));
             CommandId id = client.isNobody() ? CommandId.NONE : new CommandId(client, 1, ++sequence);
             Outcome outcome = state.apply(timeMs, id, body);
             assertThat(restored.apply(timeMs, id, body).toJson()).isEqualTo(outcome.toJson());

@@ -31,7 +31,7 @@ final class StandingBidsReport {
                 .distinct()
                 .forEach(id -> paddleIn.apply(id)
                         .ifPresent(paddle -> lines.add("'clerk " + id + " remove-bids " + paddle
-                                + "' removes all of the guest's bids from the running lots")));
+                                + "' removes all of the guest's bids from the lots that are not sold")));
         return lines;
     }
 

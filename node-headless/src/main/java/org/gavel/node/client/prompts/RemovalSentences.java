@@ -19,7 +19,7 @@ public final class RemovalSentences {
     private RemovalSentences() {}
 
     public static String question(int paddle) {
-        return "A removal cannot be undone. Remove all bids of paddle " + paddle + " from the running lots?";
+        return "A removal cannot be undone. Remove all bids of paddle " + paddle + " from the lots that are not sold?";
     }
 
     /** Returns a line for each lot that changes, and one for the closed lots. */
@@ -38,7 +38,7 @@ public final class RemovalSentences {
     /** Returns one short paragraph, which describes the first lots and counts the others. */
     public static String summary(RemovalPreview preview, LongFunction<String> money) {
         if (preview.changes().isEmpty()) {
-            return "This paddle has no bids on running lots.";
+            return "This paddle has no bids on lots that can still be sold.";
         }
         int lots = preview.changes().size();
         String first = preview.changes().stream()

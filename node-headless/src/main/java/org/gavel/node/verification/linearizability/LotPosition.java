@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.gavel.node.verification.prices.Lead;
+import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -59,8 +60,13 @@ record LotPosition(
      * The price and high bidder after a command that placed bids, or after the lot opens.
      *
      * @param sender who sent that command
+     * @param isChanged whether the high bidder has changed the maximum since
      */
-    record HighBid(Lead lead, Uid sender) {}
+    record HighBid(Lead lead, Uid sender, boolean isChanged) {
+        HighBid(Lead lead, Uid sender) {
+            this(lead, sender, false);
+        }
+    }
 
     static LotPosition before() {
         return new LotPosition(null, Phase.WAITING, false, false, false, List.of(NONE), 0, 0, LotOrders.NONE);
@@ -99,7 +105,7 @@ record LotPosition(
 
     LotPosition withLead(Lead lead, Uid sender, boolean undoable) {
         List<HighBid> all = new ArrayList<>(highBids.subList(undoable ? 0 : 1, highBids.size()));
-        all.add(0, new HighBid(lead, undoable ? sender : highBids.get(0).sender()));
+        all.add(0, new HighBid(lead, undoable ? sender : highBids.get(0).sender(), !undoable));
         return withHighBids(all);
     }
 
@@ -111,7 +117,7 @@ record LotPosition(
     /** Changes the present state and those to which an undo would return. */
     LotPosition withEveryLead(UnaryOperator<Lead> change) {
         return withHighBids(highBids.stream()
-                .map(one -> new HighBid(change.apply(one.lead()), one.sender()))
+                .map(one -> new HighBid(change.apply(one.lead()), one.sender(), one.isChanged()))
                 .toList());
     }
 
@@ -127,6 +133,17 @@ record LotPosition(
         return (phase == Phase.OPEN || phase.isByClock()) && highBids.size() > 1;
     }
 
+    /** Returns the lot as it would be without its last step. A later change of the maximum stays unless it would bid. */
+    LotPosition withoutLastStep(ReferencePrices prices) {
+        LotPosition earlier = withHighBids(highBids.subList(1, highBids.size()));
+        Lead changed = earlier.now().withMaximum(now().maximumCents());
+        boolean stays = highBids.get(0).isChanged()
+                && changed.bidder().equals(now().bidder())
+                && prices.liftedToReserve(changed).equals(changed);
+        return stays ? earlier.withLead(changed, Uid.NOBODY) : earlier;
+    }
+
+    /** Undoes the last step by the rules before log format 19. */
     LotPosition withoutLastBid() {
         LotPosition earlier = withHighBids(highBids.subList(1, highBids.size()));
         return earlier.withLead(now().undoneTo(earlier.now(), highBids.get(0).sender()), Uid.NOBODY);

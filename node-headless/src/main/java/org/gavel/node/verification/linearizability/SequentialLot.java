@@ -260,16 +260,17 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         if (!keepsBids || at.now().bids() == 0) {
             return startOver(at);
         }
-        return at.withLead(prices(at).liftedToReserve(at.now()), at.now().bidder())
-                .withPhase(Phase.OPEN);
+        Lead lifted = prices(at).liftedToReserve(at.now());
+        return (lifted.equals(at.now()) ? at : at.withLead(lifted, lifted.bidder())).withPhase(Phase.OPEN);
     }
 
     private LotPosition startOver(LotPosition at) {
         return sale.way() == SaleWay.SILENT && at.begun() && at.terms() != null ? at.opened() : at.waitingAgain();
     }
 
-    private static LotPosition undoBid(LotPosition at) {
-        LotPosition after = at.withoutLastBid();
+    private LotPosition undoBid(LotPosition at) {
+        LotPosition after =
+                sale.rules().includes(RuleSet.FORMAT_19) ? at.withoutLastStep(prices(at)) : at.withoutLastBid();
         return at.is(Phase.OPEN) ? after : after.withPhase(byClock(after));
     }
 

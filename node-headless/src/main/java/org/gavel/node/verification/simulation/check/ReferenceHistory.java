@@ -43,6 +43,8 @@ final class ReferenceHistory {
         boolean isAutomatic;
 
         boolean isStruck;
+        /** Whether this is a struck bid of a maximum that may be in force again. */
+        boolean isSecret;
 
         private Row(Origin origin, String lot, Kind kind, Uid bidder, long cents) {
             this.origin = origin;
@@ -111,13 +113,16 @@ final class ReferenceHistory {
         add(lot, kind == BidKind.MAXIMUM ? Kind.REFUSED_MAXIMUM : Kind.REFUSED_BID, sender, cents);
     }
 
-    /** Returns a lot's rows of these kinds that are not struck. */
-    List<Row> standing(String lot, Kind... kinds) {
+    /** Returns a lot's rows of these kinds. */
+    List<Row> all(String lot, Kind... kinds) {
         String key = keyOf(lot);
         return rows.stream()
-                .filter(row ->
-                        !row.isStruck && row.lot.equals(key) && List.of(kinds).contains(row.kind))
+                .filter(row -> row.lot.equals(key) && List.of(kinds).contains(row.kind))
                 .toList();
+    }
+
+    List<Row> standing(String lot, Kind... kinds) {
+        return all(lot, kinds).stream().filter(row -> !row.isStruck).toList();
     }
 
     /** Returns those who have lines that only they may see. */
@@ -148,7 +153,7 @@ final class ReferenceHistory {
                         line.struck()))
                 .collect(Collectors.toCollection(ArrayList::new));
         List<Row> missing = rows.stream()
-                .filter(row -> row.kind != Kind.MAXIMUM_ENDED && (!row.kind.isPrivate() || row.bidder.equals(reader)))
+                .filter(row -> row.kind != Kind.MAXIMUM_ENDED && (!row.kind.isPrivate() && !row.isSecret || row.bidder.equals(reader)))
                 .filter(row -> !surplus.remove(describe(row, reader)))
                 .filter(row -> !mayBeDropped(row))
                 .toList();

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EntryKind;
@@ -174,8 +175,12 @@ final class ReferenceSale {
         return DONE;
     }
 
-    private boolean shareABill(long paddle, long other) {
-        return paddle != other && bills.containsKey(paddle) && bills.get(paddle).equals(bills.get(other));
+    /** Returns a test for the other bidders on a paddle's bill, which later merges do not change. */
+    private Predicate<Uid> partnersOf(long paddle) {
+        Map<Long, Long> now = Map.copyOf(bills);
+        return other -> participants.paddleOf(other) != paddle
+                && now.containsKey(paddle)
+                && now.get(paddle).equals(now.get((long) participants.paddleOf(other)));
     }
 
     private Ruling volunteer(Uid who) {
@@ -235,11 +240,7 @@ final class ReferenceSale {
                         ? kind == BidKind.BUY_NOW && hasRoomFor(count) && lot.sell(bidder, count, cents)
                         : count == 1
                                 && (isClocked() || kind == BidKind.BID)
-                                && (shareABill(
-                                                participants.paddleOf(bidder, ownPaddle),
-                                                participants.paddleOf(lot.leader()))
-                                        ? lot.bidOnSameBill(kind, bidder, cents, paddle != 0)
-                                        : lot.bid(kind, bidder, cents, paddle != 0)));
+                                && lot.bid(kind, bidder, cents, partnersOf(participants.paddleOf(bidder, ownPaddle))));
         if (!taken) {
             history.onRefused(lot.number(), kind, bidder, cents);
             return new Ruling(false, lot);
@@ -310,10 +311,7 @@ final class ReferenceSale {
             case WITHDRAW ->
                 target == null || target.is(LotPhase.SOLD) || target.isClosing() && target.reachesReserve()
                         ? REFUSED
-                        : act(target, lot -> {
-                            lot.end(LotPhase.WITHDRAWN);
-                            lot.settle();
-                        });
+                        : act(target, lot -> lot.end(LotPhase.WITHDRAWN));
             case CLOSE_LOTS -> closeLots(text(command, "lot"), nowMs);
             case ACCEPT ->
                 target != null && (open || target.is(LotPhase.PASSED))
@@ -339,7 +337,7 @@ final class ReferenceSale {
                 over = lots.stream().noneMatch(lot -> lot.is(LotPhase.OPEN));
                 yield over ? DONE : REFUSED;
             }
-            case REMOVE_BIDS -> removeBids((int) number(command, "paddle"), nowMs);
+            case REMOVE_BIDS -> removeBids((int) number(command, "paddle"));
             case UNKNOWN -> REFUSED;
         };
     }
@@ -348,18 +346,15 @@ final class ReferenceSale {
         return ruling.accepted ? act(ruling.lot, lot -> lot.note(kind)) : ruling;
     }
 
-    private boolean arePartners(Uid one, Uid other) {
-        return shareABill(participants.paddleOf(one), participants.paddleOf(other));
-    }
-
-    private Ruling removeBids(int paddle, long nowMs) {
+    private Ruling removeBids(int paddle) {
         if (participants.isShared(paddle)) {
             return REFUSED;
         }
         boolean found = false;
-        for (LotModel lot : running(nowMs)) {
+        for (LotModel lot : lots) {
             offers -= lot.bids();
-            found |= lot.removeBids(participants.paddleHolder(paddle), this::arePartners);
+            boolean isSold = lot.is(LotPhase.SOLD) || lot.isClosing() && lot.reachesReserve();
+            found |= !isSold && !lot.isFixed() && lot.removeBids(participants.paddleHolder(paddle));
             offers += lot.bids();
         }
         return found ? DONE : REFUSED;
@@ -503,9 +498,6 @@ final class ReferenceSale {
     }
 
     private Ruling open(LotModel lot, long nowMs) {
-        if (front != null) {
-            front.settle();
-        }
         front = lot;
         lot.open(isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX);
         return new Ruling(true, lot);
@@ -513,9 +505,6 @@ final class ReferenceSale {
 
     private Ruling end(LotModel lot, boolean sold) {
         lot.end(sold ? LotPhase.SOLD : LotPhase.PASSED);
-        if (way == SaleWay.SILENT) {
-            lot.settle();
-        }
         return new Ruling(true, lot);
     }
 
@@ -525,11 +514,22 @@ final class ReferenceSale {
             offers -= found ? 1 : 0;
             return found ? new Ruling(true, lot) : REFUSED;
         }
-        if (lot != null && lot.canUndoBid()) {
-            return counted(lot, one -> one.undoBid(this::arePartners));
+        if (lot != null && paddle != 0 && !lot.is(LotPhase.SOLD)) {
+            long before = lot.bids();
+            boolean found = !lot.isClosing()
+                    && !participants.isShared(paddle)
+                    && lot.undoLastOf(participants.paddleHolder(paddle));
+            offers += lot.bids() - before;
+            return found ? new Ruling(true, lot) : REFUSED;
         }
-        boolean hammer =
-                lot != null && lot == front && !isClocked() && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED));
+        if (lot != null && lot.canUndoBid()) {
+            return counted(lot, LotModel::undoLastStep);
+        }
+        boolean hammer = lot != null
+                && lot == front
+                && !isClocked()
+                && (paddle == 0 || paddle == participants.paddleOf(lot.leader()))
+                && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED));
         return hammer ? act(lot, one -> one.reopen(AuctionTerms.DURATION_MS_MAX)) : REFUSED;
     }
 

@@ -113,7 +113,10 @@ class ReferenceSaleTest {
                         .toBytes();
             case 7 -> SaleWord.sold(lot()).toBytes();
             case 8 -> SaleWord.passed(lot()).toBytes();
-            case 9, 10, 11 -> SaleWord.undo(lot(), "").toBytes();
+            case 9, 10 -> SaleWord.undo(lot(), "").toBytes();
+            case 11 ->
+                SaleWord.undoOf(lot(), onceIn(4) ? random.nextInt(9) : 501 + random.nextInt(3), "")
+                        .toBytes();
             case 12 -> (onceIn(2) ? SaleWord.pause() : SaleWord.withdraw(lot(), "")).toBytes();
             case 13, 14 -> (onceIn(12) ? SaleWord.closeLots(lot()) : SaleWord.resume()).toBytes();
             case 15 ->

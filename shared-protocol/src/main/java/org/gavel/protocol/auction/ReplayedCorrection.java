@@ -1,0 +1,96 @@
+package org.gavel.protocol.auction;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Corrects a lot by striking commands and replaying the others. This is the only way back, whatever the depth.
+ *
+ * @param gapSeq the place up to which lines may have been dropped
+ */
+record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes notes, long gapSeq, SaleTerms terms)
+        implements LotCorrection {
+    /** The sender's later changes of the maximum go too if they would now bid, or the undo would seem to do nothing. */
+    @Override
+    public Optional<Result> undoLastStep() {
+        LotReplay whole = whole();
+        return whole.lastStep()
+                .filter(step -> step.seq() > gapSeq || !notes.hasDroppedCommands())
+                .flatMap(step -> undo(whole, step));
+    }
+
+    @Override
+    public Optional<Result> undoLastOf(Participant guest) {
+        return lines.stream()
+                .filter(line -> Strikes.isCommand(line) && line.bidder().id().equals(guest.uid()))
+                .reduce((earlier, later) -> later)
+                .filter(last -> last.seq() > gapSeq || !notes.hasDroppedCommandsOf(guest.uid()))
+                .flatMap(last -> undo(whole(), last));
+    }
+
+    /** Refuses if so many lines are gone that the rest does not explain the present price. */
+    private Optional<Result> undo(LotReplay whole, HistoryLine command) {
+        LotState replayed = whole.lot();
+        if (!replayed.standing().leader().equals(lot.standing().leader())
+                || lot.standing().bids() > 0
+                        && replayed.standing().priceCents() != lot.standing().priceCents()) {
+            return Optional.empty();
+        }
+        LotReplay rest = replay(
+                Strikes.ofCommand(lines, command),
+                command.seq(),
+                later -> later.seq() > command.seq() && later.bidder().equals(command.bidder()));
+        return Optional.of(result(rest, unexplainedBids(whole), describe(command)));
+    }
+
+    @Override
+    public Optional<Result> remove(Participant guest) {
+        List<HistoryLine> rest = Strikes.ofGuest(lines, guest.paddle());
+        return lines.stream()
+                .filter(line -> (Strikes.isCommand(line) || line.isStandingBid())
+                        && line.bidder().id().equals(guest.uid()))
+                .findFirst()
+                .map(first -> first.seq() > gapSeq && !notes.hasDroppedCommandsOf(guest.uid())
+                        ? result(replay(rest, first.seq(), any -> false), unexplainedBids(whole()), null)
+                        : result(replay(rest, 0, any -> false), notes.droppedBidsExceptOf(guest.uid()), null));
+    }
+
+    private LotReplay whole() {
+        return replay(lines, Long.MAX_VALUE, any -> false);
+    }
+
+    private LotReplay replay(List<HistoryLine> rest, long fromSeq, Predicate<HistoryLine> mustNotBid) {
+        return new LotReplay(lot, rest, notes, terms, fromSeq, mustNotBid);
+    }
+
+    /** Returns the number of bids that only the dropped commands have placed. */
+    private long unexplainedBids(LotReplay whole) {
+        return Math.max(0, lot.standing().bids() - whole.lot().standing().bids());
+    }
+
+    private Result result(LotReplay replay, long droppedBids, Undone undone) {
+        long bids = replay.lot().standing().bids();
+        return new Result(lot.withBidsOf(replay.lot(), bids == 0 ? 0 : bids + droppedBids), replay.lines(), undone);
+    }
+
+    /** Names the highest bid that the command has placed for its sender, which everybody has seen. */
+    private Undone describe(HistoryLine command) {
+        HistoryLine.Person sender = command.bidder();
+        List<HistoryLine> bids = lines.stream()
+                .filter(line -> line.isStandingBid()
+                        && line.seq() >= command.seq()
+                        && line.bidder().id().equals(sender.id()))
+                .toList();
+        if (command.kind() == HistoryLine.Kind.BID) {
+            return new Undone(Undone.Kind.BID, sender.name(), sender.paddle(), command.amountCents());
+        }
+        return bids.isEmpty() || bids.get(0).seq() > command.seq()
+                ? new Undone(Undone.Kind.MAXIMUM, sender.name(), sender.paddle(), 0)
+                : new Undone(
+                        Undone.Kind.BID,
+                        sender.name(),
+                        sender.paddle(),
+                        bids.get(bids.size() - 1).amountCents());
+    }
+}

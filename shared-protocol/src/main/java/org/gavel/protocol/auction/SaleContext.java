@@ -1,0 +1,10 @@
+package org.gavel.protocol.auction;
+
+import java.util.Map;
+
+/**
+ * What a correction of one lot needs to know about its sale, as it is now.
+ *
+ * @param bills see {@link Amendments#bills}
+ */
+record SaleContext(SaleTerms terms, Bidders bidders, Map<Integer, Integer> bills, RuleSet rules) {}
