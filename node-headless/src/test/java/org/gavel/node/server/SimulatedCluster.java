@@ -136,6 +136,7 @@ final class SimulatedCluster {
     private boolean bootstraps = true;
     private String eventTitle;
     private boolean lasting;
+    private int founders = NodeSettings.FOUNDERS;
     private long startLagMs;
     private List<Item> items = ItemCatalogue.samples().items();
     final List<Running> nodes = new ArrayList<>();
@@ -195,6 +196,12 @@ final class SimulatedCluster {
         return this;
     }
 
+    /** Sets {@code --founders} for the nodes that start afterwards. */
+    SimulatedCluster founders(int members) {
+        founders = members;
+        return this;
+    }
+
     /** Starts nodes with uids 0x1000.., 0x2000.. and so on. */
     SimulatedCluster start(int count) {
         for (int i = 0; i < count; i++) {
@@ -246,7 +253,7 @@ final class SimulatedCluster {
 
     private NodeSettings settings(SimulatedHost host, long uid, String name) {
         return new NodeSettings(NAME, new Uid(uid), PersistentState.incarnation(host.store(), host.wallClockMs()), name, lasting ? host.process() : host.process().at(0), heartbeatMs, minFollowers,
-            NodeSettings.FOUNDERS, 0, true, crashHints, bootstraps, eventTitle, eventTitle != null);
+            founders, 0, true, crashHints, bootstraps, eventTitle, eventTitle != null);
     }
 
     Bidder bidder(String name) {

@@ -1,0 +1,114 @@
+package org.gavel.node.server;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.web.view.GuestOffer;
+import org.gavel.node.web.view.GuestRefusal;
+import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.EventChange;
+
+/** The cluster, the people and the dice that {@link RandomBidding} and {@link RandomDesk} share in one seeded run. */
+final class RandomEvening {
+    private static final List<Integer> ROOM = List.of(11, 12, 13);
+
+    final SplittableRandom random;
+    final SimulatedCluster cluster;
+    final AuctionHouse house;
+    final List<GuestView> phones = new ArrayList<>();
+    final Set<Integer> blocked = new HashSet<>();
+    /** The paddles for which anything has been entered, whether or not somebody holds them. */
+    final Set<Integer> entered = new HashSet<>();
+    /** What has been done, for the message of a failure. */
+    final List<String> story = new ArrayList<>();
+
+    private final WebEvening evening;
+    private final WebModel web;
+    private int keys;
+
+    RandomEvening(long seed) {
+        random = new SplittableRandom(seed);
+        cluster = new SimulatedCluster(seed);
+        cluster.ofEvent("Fair", true).founders(1).start(1).settle();
+        evening = new WebEvening(cluster);
+        house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
+        List<Uid> node = List.of(cluster.nodes.get(0).uid());
+        await(house.changeEvent(new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, node)));
+        web = evening.webNode();
+    }
+
+    boolean onceIn(int times) {
+        return random.nextInt(times) == 0;
+    }
+
+    <T> T anyOf(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    void tell(Object... words) {
+        story.add(String.join(" ", Stream.of(words).map(String::valueOf).toList()));
+    }
+
+    /** Returns a guest's paddle, or now and then the next one that a check-in would get. */
+    int anyPaddle() {
+        if (onceIn(25)) {
+            return Stream.concat(entered.stream(), phones.stream().map(GuestView::paddle))
+                            .reduce(500, Math::max)
+                    + 1;
+        }
+        return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
+    }
+
+    Optional<GuestView> phoneOf(int paddle) {
+        return phones.stream().filter(guest -> guest.paddle() == paddle).findFirst();
+    }
+
+    GuestView checkIn() {
+        GuestView guest = evening.checkIn(web, "Phone-" + ++keys);
+        phones.add(guest);
+        tell("check-in gets", guest.paddle());
+        return guest;
+    }
+
+    void bidByPhone(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
+        attempt(() -> web.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys));
+    }
+
+    Ledger ledger() {
+        return await(house.ledger());
+    }
+
+    <T> T await(CompletableFuture<T> answer) {
+        return evening.await(answer);
+    }
+
+    /** Returns nothing if the product refuses. Any other failure fails the test. */
+    <T> Optional<T> attempt(Supplier<CompletableFuture<T>> request) {
+        try {
+            return Optional.ofNullable(await(request.get()));
+        } catch (LedgerException | CompletionException e) {
+            Throwable cause = e instanceof CompletionException ? e.getCause() : e;
+            if (cause instanceof LedgerException || cause instanceof RefusedException || cause instanceof GuestRefusal) {
+                tell("  refused:", cause.getMessage());
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}
