@@ -3,6 +3,8 @@ import { test } from "node:test";
 import {
   bidLines,
   closedAtMs,
+  correctionInForce,
+  counts,
 } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/history-lines.js";
 
 const bid = (paddle, amountCents, struck) => ({ kind: "bid", paddle, amountCents, struck });
@@ -13,6 +15,18 @@ test("the list follows the lot while the history lags behind", () => {
   assert.deepEqual(amounts({ bids: 3, paddle: 1, priceCents: 300 }, lines), [300, 900, 200, 100]);
   assert.deepEqual(amounts({ bids: 1, paddle: 1, priceCents: 100 }, lines), [900, 100]);
   assert.deepEqual(amounts({ bids: 0, priceCents: 100 }, lines), [900]);
+});
+
+test("a second chance heads the list, and the bids above it no longer count", () => {
+  const sale = { kind: "corrected", paddle: 1, amountCents: 35 };
+  const lines = [{ ...sale, amountCents: 53, struck: true }, sale, { kind: "sold" }, bid(2, 50), bid(1, 35)];
+  const rows = bidLines({ bids: 2, paddle: 2, priceCents: 50 }, lines, true);
+  assert.equal(correctionInForce(lines), sale);
+  assert.deepEqual(
+    rows.map((line) => `${line.amountCents} ${counts(line, sale)}`),
+    ["53 false", "35 true", "50 false", "35 true"],
+  );
+  assert.equal(correctionInForce([{ kind: "reoffered" }, ...lines]), undefined);
 });
 
 test("the closing time is when bidding stopped for the last time", () => {

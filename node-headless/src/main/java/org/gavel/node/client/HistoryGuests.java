@@ -23,6 +23,7 @@ public final class HistoryGuests {
         return person.paddle() == 0
                 ? person
                 : people.guest(Bidder.of(saleId, person))
+                        .or(() -> people.guestWithId(person.id()))
                         .filter(guest -> !guest.name().isEmpty())
                         .map(guest -> new Person(person.id(), guest.name(), person.paddle()))
                         .orElse(person);

@@ -142,8 +142,7 @@ public final class ClerkInput {
         String forms = lot.hasFixedPrice()
                 ? start + " buy' sells one, " + start + " " + paddle + " buy' two, and " + start
                         + " undo' takes one back"
-                : start + " 130' bids, " + start + " max 200' enters a maximum, and " + start
-                        + " undo' takes it back";
+                : start + " 130' bids, " + start + " max 200' enters a maximum, and " + start + " undo' takes it back";
         return "'" + text + "' is not understood; " + forms + "; for a name, write 'name " + paddle + " NAME'";
     }
 

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.HistoryGuests;
 import org.gavel.node.client.NextBidder;
 import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -63,6 +67,11 @@ class SecondChanceInClusterTest {
         evening.await(desk.web().block(12, true));
 
         assertThat(sellToNextBidder()).isEqualTo("Guest11 (11)");
+        HistoryPage history = evening.await(desk.histories().all(HistoryQuery.of(auction, "")));
+        assertThat(HistoryGuests.named(history, ledger()))
+                .last()
+                .returns(HistoryLine.Kind.CORRECTED, HistoryLine::kind)
+                .returns("Guest11", line -> line.bidder().name());
     }
 
     @Test

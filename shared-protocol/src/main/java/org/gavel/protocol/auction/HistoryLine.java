@@ -54,7 +54,11 @@ public record HistoryLine(
         /** The author has ended the auction before its time. */
         ENDED,
         /** Any other command of a clerk. The reason's code is the word of its {@link SaleAction}. */
-        COMMAND;
+        COMMAND,
+        /** The ledger has given the lot another buyer or price. Such a line is added when a page is read. */
+        CORRECTED,
+        /** The ledger has taken the lot off its buyer's bill. */
+        VOIDED;
 
         @Override
         public String word() {
@@ -63,6 +67,11 @@ public record HistoryLine(
 
         public boolean isRefusal() {
             return this == REFUSED_BID || this == REFUSED_MAXIMUM;
+        }
+
+        /** Returns true if the line comes from the ledger, and not from the auction's log. */
+        public boolean isFromLedger() {
+            return this == CORRECTED || this == VOIDED;
         }
 
         /** Returns true if only the staff and the line's bidder may see it. */

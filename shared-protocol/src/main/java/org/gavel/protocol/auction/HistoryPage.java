@@ -57,6 +57,11 @@ public record HistoryPage(
                 later.status);
     }
 
+    /** Returns this page with other lines. */
+    public HistoryPage withLines(List<HistoryLine> others) {
+        return new HistoryPage(query, others, hasEarlier, seq, revision, dropped, unrecorded, status);
+    }
+
     /** Returns each bidder's best standing bid on the one lot of this page, the winning one first. */
     public List<HistoryLine> ranking() {
         Map<Uid, HistoryLine> best = new LinkedHashMap<>();

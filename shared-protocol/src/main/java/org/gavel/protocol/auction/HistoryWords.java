@@ -26,6 +26,8 @@ public final class HistoryWords {
             case CLOSED -> "bidding closed";
             case SOLD -> "sold";
             case PASSED -> "not sold";
+            case CORRECTED -> "sale corrected";
+            case VOIDED -> "sale voided";
             case ENDED -> "ended early";
             case COMMAND -> command(line.reason().code());
         };
@@ -62,7 +64,7 @@ public final class HistoryWords {
                         ? "app or terminal"
                         : line.author().label();
             case PHONE -> "phone";
-            case CLERK -> "clerk " + line.author().name();
+            case CLERK -> ("clerk " + line.author().name()).strip();
             case MAXIMUM -> "maximum";
             case CLOCK -> "automatic";
             case UNKNOWN -> "";

@@ -175,9 +175,8 @@ final class LotReplay {
             return entry;
         }
         List<HistoryLine> others = new ArrayList<>(entry);
-        List<HistoryLine> bids = placed.stream()
-                .map(bid -> takeLine(bid, others, entry.get(0)))
-                .toList();
+        List<HistoryLine> bids =
+                placed.stream().map(bid -> takeLine(bid, others, entry.get(0))).toList();
         others.replaceAll(line -> line.isStandingBid()
                 ? line.withReason(ReasonCode.NO_LONGER_NEEDED.with()).asStruck()
                 : line);

@@ -255,7 +255,8 @@ public record LotState(
         return new LotState(
                 lot,
                 phase,
-                new Standing(now.priceCents(), now.leader(), now.leaderName(), now.minimumCents(), bids, now.endsAtMs()),
+                new Standing(
+                        now.priceCents(), now.leader(), now.leaderName(), now.minimumCents(), bids, now.endsAtMs()),
                 withKnownId(replayed.lead()).bid(),
                 phase.isOver() ? calls : 0,
                 phase == LotPhase.OPEN && bids == now.bids()

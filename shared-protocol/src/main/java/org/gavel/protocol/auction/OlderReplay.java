@@ -167,7 +167,9 @@ final class OlderReplay {
     private boolean sharesBillWithLeader(Person bidder) {
         Person leader = people.getOrDefault(lot.standing().leader(), Person.NOBODY);
         Integer bill = rules.bills().get(bidder.paddle());
-        return bill != null && leader.paddle() != bidder.paddle() && bill.equals(rules.bills().get(leader.paddle()));
+        return bill != null
+                && leader.paddle() != bidder.paddle()
+                && bill.equals(rules.bills().get(leader.paddle()));
     }
 
     /** Returns the entry's line of that bid, or a new one if only now does a maximum place it. */

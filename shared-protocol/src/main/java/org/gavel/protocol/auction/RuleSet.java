@@ -26,8 +26,8 @@ public enum RuleSet {
      */
     FORMAT_18(18),
     /**
-     * Every undo and removal replays the remaining commands under the terms of their own time. A removal covers all lots
-     * that are not sold, and an undo can name the guest.
+     * Every undo and removal replays the remaining commands under the terms of their own time. A removal covers all
+     * lots that are not sold, and an undo can name the guest.
      */
     FORMAT_19(19);
 

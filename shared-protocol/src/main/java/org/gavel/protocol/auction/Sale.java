@@ -534,7 +534,9 @@ final class Sale {
 
     /** A clerk's close is final, so a lot that it will sell counts as sold. */
     private boolean canLoseBids(LotState lot) {
-        return lot.phase() != LotPhase.SOLD && !(isClosing(lot) && lot.canBeSold()) && !lot.lot().hasFixedPrice();
+        return lot.phase() != LotPhase.SOLD
+                && !(isClosing(lot) && lot.canBeSold())
+                && !lot.lot().hasFixedPrice();
     }
 
     RemovalPreview previewRemoval(int paddle, long timeMs) {

@@ -140,9 +140,7 @@ public record SaleWord(
         return of(SaleAction.REOFFER, lot, reason);
     }
 
-    /**
-     * Removes all bids and maxima of a paddle from the lots that are not sold, and works their prices out again.
-     */
+    /** Removes all bids and maxima of a paddle from the lots that are not sold, and works their prices out again. */
     public static SaleWord removeBids(int paddle, String reason) {
         return new SaleWord(SaleAction.REMOVE_BIDS, "", paddle, 0, reason, List.of());
     }

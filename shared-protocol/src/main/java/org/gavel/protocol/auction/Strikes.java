@@ -36,8 +36,8 @@ final class Strikes {
     }
 
     /**
-     * Returns true for a bid or a maximum that a bidder has sent, and that has not been taken back. It is struck while a
-     * replay refuses it, but the next replay may accept it again.
+     * Returns true for a bid or a maximum that a bidder has sent, and that has not been taken back. It is struck while
+     * a replay refuses it, but the next replay may accept it again.
      */
     static boolean isCommand(HistoryLine line) {
         return (line.kind() == Kind.MAXIMUM || line.kind() == Kind.BID && line.source() != Source.MAXIMUM)

@@ -102,16 +102,19 @@ final class BidsCsv {
 
     private static Set<HistoryLine> winners(List<HistoryLine> lines) {
         Map<List<Object>, HistoryLine> highBids = new HashMap<>();
-        Set<HistoryLine> winners = new HashSet<>();
+        Map<String, HistoryLine> winners = new HashMap<>();
         for (HistoryLine line : lines) {
             List<Object> lotAndBidder = List.of(line.lot(), line.bidder().id());
             if (line.isStandingBid()) {
                 highBids.put(lotAndBidder, line);
-            } else if (line.kind() == HistoryLine.Kind.SOLD && !line.struck() && highBids.containsKey(lotAndBidder)) {
-                winners.add(highBids.get(lotAndBidder));
+            } else if (!line.struck()
+                    && (line.kind() == HistoryLine.Kind.SOLD || line.kind().isFromLedger())) {
+                winners.compute(
+                        line.lot(),
+                        (lot, earlier) -> line.kind() == HistoryLine.Kind.VOIDED ? null : highBids.get(lotAndBidder));
             }
         }
-        return winners;
+        return new HashSet<>(winners.values());
     }
 
     private static String result(HistoryLine bid, boolean hasWon) {

@@ -477,7 +477,7 @@ public final class SaleModel {
 
     /** Returns a value that changes with every entry of the log that the app learns of. */
     Object historyState() {
-        return List.of(progress.lastSeq(), progress.isClosed(), isKnown() ? info.seq() : 0);
+        return List.of(progress.lastSeq(), progress.isClosed(), isKnown() ? info.seq() : 0, corrections);
     }
 
     public OlderBids olderBids() {

@@ -35,6 +35,18 @@ class BidsCsvTest {
     }
 
     @Test
+    void shouldCallOnlyTheBidOfTheCorrectedBuyerWon() {
+        List<HistoryLine> lines = List.of(
+                bid(3, 0, "noa", 35_00, ""),
+                bid(4, 1, "tom", 50_00, ""),
+                FakeHistories.line(HistoryLine.Kind.SOLD, 5, 2, "tom", 50_00, ""),
+                FakeHistories.line(HistoryLine.Kind.CORRECTED, 5, 3, "noa", 35_00, ""));
+
+        assertThat(csv(Locale.US, new BidsCsv.Auction("Lamp", "lamp-1", lines, List.of())))
+                .contains("35.00,\"won\"", "50.00,\"accepted\"");
+    }
+
+    @Test
     void shouldWriteTheUsFormat() {
         assertThat(csv(
                         Locale.US,

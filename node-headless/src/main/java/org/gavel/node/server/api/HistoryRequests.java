@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
@@ -18,6 +19,7 @@ import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.BidHistory;
+import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.LateBid;
@@ -26,6 +28,8 @@ import org.gavel.protocol.client.requests.HistoryCalls;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.CorrectionLines;
+import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.Json;
@@ -209,9 +213,26 @@ final class HistoryRequests {
             throw new IllegalArgumentException(
                     "only the staff and web nodes may read another bidder's history; ask for your own");
         }
-        return found.history
-                .page(query, reader, isOwnView && found.isStaff, found.status, found.lineage)
+        boolean isStaff = isOwnView && found.isStaff;
+        return withCorrections(found.history.page(query, reader, isStaff, found.status, found.lineage), found, isStaff)
                 .toJson();
+    }
+
+    /** A node that is outside the ring has no ledger. */
+    private HistoryPage withCorrections(HistoryPage page, Found found, boolean isStaff) {
+        String auctionId = page.query().auctionId();
+        List<LedgerEntry> entries = current.ring() == null
+                ? List.of()
+                : current.ring().state().ledger().all();
+        Function<String, List<HistoryLine>> linesOfLot = lot -> found.history
+                .page(
+                        HistoryQuery.of(auctionId, lot).limitedTo(HistoryQuery.LIMIT_MAX),
+                        Uid.NOBODY,
+                        false,
+                        found.status,
+                        found.lineage)
+                .lines();
+        return new CorrectionLines(auctionId, found.isSale, entries).addTo(page, linesOfLot, isStaff);
     }
 
     private static JsonObject preview(int paddle, Found found) {

@@ -133,7 +133,9 @@ record LotPosition(
         return (phase == Phase.OPEN || phase.isByClock()) && highBids.size() > 1;
     }
 
-    /** Returns the lot as it would be without its last step. A later change of the maximum stays unless it would bid. */
+    /**
+     * Returns the lot as it would be without its last step. A later change of the maximum stays unless it would bid.
+     */
     LotPosition withoutLastStep(ReferencePrices prices) {
         LotPosition earlier = withHighBids(highBids.subList(1, highBids.size()));
         Lead changed = earlier.now().withMaximum(now().maximumCents());

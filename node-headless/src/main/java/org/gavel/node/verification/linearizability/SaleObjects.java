@@ -91,7 +91,8 @@ final class SaleObjects {
                     .map(o -> only(o, lot))
                     .forEach(all::add);
             all.removeIf(o -> o.op() == Op.REMOVE_BIDS);
-            Optional<Operation> rework = removalFrom(all).or(() -> undoUnderOtherTerms(all)).or(() -> undoForGuest(all));
+            Optional<Operation> rework =
+                    removalFrom(all).or(() -> undoUnderOtherTerms(all)).or(() -> undoForGuest(all));
             if (rework.isPresent()) {
                 unchecked.add(
                         saleId + "/" + lot + " was not checked, because its prices may have been worked out again ("
@@ -157,7 +158,9 @@ final class SaleObjects {
 
     /** Returns an undo that names a paddle on a lot with bids, and so may take back a bid from before later ones. */
     private Optional<Operation> undoForGuest(List<Operation> onLot) {
-        boolean hasBids = onLot.stream().anyMatch(o -> (o.op() == Op.BID || o.op() == Op.MAXIMUM) && (!o.isAnswered() || o.answer().accepted()));
+        boolean hasBids = onLot.stream()
+                .anyMatch(o -> (o.op() == Op.BID || o.op() == Op.MAXIMUM)
+                        && (!o.isAnswered() || o.answer().accepted()));
         return onLot.stream()
                 .filter(o -> hasBids && rules.rules().includes(RuleSet.FORMAT_19))
                 .filter(o -> o.op() == Op.UNDO && o.sale() != null && o.sale().paddle() > 0)

@@ -124,7 +124,7 @@ final class FollowedSale implements RelayListener {
     }
 
     void setCorrections(Map<String, ResultRow> byLot) {
-        table.setCorrections(byLot);
+        table.setCorrections(byLot).forEach(history::onLotChanged);
         onChange.accept(this);
     }
 

@@ -97,9 +97,13 @@ final class LotTable {
         }
     }
 
-    void setCorrections(Map<String, ResultRow> byLot) {
-        if (byLot.equals(corrections)) {
-            return;
+    /** Returns the numbers of the lots whose results have changed. */
+    Set<String> setCorrections(Map<String, ResultRow> byLot) {
+        Set<String> changed = new HashSet<>(corrections.keySet());
+        changed.addAll(byLot.keySet());
+        changed.removeIf(lot -> Objects.equals(byLot.get(lot), corrections.get(lot)));
+        if (changed.isEmpty()) {
+            return changed;
         }
         corrections = Map.copyOf(byLot);
         everCorrected.addAll(byLot.keySet());
@@ -109,6 +113,7 @@ final class LotTable {
                 lots = lots.with(lot.withState(correction, stateSeq(lot.lot(), lot.stateSeq())));
             }
         }
+        return changed;
     }
 
     /**

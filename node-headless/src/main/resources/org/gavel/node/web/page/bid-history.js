@@ -1,5 +1,16 @@
 import { byId, element, setText } from "./dom.js";
-import { amount, bidLines, closedAtMs, details, isRefused, joined, outcome, stands } from "./history-lines.js";
+import {
+  amount,
+  bidLines,
+  closedAtMs,
+  correctionInForce,
+  counts,
+  details,
+  isRefused,
+  joined,
+  outcome,
+  stands,
+} from "./history-lines.js";
 import { historyPath, sleep } from "./http.js";
 import { formatMoment, locale, sentences, t } from "./locale.js";
 import { isOver, isSold, isSoldToHighBidder } from "./sales.js";
@@ -46,7 +57,8 @@ export class BidHistory {
       this.#loaded = 0;
       this.#showsAll = this.#isLoading = false;
     }
-    const state = [lot.bids, lot.priceCents, lot.paddle, lot.state, messages.answers, this.#showsAll].join();
+    const result = [lot.state, JSON.stringify(lot.correction)];
+    const state = [lot.bids, lot.priceCents, lot.paddle, result, messages.answers, this.#showsAll].join();
     if (state !== this.#state) this.#version++;
     this.#state = state;
     const version = this.#version;
@@ -54,8 +66,9 @@ export class BidHistory {
 
     const { lines, total, missing, provisional, lastAttempt } = this.#history;
     const bids = bidLines(lot, lines, version === this.#loaded);
-    // The high bid stays in sight below any number of struck ones.
-    const high = bids.find(stands);
+    const correction = correctionInForce(lines);
+    // The high bid, or the sale that has replaced it, stays in sight below any number of struck lines.
+    const high = correction?.kind === "corrected" ? correction : bids.find(stands);
     const shown = bids.filter((bid, index) => this.#showsAll || index < FIRST_ROWS || bid === high);
     const count = bids.length - shown.length + total - lines.length;
     setText(byId("history-more"), this.#showsAll ? t("history.fewer") : count > 0 && t("history.more", { count }));
@@ -73,11 +86,14 @@ export class BidHistory {
 
     const isBuyer = isSoldToHighBidder(lot) && this.#page.sales.standing(lot) !== "cancelled";
     const isReassigned = isSold(lot) && !isSoldToHighBidder(lot);
-    const badge = isBuyer ? t("history.buyer") : !isReassigned && t("history.high");
-    const drawn = JSON.stringify([shown, key, badge, locale.key]);
+    const badge =
+      isBuyer || (correction && high === correction) ? t("history.buyer") : !isReassigned && t("history.high");
+    const drawn = JSON.stringify([shown, correction, key, badge, locale.key]);
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;
-    byId("history").replaceChildren(...shown.map((bid) => this.#row(bid, lot, bid === high, badge)));
+    byId("history").replaceChildren(
+      ...shown.map((bid) => this.#row(bid, lot, bid === high, badge, counts(bid, correction))),
+    );
   }
 
   /**
@@ -85,8 +101,9 @@ export class BidHistory {
    * @param {Lot} lot
    * @param {boolean} isHigh
    * @param {string | false} badge
+   * @param {boolean} isCounted
    */
-  #row(bid, lot, isHigh, badge) {
+  #row(bid, lot, isHigh, badge, isCounted) {
     const isOwn = isRefused(bid) || (bid.paddle && bid.paddle === this.#page.session.guest?.paddle);
     const name = element(isOwn ? "strong" : "span", "", isOwn ? t("history.you") : bidderName(bid));
     const who = element("span", "who", name, " ");
@@ -94,13 +111,7 @@ export class BidHistory {
       who.append(element("span", "muted small", t("paddle", { paddle: bid.paddle })), " ");
     if (isHigh && badge) who.append(element("span", "badge plain", badge), " ");
     who.append(element("span", "details muted small", details(bid)));
-    return element(
-      "li",
-      "line",
-      who,
-      " ",
-      element(isHigh ? "strong" : stands(bid) ? "span" : "s", "", amount(bid, lot)),
-    );
+    return element("li", "line", who, " ", element(isHigh ? "strong" : isCounted ? "span" : "s", "", amount(bid, lot)));
   }
 
   /**

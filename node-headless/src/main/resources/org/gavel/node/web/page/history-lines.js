@@ -9,8 +9,31 @@ export const isRefused = (line) => line.kind.startsWith("refused");
 /** @param {HistoryLine} line */
 export const stands = (line) => line.kind === "bid" && !line.struck;
 
+/** @param {HistoryLine} line */
+export const isCorrection = (line) => line.kind === "corrected" || line.kind === "voided";
+
 /**
- * Returns the bids and refusals, newest first. The high bid comes from the lot while the history lags behind it.
+ * Returns the desk's latest change of a lot's result, unless the lot has been opened again since.
+ * @param {HistoryLine[]} lines
+ */
+export function correctionInForce(lines) {
+  const last = lines.find((line) => (isCorrection(line) ? !line.struck : /^(undo|reoffered|sold)$/.test(line.kind)));
+  return last && isCorrection(last) ? last : undefined;
+}
+
+/**
+ * Returns true if a row's amount counts. A bid above the price of a second chance does not.
+ * @param {HistoryLine} line
+ * @param {HistoryLine | undefined} correction
+ */
+export function counts(line, correction) {
+  const priceCents = correction?.kind === "corrected" ? (correction.amountCents ?? 0) : Infinity;
+  return line === correction ? line.kind === "corrected" : stands(line) && (line.amountCents ?? 0) <= priceCents;
+}
+
+/**
+ * Returns the bids, refusals and corrections, newest first. The high bid comes from the lot while the history lags
+ * behind it.
  * @param {Lot} lot
  * @param {HistoryLine[]} lines
  * @param {boolean} isCurrent
@@ -18,7 +41,7 @@ export const stands = (line) => line.kind === "bid" && !line.struck;
  */
 export function bidLines(lot, lines, isCurrent) {
   const bids = lines
-    .filter((line) => line.kind === "bid" || isRefused(line))
+    .filter((line) => line.kind === "bid" || isRefused(line) || isCorrection(line))
     .filter((line) => !stands(line) || (lot.bids && (line.amountCents ?? 0) <= lot.priceCents));
   const first = bids.find(stands);
   if (!lot.bids || (first && (isCurrent || (first.amountCents === lot.priceCents && first.paddle === lot.paddle))))
@@ -43,7 +66,7 @@ export function closedAtMs(lines) {
  * @param {Lot} lot
  */
 export const amount = (line, lot) =>
-  line.amountCents ? formatMoney(line.amountCents, lot.sale) : t("history.maximum");
+  line.amountCents || isCorrection(line) ? formatMoney(line.amountCents ?? 0, lot.sale) : t("history.maximum");
 
 /**
  * Says when and how a bid came, and why it does not count.
@@ -53,7 +76,9 @@ export const details = (line) =>
   joined(
     formatMoment(line.atMs),
     line.byMaximum && t("history.byMaximum"),
-    line.byClerk && t("history.byClerk"),
+    line.kind === "corrected" && t("history.corrected"),
+    line.kind === "voided" && t("history.voided"),
+    line.byClerk && !isCorrection(line) && t("history.byClerk"),
     line.struck && t("history.struck"),
     isRefused(line) && t("history.refused"),
   );

@@ -193,7 +193,10 @@ class HistoryCommandsTest {
 
     @Test
     void shouldUseTheSparePaddleOfAGuestWhoseOwnIsTakenInTheSale() {
-        clerk("name 501 Ida"); // Unlike a bid, a name in the sale does not reserve the paddle.
+        world.startNodes(4).run(10_000);
+        run("sell", folder.resolve("lots.csv").toString(), "--way", "live", "--name", "other");
+        run("bid", "other-2/1", "1", "--as", "Joker"); // The bid is too low, but its bidder now has paddle 501.
+        clerk("name 501 Ida");
         run("bid", "sale-1/1", "400", "--as", "Joker");
         clerk("501 500");
         run("bid", "sale-1/1", "900", "--as", "Joker");

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.gavel.node.catalogue.results.BidsSheet;
 import org.gavel.node.cli.Terminal;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,6 +136,27 @@ class SecondChanceTest {
         desk.run("guests --merge 12 --into 13");
 
         assertSells("--runner-up", "12, 13 for 50");
+    }
+
+    @Test
+    void shouldEndTheHistoryAndTheSheetOfBidsWithTheNewBuyer() {
+        closeAfter("11 35", "12 50");
+        desk.run("guests 14 Dora");
+        desk.run("correct fair-1/1 --runner-up --reason left");
+        desk.run("correct fair-1/1 --paddle 14");
+
+        assertThat(desk.run("bids fair-1/1"))
+                .containsPattern("sale corrected +paddle 11 +35.00 +clerk .* left")
+                .containsPattern("sale corrected +Dora \\(14\\) +35.00 [^\n]*$");
+        assertThat(desk.run("bids fair-1/1 --as guest"))
+                .contains("sale corrected")
+                .doesNotContain("left");
+
+        AuctionHouse house = desk.program.opener.open(desk.program.opened);
+        assertThat(BidsSheet.read(house, house.ledger().join(), null, Path.of("results.xlsx"))
+                        .join()
+                        .rows())
+                .anyMatch(row -> row.contains("sale corrected") && row.contains("Dora (14)"));
     }
 
     @Test

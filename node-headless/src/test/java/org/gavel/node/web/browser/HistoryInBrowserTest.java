@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.ledger.Changes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +59,36 @@ class HistoryInBrowserTest {
             page.back();
             page.tap("link", "Vase*");
             page.awaitNoText("was not accepted");
+            venue.assertCleanConsole();
+        }
+    }
+
+    @Test
+    void shouldShowASecondChanceAndItsVoidWithoutTheirReasons() throws Exception {
+        try (Venue venue = new Venue(null, Device.USUAL)) {
+            Page page = venue.page;
+            WebCluster cluster = venue.cluster;
+            SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
+            String sale = await(cluster.clerk().startSale(SaleRequest.of("eve", "Evening", terms)))
+                    .auctionId();
+            cluster.command(sale, SaleWord.lots(List.of(new SaleLot("1", "Teapot", "", 35_00, 1_00, 0, "", ""))));
+            cluster.command(sale, SaleWord.begin());
+            venue.reset();
+            page.open(venue.east.url());
+            page.checkIn("Anna");
+            page.tap("link", "Teapot*");
+            page.setMaximum("35");
+            page.awaitText("By your maximum");
+            cluster.command(sale, SaleWord.bid("1", 50_00, 7));
+            cluster.command(sale, SaleWord.closeLots("1"));
+            page.awaitText("Bidding closed ·");
+
+            Changes changes = await(cluster.clerk().ledger()).changes();
+            await(cluster.clerk().record(changes.sellToRunnerUp(sale, "1"), "Tom has left"));
+            page.awaitText("Sale corrected by the desk");
+            await(cluster.clerk().record(changes.voidSale(sale, "1"), "Tom has left"));
+            page.awaitText("Sale cancelled by the desk");
+            page.awaitNoText("Tom has left");
             venue.assertCleanConsole();
         }
     }

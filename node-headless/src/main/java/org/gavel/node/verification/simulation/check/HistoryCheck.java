@@ -59,7 +59,8 @@ final class HistoryCheck {
     }
 
     private static void compare(HistoryPage page, ReferenceHistory expected) {
-        Optional<String> problem = expected.differenceTo(page, page.query().reader())
+        Optional<String> problem = expected.differenceTo(
+                        ofLog(page), page.query().reader())
                 .or(() -> page.lines().stream()
                         .filter(line -> line.atMs().isEmpty())
                         .map(line -> line + " has no time")
@@ -67,6 +68,13 @@ final class HistoryCheck {
         if (problem.isPresent()) {
             throw violation(page.query(), problem.get());
         }
+    }
+
+    /** The reference model follows the auction's log, which does not have the ledger's corrections. */
+    private static HistoryPage ofLog(HistoryPage page) {
+        return page.withLines(page.lines().stream()
+                .filter(line -> !line.kind().isFromLedger())
+                .toList());
     }
 
     private HistoryPage await(HistoryQuery query, Function<AuctionHistories, CompletableFuture<HistoryPage>> read) {

@@ -2,16 +2,9 @@ package org.gavel.node.verification.simulation.check;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiPredicate;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -25,7 +18,6 @@ import org.gavel.node.verification.simulation.check.ReferenceHistory.Origin;
 import org.gavel.node.verification.simulation.check.ReferenceHistory.Row;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine.Kind;
-import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.identity.Uid;
@@ -182,7 +174,8 @@ final class LotModel {
      * @param isPartner says whether another bidder is now on the sender's bill, and must not change later
      */
     boolean bid(BidKind kind, Uid sender, long amountCents, Predicate<Uid> isPartner) {
-        Offer offer = new Offer(history.now(), kind, sender, amountCents, cents("startPriceCents"), prices(), isPartner);
+        Offer offer =
+                new Offer(history.now(), kind, sender, amountCents, cents("startPriceCents"), prices(), isPartner);
         amended |= kind != BidKind.BUY_NOW && isPartner.test(leader());
         Move move = offer.applyTo(lead);
         if (move == null) {

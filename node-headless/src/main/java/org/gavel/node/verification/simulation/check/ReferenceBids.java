@@ -135,6 +135,8 @@ final class ReferenceBids {
 
     /** Returns the digest of the runner-up. */
     static String runnerUpAfter(Move move, String before) {
-        return move.outbidCents() == 0 ? before : SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents());
+        return move.outbidCents() == 0
+                ? before
+                : SaleDigest.runnerUp(move.outbid().toString(), move.outbidCents());
     }
 }

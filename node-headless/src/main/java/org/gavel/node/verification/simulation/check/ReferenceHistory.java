@@ -153,7 +153,8 @@ final class ReferenceHistory {
                         line.struck()))
                 .collect(Collectors.toCollection(ArrayList::new));
         List<Row> missing = rows.stream()
-                .filter(row -> row.kind != Kind.MAXIMUM_ENDED && (!row.kind.isPrivate() && !row.isSecret || row.bidder.equals(reader)))
+                .filter(row -> row.kind != Kind.MAXIMUM_ENDED
+                        && (!row.kind.isPrivate() && !row.isSecret || row.bidder.equals(reader)))
                 .filter(row -> !surplus.remove(describe(row, reader)))
                 .filter(row -> !mayBeDropped(row))
                 .toList();
