@@ -1,5 +1,6 @@
 package org.gavel.node.server.auction;
 
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -348,9 +349,10 @@ public final class Auctioneer {
         return result;
     }
 
+    /** The effect of these commands depends on their time, so a later one does not repeat an earlier one. */
     private long propose(byte[] command, long timeMs) {
         byte[] stamped = stamps.stampIfDue(command, timeMs, context.host().wallClockMs());
-        long index = log.propose(stamped, timeMs);
+        long index = log.propose(List.of(ByteBuffer.wrap(command), timeMs), stamped, timeMs);
         if (index > 0) {
             stamps.onLogged(stamped, timeMs);
         }

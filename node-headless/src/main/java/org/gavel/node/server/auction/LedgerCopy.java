@@ -46,7 +46,7 @@ final class LedgerCopy {
         }
     }
 
-    /** A repeated command changes nothing, and a paused sale gets none, because they would pile up in its log. */
+    /** A paused sale gets no command, because it could be out of date by the time that it is committed. */
     void check() {
         RingState ring = ringState.get();
         if (ring == null || !replica.state().isSale() || replica.isPaused() || mayLag()) {

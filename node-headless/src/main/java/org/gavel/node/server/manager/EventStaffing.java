@@ -40,7 +40,7 @@ final class EventStaffing implements RingStaffing {
     @Override
     public void start() {
         if (!ring.state().isUnited()) {
-            propose(new RingCommand.Unite());
+            ring.group().propose(new RingCommand.Unite().toBytes(), 0);
         }
     }
 
@@ -141,21 +141,19 @@ final class EventStaffing implements RingStaffing {
                 .toList();
         if (!retired.isEmpty() && haveSalesMoved()) {
             retiring.addAll(retired);
-            propose(new RingCommand.Retire(retired));
+            ring.group().propose(new RingCommand.Retire(retired).toBytes(), 0);
         }
         for (NodeRef member : ring.view().nodes()) {
             // Phones must not be sent to a silent computer. It announces its address again when it returns.
             if (ring.isDead(member.uid()) && ring.state().web().hasAddress(member.peer())) {
-                propose(new RingCommand.Web(Answers.name(context.randomId()), new WebChange.Withdraw(member.uid())));
+                WebChange change = new WebChange.Withdraw(member.uid());
+                RingCommand command = new RingCommand.Web(Answers.name(context.randomId()), change);
+                ring.group().propose(change, command.toBytes(), 0);
             }
         }
         if (dispensable().stream().anyMatch(context::isSelf)) {
             ring.handOver("the manager is leaving the event");
         }
-    }
-
-    private void propose(RingCommand command) {
-        ring.group().propose(command.toBytes(), 0);
     }
 
     // ---------------------------------------------------------------- a sale's members

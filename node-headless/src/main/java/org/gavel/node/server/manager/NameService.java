@@ -111,15 +111,9 @@ public final class NameService {
             if (!key.isEmpty()
                     && NodeNames.isChosen(node.name(), node.uid())
                     && ring.state().machines().of(node.name()) == null) {
-                ring.group()
-                        .propose(
-                                new RingCommand.Name(
-                                                Answers.name(context.randomId()),
-                                                true,
-                                                false,
-                                                new Owner(node.name(), node.uid(), key))
-                                        .toBytes(),
-                                0);
+                Owner owner = new Owner(node.name(), node.uid(), key);
+                RingCommand command = new RingCommand.Name(Answers.name(context.randomId()), true, false, owner);
+                ring.group().propose(owner, command.toBytes(), 0);
             }
         }
     }

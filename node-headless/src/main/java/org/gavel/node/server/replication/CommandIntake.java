@@ -2,7 +2,9 @@ package org.gavel.node.server.replication;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
@@ -22,6 +24,8 @@ final class CommandIntake {
     private final GroupSettings settings;
     /** The highest sequence number of each session that is queued, or in the log but not applied yet. */
     private final Map<SessionTable.Key, Long> underWay = new HashMap<>();
+    /** The subjects of the leader's own commands that are queued, or in the log but not applied yet. They are applied in this order. */
+    private final Set<Object> proposed = new LinkedHashSet<>();
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private CommandMeter meter = CommandMeter.NONE;
     private long epoch;
@@ -44,6 +48,7 @@ final class CommandIntake {
     /** Drops the waiting commands. Their clients send them again to the next leader. */
     void close() {
         underWay.clear();
+        proposed.clear();
         queue.clear();
         meter.onLeadershipLost();
     }
@@ -97,10 +102,18 @@ final class CommandIntake {
                 : SubmitResult.refused("command " + sequence + " was executed, but its answer is no longer stored; the client acknowledged it, or newer answers replaced it");
     }
 
-    /** Appends the leader's own command. Returns its index, 0 if it is queued, or -1 if the queue is full. */
-    long propose(byte[] body, long timeMs, boolean blocked) {
+    /** Appends the leader's own command. Returns its index, 0 if it is queued or repeats one that is in flight, or -1 if the queue is full. */
+    long propose(Object subject, byte[] body, long timeMs, boolean blocked) {
+        if (proposed.contains(subject)) {
+            return 0;
+        }
+        if (queue.size() >= settings.queuedMax()) {
+            return -1;
+        }
+        proposed.add(subject);
         if (blocked || !queue.isEmpty()) {
-            return queue.size() < settings.queuedMax() && queue.add(new Queued(Uid.NOBODY, 0, 0, 0, body, timeMs)) ? 0 : -1;
+            queue.add(new Queued(Uid.NOBODY, 0, 0, 0, body, timeMs));
+            return 0;
         }
         return replica.sequence(epoch, timeMs, LogEntry.Kind.COMMAND, Uid.NOBODY, 0, 0, 0, body).index();
     }
@@ -113,6 +126,9 @@ final class CommandIntake {
     }
 
     void onApplied(LogEntry entry, LazyOutcome outcome) {
+        if (!proposed.isEmpty() && entry.kind() == LogEntry.Kind.COMMAND && entry.client().isNobody()) {
+            proposed.remove(proposed.iterator().next());
+        }
         if (!underWay.isEmpty() && entry.kind() == LogEntry.Kind.COMMAND && !entry.client().isNobody()) {
             SessionTable.Key key = SessionTable.key(entry);
             if (underWay.containsKey(key)) {

@@ -1,5 +1,6 @@
 package org.gavel.node.server.replication;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -153,16 +154,27 @@ public final class ReplicatedGroup implements EntrySource {
     // ---------------------------------------------------------------- commands
 
     /**
-     * Appends a command of the leader itself.
+     * Appends a command of the leader itself, unless an equal one has yet to be applied. A caller may therefore repeat
+     * its proposal until the state shows the effect, and the log does not grow while there is no quorum.
      *
-     * @return its index; 0 if it waits behind a change of acceptors; -1 if this node does not serve, or too many wait
+     * @return its index; 0 if it waits behind a change of acceptors or is in flight already; -1 if this node does not
+     *     serve, or too many wait
      */
     public long propose(byte[] body, long timeMs) {
+        return propose(ByteBuffer.wrap(body), body, timeMs);
+    }
+
+    /**
+     * Does the same for a command whose bytes do not show whether it is a repetition, such as one with a random ID.
+     *
+     * @param subject a value that is equal for two commands if the first makes the second unnecessary
+     */
+    public long propose(Object subject, byte[] body, long timeMs) {
         if (!isServing()) {
             return -1;
         }
         roles.scheduleSend();
-        return roles.intake().propose(body, timeMs, isReconfiguring());
+        return roles.intake().propose(subject, body, timeMs, isReconfiguring());
     }
 
     /** Appends a client's command, unless the log has it already. The time is that of the group's clock. */
@@ -177,10 +189,10 @@ public final class ReplicatedGroup implements EntrySource {
     /**
      * Appends a no-op entry. Its commit proves that no later leader had acknowledged anything by the time of this call.
      *
-     * @return its index, or -1 if this node does not serve or is changing the acceptors
+     * @return its index, or -1 if this node does not serve, lacks a quorum or is changing the acceptors
      */
     public long appendNoOp() {
-        if (!isServing() || isReconfiguring()) {
+        if (!isServing() || isPausedLeader() || isReconfiguring()) {
             return -1;
         }
         roles.scheduleSend();

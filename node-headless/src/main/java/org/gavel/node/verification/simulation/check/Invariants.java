@@ -64,6 +64,7 @@ public final class Invariants {
     private final Histories histories;
     private final Map<CommittedLog, AuctionRecord> records = new IdentityHashMap<>();
     private final LimitCheck limits;
+    private final PausedLogCheck pausedLogs;
     private final MulticastCheck multicasts;
     private final LapseCheck lapses = new LapseCheck();
     private final Map<Long, CrossLogCheck> betweenLogs = new HashMap<>();
@@ -80,6 +81,7 @@ public final class Invariants {
         this.world = world;
         histories = new Histories(world, this::beginHistory);
         limits = new LimitCheck(world);
+        pausedLogs = new PausedLogCheck(world);
         multicasts = new MulticastCheck(world::nowMs, this::complain);
         world.onStart(multicasts::watch);
         world.afterStepOfNode(this::look);
@@ -225,6 +227,7 @@ public final class Invariants {
             throwPending();
         }
         limits.look();
+        pausedLogs.look();
     }
 
     private void look(SimulatedNode node) {
