@@ -47,7 +47,7 @@ public record MoneyFormat(String currency) {
                 : view.market().status().auctions().stream()
                         .filter(info -> info.auctionId().equals(auctionId))
                         .findFirst()
-                        .map(info -> SampleItems.money(info.itemId(), info.title()))
+                        .map(SampleItems::money)
                         .orElse(PLAIN);
     }
 

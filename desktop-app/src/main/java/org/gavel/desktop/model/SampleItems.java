@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.ItemInfo;
 
 /**
- * Recognises the items that nodes offer when they have no items file. These are priced in euros. An items file names no
- * currency, so its items are shown in the event's, or without one.
+ * Recognises the items that nodes offer when they have no items file. These are priced in euros. Any other item is
+ * shown in the event's currency, or else in the one in which it was entered.
  */
 public final class SampleItems {
     /** The format of the sample items' prices. */
@@ -24,7 +26,21 @@ public final class SampleItems {
                 .findFirst();
     }
 
-    /** Returns the format of an item's prices. At an event, every item has the event's currency. */
+    /** Returns the format of a single auction's prices. */
+    public static MoneyFormat money(AuctionInfo auction) {
+        return auction.currency() == null || auction.currency().isEmpty()
+                ? money(auction.itemId(), auction.title())
+                : new MoneyFormat(auction.currency());
+    }
+
+    /** Returns the format that an auction of this item would have. */
+    public static MoneyFormat money(ItemInfo item) {
+        return item.currency() == null || !MoneyFormat.ofEvent().currency().isEmpty()
+                ? money(item.id(), item.title())
+                : new MoneyFormat(item.currency());
+    }
+
+    /** Returns the format of an item that names no currency. At an event, every item has the event's currency. */
     public static MoneyFormat money(String itemId, String title) {
         MoneyFormat ofEvent = MoneyFormat.ofEvent();
         return ofEvent.currency().isEmpty() && find(itemId, title).isPresent() ? MONEY : ofEvent;

@@ -22,9 +22,16 @@ import org.gavel.protocol.wire.MalformedException;
  * a wrong name would otherwise be lost.
  */
 final class ItemEntry {
-    private static final List<String> FIELDS =
-            List.of("id", "title", "description", "startPriceCents", "incrementCents", "reserveCents", "buyNowCents");
-    private static final Set<String> TEXTS = Set.of("id", "title", "description");
+    private static final List<String> FIELDS = List.of(
+            "id",
+            "title",
+            "description",
+            "startPriceCents",
+            "incrementCents",
+            "reserveCents",
+            "buyNowCents",
+            "currency");
+    private static final Set<String> TEXTS = Set.of("id", "title", "description", "currency");
     /** Maps common alternative field names, stripped of generic price words, to the correct names. */
     private static final Map<String, String> ALIASES = Map.ofEntries(
             Map.entry("start", "startPriceCents"),
@@ -83,7 +90,8 @@ final class ItemEntry {
                 cents(fields, "incrementCents"),
                 fields.has("reserveCents") ? cents(fields, "reserveCents") : null,
                 null,
-                fields.has("buyNowCents") ? cents(fields, "buyNowCents") : null);
+                fields.has("buyNowCents") ? cents(fields, "buyNowCents") : null,
+                fields.has("currency") ? text(fields, "currency").strip() : null);
         if (mistakes.isEmpty()) {
             mistakes.addAll(read.complaints());
         }

@@ -55,7 +55,7 @@ public final class ListedItems {
                                         + before.row())
                         + "; give it another number");
             }
-            items.add(item(id, lot, file));
+            items.add(item(id, lot, list.currency(), file));
         }
         return validated(items, file);
     }
@@ -69,7 +69,7 @@ public final class ListedItems {
             while (!ids.add(titled.candidate(attempt).id())) {
                 attempt++;
             }
-            items.add(item(titled.candidate(attempt).id(), lot, file));
+            items.add(item(titled.candidate(attempt).id(), lot, list.currency(), file));
         }
         return validated(items, file);
     }
@@ -82,7 +82,7 @@ public final class ListedItems {
         }
     }
 
-    private static Item item(String id, Lot lot, Path file) throws LotsFileException {
+    private static Item item(String id, Lot lot, String currency, Path file) throws LotsFileException {
         if (lot.fixedPriceCents() != null) {
             throw new LotsFileException(SystemText.name(file) + ", row " + lot.row() + ": lot '" + lot.lot()
                     + "' has a fixed price, which only a sale of many lots offers; use 'sell', or remove that price");
@@ -101,7 +101,8 @@ public final class ListedItems {
                 increment,
                 lot.reserveCents(),
                 null,
-                lot.buyNowCents());
+                lot.buyNowCents(),
+                currency);
     }
 
     /** Truncates a text with an ellipsis. The organiser's list keeps the full text. */

@@ -21,14 +21,20 @@ import org.gavel.protocol.wire.MalformedException;
  * @param reserveCents    below this it is not sold, or null
  * @param sale            the terms of a sale of many lots, which the item stands for; null for one thing
  * @param buyNowCents     the price at which a bidder can buy it at once, or null
+ * @param currency        the currency in which its prices were entered, or null
  */
 public record Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale,
-                   Long buyNowCents) {
+                   Long buyNowCents, String currency) {
     public static final int ID_CHARS_MAX = 40;
     public static final int TITLE_CHARS_MAX = 120;
     /** {@code ItemCatalogue.ITEMS_MAX} reckons with it. */
     public static final int DESCRIPTION_CHARS_MAX = 400;
     private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0," + (ID_CHARS_MAX - 1) + "}");
+
+    /** Creates an item without a currency. */
+    public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale, Long buyNowCents) {
+        this(id, title, description, startPriceCents, incrementCents, reserveCents, sale, buyNowCents, null);
+    }
 
     /** Creates an item without a buy-now price. */
     public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale) {
@@ -55,13 +61,21 @@ public record Item(String id, String title, String description, long startPriceC
         return Stream.of(idComplaint(), titleComplaint(), descriptionComplaint(),
                 amountComplaint("startPriceCents", startPriceCents, 0), amountComplaint("incrementCents", incrementCents, 1),
                 reserveCents == null ? Optional.<String>empty() : amountComplaint("reserveCents", reserveCents, 0),
-                buyNowComplaint(), sale == null ? Optional.<String>empty() : sale.complaint())
+                buyNowComplaint(), currencyComplaint(), sale == null ? Optional.<String>empty() : sale.complaint())
                 .flatMap(Optional::stream).toList();
     }
 
     private Optional<String> buyNowComplaint() {
         return buyNowCents == null ? Optional.empty() : amountComplaint("buyNowCents", buyNowCents, 1)
                 .or(() -> PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents == null ? 0 : reserveCents));
+    }
+
+    private Optional<String> currencyComplaint() {
+        return SaleTerms.isCurrency(currencyOrEmpty()) ? Optional.empty() : Optional.of("the currency must be a symbol or a short code, such as EUR");
+    }
+
+    public String currencyOrEmpty() {
+        return currency == null ? "" : currency;
     }
 
     private Optional<String> idComplaint() {
@@ -116,18 +130,18 @@ public record Item(String id, String title, String description, long startPriceC
     /** The same item with another start price or reserve; null keeps the item's own. A buy-now price below either is dropped. */
     public Item withPrices(Long otherStartPriceCents, Long otherReserveCents) {
         Item priced = new Item(id, title, description, otherStartPriceCents == null ? startPriceCents : otherStartPriceCents, incrementCents,
-                otherReserveCents == null ? reserveCents : otherReserveCents, sale, buyNowCents);
+                otherReserveCents == null ? reserveCents : otherReserveCents, sale, buyNowCents, currency);
         return priced.buyNowComplaint().isPresent() ? priced.withBuyNow(null) : priced;
     }
 
     /** Returns the same item with this buy-now price, or without one for null. */
     public Item withBuyNow(Long cents) {
-        return new Item(id, title, description, startPriceCents, incrementCents, reserveCents, sale, cents);
+        return new Item(id, title, description, startPriceCents, incrementCents, reserveCents, sale, cents, currency);
     }
 
     public JsonObject toJson() {
         return Json.object("id", id, "title", title, "description", description, "startPriceCents", startPriceCents, "incrementCents", incrementCents,
-            "reserveCents", reserveCents, "sale", sale == null ? null : sale.toJson(), "buyNowCents", buyNowCents);
+            "reserveCents", reserveCents, "sale", sale == null ? null : sale.toJson(), "buyNowCents", buyNowCents, "currency", currency);
     }
 
     /** Reads and validates. Unknown fields are ignored. */
@@ -135,7 +149,7 @@ public record Item(String id, String title, String description, long startPriceC
         Item item = new Item(json.text("id", Integer.MAX_VALUE), json.text("title", Integer.MAX_VALUE),
                 json.textOr("description", Integer.MAX_VALUE, null), json.number("startPriceCents"), json.number("incrementCents"),
                 json.numberOr("reserveCents", null), json.has("sale") ? SaleTerms.fromJson(json.object("sale", "the sale's terms")) : null,
-                json.numberOr("buyNowCents", null));
+                json.numberOr("buyNowCents", null), json.textOr("currency", Integer.MAX_VALUE, null));
         Optional<String> complaint = item.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

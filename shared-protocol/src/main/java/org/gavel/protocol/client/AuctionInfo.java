@@ -20,10 +20,12 @@ import java.util.List;
  * @param way        of a sale of many lots live, timed or silent: price and bids are those of all lots together; null: one item
  * @param buyNowCents the buy-now price of a single item while it is offered, or null
  * @param leaderId   the ID of the high bidder of a running single auction (16 hex digits), or null
+ * @param reported   false if no node has reported the price, the bids and the time left, which are then 0; null for an auction that is over
+ * @param currency   the currency of a single auction, which is empty if it has none; null for a sale, and for an auction from before version 0.8
  */
 public record AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
                           String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents,
-                          String leaderId) {
+                          String leaderId, Boolean reported, String currency) {
     /**
      * Which copies of an auction are in reach. Until a majority is, nobody can bid on this side of the network.
      *
@@ -37,6 +39,12 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
         public Copies(int here, int total, List<String> missing) {
             this(here, total, missing, false);
         }
+    }
+
+    /** Creates an auction without a currency, which counts as reported if it has a price, a bid or time left. */
+    public AuctionInfo(String auctionId, long group, String itemId, String title, String state, String active, List<String> followers, long priceCents,
+                       String leader, long bids, long endsInMs, String notice, Copies copies, String winner, String way, Long buyNowCents, String leaderId) {
+        this(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, buyNowCents, leaderId, null, null);
     }
 
     /** Creates an auction without the ID of its high bidder. */
@@ -71,18 +79,26 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
 
     /** The same of a sale of many lots. */
     public AuctionInfo withWay(String itsWay) {
-        return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, itsWay);
+        return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, itsWay,
+            null, null, reported, null);
     }
 
     /** Returns the same auction with the buy-now price that is offered, or without one for 0. */
     public AuctionInfo withBuyNow(long cents) {
         return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way,
-            cents == 0 ? null : cents, leaderId);
+            cents == 0 ? null : cents, leaderId, reported, currency);
     }
 
     /** Returns the same auction with another word for its state, for display. */
     public AuctionInfo withState(String word) {
-        return new AuctionInfo(auctionId, group, itemId, title, word, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, buyNowCents, leaderId);
+        return new AuctionInfo(auctionId, group, itemId, title, word, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, buyNowCents, leaderId,
+            reported, currency);
+    }
+
+    /** Returns the same auction with these values of {@link #reported} and {@link #currency}. */
+    public AuctionInfo withDetails(Boolean isReported, String itsCurrency) {
+        return new AuctionInfo(auctionId, group, itemId, title, state, active, followers, priceCents, leader, bids, endsInMs, notice, copies, winner, way, buyNowCents, leaderId,
+            isReported, itsCurrency);
     }
 
     /** Returns the {@link #state} as a constant. */
@@ -106,7 +122,7 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
 
     /** A new INM lists an auction before its active has reported to it: with no bids, no price and no time left, which nobody has said. */
     public boolean isReported() {
-        return bids > 0 || priceCents > 0 || endsInMs > 0;
+        return reported != null ? reported : bids > 0 || priceCents > 0 || endsInMs > 0;
     }
 
     public List<String> followersOrNone() {

@@ -13,6 +13,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param description the new description; an empty one removes it
  * @param removeReserve true if the item is to have no reserve price
  * @param removeBuyNow true if the item is to have no buy-now price
+ * @param currency the new currency, as a symbol or code
  */
 public record ItemEdit(
         String title,
@@ -22,7 +23,30 @@ public record ItemEdit(
         Long reserveCents,
         boolean removeReserve,
         Long buyNowCents,
-        boolean removeBuyNow) {
+        boolean removeBuyNow,
+        String currency) {
+    /** Creates an edit that leaves the currency as it is. */
+    public ItemEdit(
+            String title,
+            String description,
+            Long startPriceCents,
+            Long incrementCents,
+            Long reserveCents,
+            boolean removeReserve,
+            Long buyNowCents,
+            boolean removeBuyNow) {
+        this(
+                title,
+                description,
+                startPriceCents,
+                incrementCents,
+                reserveCents,
+                removeReserve,
+                buyNowCents,
+                removeBuyNow,
+                null);
+    }
+
     /** Creates an edit that leaves the buy-now price as it is. */
     public ItemEdit(
             String title,
@@ -47,7 +71,8 @@ public record ItemEdit(
                 incrementCents == null ? item.incrementCents() : incrementCents,
                 removeReserve ? null : newReserve,
                 null,
-                removeBuyNow ? null : newBuyNow);
+                removeBuyNow ? null : newBuyNow,
+                currency == null ? item.currency() : currency);
     }
 
     /** Returns why no item may have these values, or nothing if they are valid. */
@@ -59,7 +84,8 @@ public record ItemEdit(
     public JsonObject toJson() {
         JsonObject json = Json.object("title", title, "description", description, "startPriceCents", startPriceCents);
         Json.add(json, "incrementCents", incrementCents, "reserveCents", reserveCents, "removeReserve", removeReserve);
-        return Json.add(json, "buyNowCents", buyNowCents, "removeBuyNow", removeBuyNow ? true : null);
+        return Json.add(
+                json, "buyNowCents", buyNowCents, "removeBuyNow", removeBuyNow ? true : null, "currency", currency);
     }
 
     /** Reads the result of {@link #toJson}, and rejects values that no item may have. */
@@ -72,7 +98,8 @@ public record ItemEdit(
                 in.numberOr("reserveCents", null),
                 in.flagOr("removeReserve", false),
                 in.numberOr("buyNowCents", null),
-                in.flagOr("removeBuyNow", false));
+                in.flagOr("removeBuyNow", false),
+                in.textOr("currency", Integer.MAX_VALUE, null));
         Optional<String> complaint = edit.complaint();
         if (complaint.isPresent()) {
             throw new MalformedException(complaint.get());

@@ -8,8 +8,14 @@ import org.gavel.protocol.auction.Item;
  * @param description  null if the catalogue has none
  * @param reserveCents null if there is no reserve price
  * @param buyNowCents  null if there is no buy-now price
+ * @param currency     null if the item was entered without one
  */
-public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, Long buyNowCents) {
+public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, Long buyNowCents, String currency) {
+    /** Describes an item without a currency. */
+    public ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, Long buyNowCents) {
+        this(id, title, description, startPriceCents, incrementCents, reserveCents, buyNowCents, null);
+    }
+
     /** Describes an item without a buy-now price. */
     public ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
         this(id, title, description, startPriceCents, incrementCents, reserveCents, null);
@@ -18,6 +24,6 @@ public record ItemInfo(String id, String title, String description, long startPr
     /** Describes an item of the catalogue. */
     public static ItemInfo of(Item item) {
         return new ItemInfo(item.id(), item.title(), item.description(), item.startPriceCents(), item.incrementCents(),
-                item.reserveCents(), item.buyNowCents());
+                item.reserveCents(), item.buyNowCents(), item.currency());
     }
 }

@@ -15,6 +15,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param description null if there is none
  * @param reserveCents null if there is no reserve price
  * @param buyNowCents null if there is no buy-now price
+ * @param currency a symbol or code, or null; at an event, the event's currency applies instead
  */
 public record NewItem(
         String id,
@@ -23,9 +24,22 @@ public record NewItem(
         long startPriceCents,
         long incrementCents,
         Long reserveCents,
-        Long buyNowCents) {
+        Long buyNowCents,
+        String currency) {
     /** Leaves room for a suffix that makes the ID unique. */
     private static final int DERIVED_ID_CHARS_MAX = Item.ID_CHARS_MAX - 8;
+
+    /** Creates an item without a currency. */
+    public NewItem(
+            String id,
+            String title,
+            String description,
+            long startPriceCents,
+            long incrementCents,
+            Long reserveCents,
+            Long buyNowCents) {
+        this(id, title, description, startPriceCents, incrementCents, reserveCents, buyNowCents, null);
+    }
 
     /** Creates an item without a buy-now price. */
     public NewItem(
@@ -57,12 +71,14 @@ public record NewItem(
                 item.incrementCents(),
                 item.reserveCents(),
                 item.sale(),
-                item.buyNowCents());
+                item.buyNowCents(),
+                item.currency());
     }
 
     /** Returns the item with this ID. */
     public Item withId(String itemId) {
-        return new Item(itemId, title, description, startPriceCents, incrementCents, reserveCents, null, buyNowCents);
+        return new Item(
+                itemId, title, description, startPriceCents, incrementCents, reserveCents, null, buyNowCents, currency);
     }
 
     private String derivedId() {
@@ -93,7 +109,8 @@ public record NewItem(
                 in.number("startPriceCents"),
                 in.number("incrementCents"),
                 in.numberOr("reserveCents", null),
-                in.numberOr("buyNowCents", null));
+                in.numberOr("buyNowCents", null),
+                in.textOr("currency", Integer.MAX_VALUE, null));
         if (item.complaint().isPresent()) {
             throw new MalformedException(item.complaint().get());
         }

@@ -3,22 +3,51 @@ package org.gavel.protocol.ledger;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Gives single auctions, whose items name no currency, that of the event. A guest then has one bill for everything. */
+/** Gives single auctions their currencies. At an event that is the event's, so a guest has one bill for everything. */
 public final class SingleAuctions {
     private SingleAuctions() {}
 
-    /**
-     * Returns the sales with this currency for the single auctions. Versions before 0.7 billed those without a
-     * currency. One that was paid for in that way stays as it is, or its buyer would be asked to pay again.
-     */
+    /** Returns the sales with this currency for the single auctions, none of which has recorded its own. */
     public static List<SaleResult> inCurrency(
             String currency, List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> guests) {
+        return inCurrency(currency, Map.of(), sales, entries, guests);
+    }
+
+    /**
+     * Returns the sales with a currency for each single auction.
+     *
+     * @param currency the event's currency, for the auctions from before version 0.8
+     * @param recorded the currencies that later auctions were given at their start, by ID
+     */
+    public static List<SaleResult> inCurrency(
+            String currency,
+            Map<String, String> recorded,
+            List<SaleResult> sales,
+            List<LedgerEntry> entries,
+            List<CheckedIn> guests) {
+        List<SaleResult> known = sales.stream()
+                .map(one -> recorded.containsKey(one.saleId()) ? withCurrency(one, recorded.get(one.saleId())) : one)
+                .toList();
+        return guess(currency, recorded.keySet(), known, entries, guests);
+    }
+
+    /**
+     * Versions before 0.7 billed single auctions without a currency. One that was paid for in that way stays as it is,
+     * or its buyer would be asked to pay again.
+     */
+    private static List<SaleResult> guess(
+            String currency,
+            Set<String> recorded,
+            List<SaleResult> sales,
+            List<LedgerEntry> entries,
+            List<CheckedIn> guests) {
         Set<String> singles = sales.stream()
-                .filter(SaleResult::single)
+                .filter(one -> one.single() && !recorded.contains(one.saleId()))
                 .map(SaleResult::saleId)
                 .collect(Collectors.toSet());
         if (currency.isEmpty() || singles.isEmpty()) {
@@ -28,7 +57,9 @@ public final class SingleAuctions {
                 ? paidWithoutCurrency(Ledger.of(sales, entries, guests), singles, currency)
                 : Set.of();
         return sales.stream()
-                .map(one -> one.single() && !paid.contains(one.saleId()) ? withCurrency(one, currency) : one)
+                .map(one -> singles.contains(one.saleId()) && !paid.contains(one.saleId())
+                        ? withCurrency(one, currency)
+                        : one)
                 .toList();
     }
 

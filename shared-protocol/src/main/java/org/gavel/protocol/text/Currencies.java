@@ -66,9 +66,16 @@ final class Currencies {
 
     /** Returns the number without its currency, or the unchanged text if the number is surrounded by anything else. */
     static String without(String amount) {
+        return split(amount).number();
+    }
+
+    /** An amount's number, and the currency before or else after it, which may be empty. */
+    record Parts(String number, String currency) {}
+
+    static Parts split(String amount) {
         Matcher parts = AROUND.matcher(amount);
         if (!parts.matches()) {
-            return amount;
+            return new Parts(amount, "");
         }
         String before = parts.group("before").strip();
         String point = "";
@@ -81,7 +88,11 @@ final class Currencies {
         boolean currencies =
                 (isCurrency(before) || COUNTRY_AND_SIGN.matcher(before).matches())
                         && isCurrency(parts.group("behind").strip());
-        return currencies ? point + parts.group("number") : amount;
+        return currencies
+                ? new Parts(
+                        point + parts.group("number"),
+                        before.isEmpty() ? parts.group("behind").strip() : before)
+                : new Parts(amount, "");
     }
 
     private static boolean isCurrency(String text) {

@@ -1,5 +1,6 @@
 package org.gavel.protocol.text;
 
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -28,6 +29,27 @@ public final class Money {
     /** Reads an amount that may begin or end with this currency, which can be any word, such as "Tokens". */
     public static long parse(String text, String currency) {
         return AmountGrammar.parse(withoutCurrency(text, currency), ".", () -> display(AMOUNT_CENTS_MAX, currency));
+    }
+
+    /**
+     * Returns the currency that these typed amounts name, or an empty string if they name none.
+     *
+     * @throws IllegalArgumentException if they name different ones
+     */
+    public static String currencyIn(List<String> amounts) {
+        String found = "";
+        for (String amount : amounts) {
+            String currency = Currencies.split(
+                            UnicodeCharacters.plainDigits(amount).strip())
+                    .currency();
+            if (found.isEmpty()) {
+                found = currency;
+            } else if (!currency.isEmpty() && !currencyKey(currency).equals(currencyKey(found))) {
+                throw new IllegalArgumentException(
+                        "the prices are in both " + found + " and " + currency + "; use one currency");
+            }
+        }
+        return found;
     }
 
     static String withoutCurrency(String text, String currency) {

@@ -33,7 +33,7 @@ final class BoardRows {
     /** Builds the row for an auction of one item. */
     static AuctionRow ofItem(AuctionInfo info, SaleModel single, Countdown clock, ClusterView view) {
         AuctionProgress progress = single.progress();
-        MoneyFormat money = SampleItems.money(info.itemId(), info.title());
+        MoneyFormat money = SampleItems.money(info);
         LotInfo lot = single.isKnown() ? single.currentLot().lot() : null;
         boolean over = isOver(info, progress);
         boolean newer = lot != null && (!lot.isOpen() || lot.bids() >= info.bids());

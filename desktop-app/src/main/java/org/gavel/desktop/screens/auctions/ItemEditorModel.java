@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 
 /** Holds what the user has typed for a new or an edited item, checks it and sends it to the manager. */
@@ -52,7 +54,7 @@ final class ItemEditorModel {
     }
 
     static ItemEditorModel of(ItemInfo item) {
-        ItemEditorModel model = new ItemEditorModel(item, SampleItems.money(item.id(), item.title()));
+        ItemEditorModel model = new ItemEditorModel(item, SampleItems.money(item));
         model.type(Field.TITLE, item.title());
         model.type(Field.DESCRIPTION, Objects.requireNonNullElse(item.description(), ""));
         model.type(Field.START_PRICE, model.money.format(item.startPriceCents()));
@@ -133,10 +135,10 @@ final class ItemEditorModel {
         boolean empty = text(field).isEmpty();
         return switch (field) {
             case TITLE, DESCRIPTION -> "";
-            case START_PRICE -> empty ? "The lowest first bid" : "Bids start at " + money.format(cents(field));
-            case INCREMENT -> "Minimum raise of " + money.format(incrementCents());
-            case RESERVE -> empty ? "No reserve" : "Not sold below " + money.format(cents(field));
-            case BUY_NOW -> empty ? "No buy-now price" : "Sold at once for " + money.format(cents(field));
+            case START_PRICE -> empty ? "The lowest first bid" : "Bids start at " + shown().format(cents(field));
+            case INCREMENT -> "Minimum raise of " + shown().format(incrementCents());
+            case RESERVE -> empty ? "No reserve" : "Not sold below " + shown().format(cents(field));
+            case BUY_NOW -> empty ? "No buy-now price" : "Sold at once for " + shown().format(cents(field));
         };
     }
 
@@ -163,7 +165,8 @@ final class ItemEditorModel {
                 cents(Field.START_PRICE),
                 incrementCents(),
                 optionalCents(Field.RESERVE),
-                optionalCents(Field.BUY_NOW));
+                optionalCents(Field.BUY_NOW),
+                currency());
         if (original == null) {
             return house.addItem(item);
         }
@@ -175,8 +178,22 @@ final class ItemEditorModel {
                 ifChanged(original.reserveCents(), item.reserveCents()),
                 original.reserveCents() != null && item.reserveCents() == null,
                 ifChanged(original.buyNowCents(), item.buyNowCents()),
-                original.buyNowCents() != null && item.buyNowCents() == null);
+                original.buyNowCents() != null && item.buyNowCents() == null,
+                ifChanged(original.currency(), item.currency()));
         return house.editItem(original.id(), edit).thenApply(done -> ItemInfo.of(item.withId(original.id())));
+    }
+
+    /** Returns the currency in which the start price is typed, or else the item's present one, which may be null. */
+    private String currency() {
+        String typed = Money.currencyIn(List.of(text(Field.START_PRICE)));
+        boolean isNew = !typed.isEmpty()
+                && !typed.equals(money.currency())
+                && MoneyFormat.ofEvent().currency().isEmpty();
+        return isNew ? typed : original == null ? null : original.currency();
+    }
+
+    private MoneyFormat shown() {
+        return currency() == null || !MoneyFormat.ofEvent().currency().isEmpty() ? money : new MoneyFormat(currency());
     }
 
     private static <T> T ifChanged(T before, T after) {

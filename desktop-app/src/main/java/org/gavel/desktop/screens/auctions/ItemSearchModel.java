@@ -232,7 +232,7 @@ final class ItemSearchModel {
         return new Row(
                 item,
                 PlainText.line(item.title()) + (repeated ? " · " + item.id() : ""),
-                SampleItems.money(item.id(), item.title()).format(item.startPriceCents()));
+                SampleItems.money(item).format(item.startPriceCents()));
     }
 
     private static int find(List<ItemInfo> items, String itemId) {

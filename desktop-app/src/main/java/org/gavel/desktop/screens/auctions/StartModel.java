@@ -56,7 +56,7 @@ final class StartModel {
     }
 
     private MoneyFormat money() {
-        return item == null ? MoneyFormat.PLAIN : SampleItems.money(item.id(), item.title());
+        return item == null ? MoneyFormat.PLAIN : SampleItems.money(item);
     }
 
     ItemInfo item() {

@@ -13,6 +13,17 @@ class ItemEditorModelTest {
     private final ItemEditorModel model = ItemEditorModel.ofNewItem();
 
     @Test
+    void shouldKeepTheCurrencyOfTheStartPrice() {
+        model.type(Field.TITLE, "Mug");
+        model.type(Field.START_PRICE, "€5");
+
+        model.save(house);
+
+        assertThat(model.hint(Field.START_PRICE)).isEqualTo("Bids start at €5");
+        assertThat(house.additions.get(0).item().currency()).isEqualTo("€");
+    }
+
+    @Test
     void shouldReadAmountsAsPeopleTypeThem() {
         model.type(Field.TITLE, " Oak table ");
         model.type(Field.START_PRICE, "12,50");

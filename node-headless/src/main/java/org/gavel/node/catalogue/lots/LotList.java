@@ -11,8 +11,9 @@ import org.gavel.protocol.auction.SaleWay;
  * @param lots the lots in the list's order, with unique numbers
  * @param notes messages about what was skipped or assumed, for the user to review before the sale
  * @param reading which sheet was read and which column became what
+ * @param currency the currency symbol of the amounts, or null if they have none
  */
-public record LotList(List<Lot> lots, List<String> notes, Reading reading) {
+public record LotList(List<Lot> lots, List<String> notes, Reading reading, String currency) {
     /** A long evening sale has about 800 lots. */
     public static final int LOTS_MAX = 1_000;
 
@@ -23,7 +24,7 @@ public record LotList(List<Lot> lots, List<String> notes, Reading reading) {
 
     /** Creates a list that did not come from a file. */
     public LotList(List<Lot> lots, List<String> notes) {
-        this(lots, notes, Reading.NONE);
+        this(lots, notes, Reading.NONE, null);
     }
 
     /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */

@@ -91,7 +91,7 @@ final class LotRows {
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, notes(), reading);
+        return new LotList(lots, notes(), reading, currency);
     }
 
     private Lot lot(Row row) {

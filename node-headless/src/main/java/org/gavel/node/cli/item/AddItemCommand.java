@@ -73,7 +73,8 @@ final class AddItemCommand extends BidderCommand {
                 values.startPriceCents,
                 values.incrementCents == null ? Steps.usual(values.startPriceCents) : values.incrementCents,
                 values.reserveCents,
-                values.buyNowCents);
+                values.buyNowCents,
+                values.currency());
         values.check(item.complaint());
         return item;
     }

@@ -69,7 +69,8 @@ final class EditItemCommand extends BidderCommand {
                 values.reserveCents,
                 noReserve,
                 values.buyNowCents,
-                noBuyNow);
+                noBuyNow,
+                values.currency());
         if (edit.equals(NO_CHANGE)) {
             throw CliException.usage(
                     "say what to change, with --title, --description, --start-price, --increment, --reserve or --buy-now");

@@ -1,11 +1,15 @@
 package org.gavel.node.cli.item;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Holds the options that {@code item add} and {@code item edit} share. Those that were not given are null. */
 final class ItemOptions {
@@ -46,6 +50,21 @@ final class ItemOptions {
             paramLabel = "TEXT",
             description = "what bidders should know, in up to " + Item.DESCRIPTION_CHARS_MAX + " characters")
     String description;
+
+    @Spec
+    CommandSpec spec;
+
+    /** Returns the currency in which the prices were typed, or null if they name none. */
+    String currency() {
+        try {
+            String currency = Money.currencyIn(Stream.of("--start-price", "--increment", "--reserve", "--buy-now")
+                    .flatMap(name -> spec.findOption(name).originalStringValues().stream())
+                    .toList());
+            return currency.isEmpty() ? null : currency;
+        } catch (IllegalArgumentException e) {
+            throw CliException.usage(e.getMessage());
+        }
+    }
 
     /** Reports an invalid value as a usage error, so that nothing is sent. */
     void check(Optional<String> complaint) {

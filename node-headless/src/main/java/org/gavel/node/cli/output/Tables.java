@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.MachineRisk;
@@ -25,6 +26,7 @@ public final class Tables {
     private static final String UNHEARD = "-";
 
     private static final int WORDS_SHOWN = 5;
+    private static final int RESULTS_SHOWN = 10;
 
     private Tables() { }
 
@@ -94,7 +96,11 @@ public final class Tables {
         List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima, quorums));
         if (!over.isEmpty()) {
             lines.add("");
-            lines.addAll(results(over));
+            int earlier = Math.max(0, over.size() - RESULTS_SHOWN);
+            lines.addAll(results(over.subList(earlier, over.size())));
+            if (earlier > 0) {
+                lines.add("and " + earlier + " earlier; 'results' shows them");
+            }
         }
         return lines;
     }
@@ -115,7 +121,7 @@ public final class Tables {
     }
 
     private static String state(AuctionInfo auction) {
-        return auction.mayRunElsewhere() ? "unknown" : auction.standsStill() ? "no quorum" : auction.state();
+        return auction.mayRunElsewhere() || auction.status() == AuctionStatus.RUNNING && !auction.isReported() ? "unknown" : auction.standsStill() ? "no quorum" : auction.state();
     }
 
     /** What was sold, to whom, for how much. */

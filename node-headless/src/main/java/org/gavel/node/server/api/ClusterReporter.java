@@ -303,9 +303,20 @@ final class ClusterReporter {
 
     AuctionInfo auction(DirectoryEntry auction) {
         SaleTerms sale = auction.assignment().item().sale();
+        AuctionInfo info = info(auction);
+        info = info.withDetails(
+                auction.stage().isOver() ? null : isReported(auction, info),
+                auction.assignment().currency());
         return sale == null
-                ? withBuyNow(info(auction), auction)
-                : info(auction).withWay(sale.way().word());
+                ? withBuyNow(info, auction)
+                : info.withWay(sale.way().word());
+    }
+
+    /** Zeros are true only if the auctioneer of an opened auction has reported them, as it does for a new sale. */
+    private boolean isReported(DirectoryEntry auction, AuctionInfo info) {
+        Message.ActiveReport report = replicas.auctioneerReport(auction);
+        return info.isReported()
+                || report != null && !info.standsStill() && AuctionStatus.of(report.state()) != AuctionStatus.PENDING;
     }
 
     /** Adds the buy-now price, once the auction's nodes have reported bids that leave it on offer. */

@@ -16,17 +16,23 @@ import org.gavel.protocol.wire.MalformedException;
  * @param group      number of its group: behind the foundation's, by 1 + that count, so that no other ring has it
  * @param item       with the prices that hold in this auction
  * @param requestId  of the start that asked for it: a repeat gets this same auction
+ * @param currency   the currency of a single auction, which is empty if it has none; null for a sale, and before log format 19
  */
-public record Assignment(String auctionId, long group, Item item, Uid seller, String sellerName, long durationMs, String requestId) {
+public record Assignment(String auctionId, long group, Item item, Uid seller, String sellerName, long durationMs, String requestId, String currency) {
+    /** Creates an assignment whose currency is not recorded. */
+    public Assignment(String auctionId, long group, Item item, Uid seller, String sellerName, long durationMs, String requestId) {
+        this(auctionId, group, item, seller, sellerName, durationMs, requestId, null);
+    }
+
     JsonObject toJson() {
         return Json.object("auctionId", auctionId, "group", group, "item", item.toJson(), "seller", seller.toString(), "sellerName", sellerName, "durationMs", durationMs,
-            "requestId", requestId);
+            "requestId", requestId, "currency", currency);
     }
 
     static Assignment fromJson(JsonFields json) throws MalformedException {
         return new Assignment(json.text("auctionId", AuctionTerms.AUCTION_ID_CHARS_MAX), json.number("group"),
                 Item.fromJson(JsonFields.of(json.raw("item"), "the item")), json.uid("seller"),
                 json.text("sellerName", Participant.NAME_CHARS_MAX), json.number("durationMs"),
-                json.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX));
+                json.text("requestId", RingCommand.REQUEST_ID_CHARS_MAX), json.textOr("currency", RingCommand.TEXT_CHARS_MAX, null));
     }
 }

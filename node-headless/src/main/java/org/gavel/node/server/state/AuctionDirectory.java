@@ -3,28 +3,76 @@ package org.gavel.node.server.state;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.LedgerEntry;
 
 /**
  * The table of auctions, with its two indexes: those whose nodes are busy in the order of their claims, those that are over and freed in the order of their ends.
- * Pure storage: the rules are {@link RingState}'s.
+ * It keeps every auction that a bill depends on, and says when it has no room for another.
  */
 final class AuctionDirectory {
-    /** Auctions that are over, and whose nodes are idle again, still answered for. The others hold an item each, or a node each. */
-    static final int OVER_MAX = 1_000;
+    private static final String REMEDY = "; save the results, and continue in a new event or cluster";
 
-    /** What became of the lots of sales that are over, in characters: some forty long evenings. The oldest are forgotten first. */
-    static final int RECORDS_CHARS_MAX = 8_000_000;
-
+    private final ResultLimits limits;
     private final Map<String, DirectoryEntry> byId = new LinkedHashMap<>();
     private final Map<String, String> idByRequest = new HashMap<>();
     private final Map<PeerId, List<String>> idsByBusyNode = new HashMap<>();
+    /** The IDs of the auctions that bills depend on, although they may have sold nothing. */
+    private final Set<String> corrected = new HashSet<>();
+    /** The IDs of the single auctions that are over and have a buyer. */
+    private final Set<String> sold = new HashSet<>();
+    /** False while replaying a log from before format 19, which forgot the oldest auctions and lots whatever they had sold. */
+    private boolean keepsBills;
+    /** The number of forgotten auctions that no bill depended on. */
+    private long unbilledForgotten;
+
+    AuctionDirectory(ResultLimits limits) {
+        this.limits = limits;
+    }
+
+    void keepBills() {
+        keepsBills = true;
+    }
+
+    /** Returns why another auction, or another sale of many lots, cannot start. */
+    Optional<String> refusal(boolean isSale) {
+        if (byId.values().stream().filter(entry -> !entry.freed() || isBilled(entry)).count() >= limits.billedMax()) {
+            return Optional.of("this cluster has reached its limit of " + limits.billedMax() + " auctions and sales with bills" + REMEDY);
+        }
+        return isSale && recordsChars() >= limits.recordsCharsMax()
+                ? Optional.of("this cluster has no room for the lots of another sale" + REMEDY) : Optional.empty();
+    }
+
+    /** Returns why a ledger entry cannot be made: it would sell the item of an auction that was forgotten after the clerk had read it. */
+    Optional<String> refusal(Change change) {
+        return unbilledForgotten > 0 && change instanceof Change.Correction it && !byId.containsKey(it.hammer().saleId())
+                ? Optional.of("the cluster no longer has auction " + it.hammer().saleId() + "; auction the item again, or enter a charge") : Optional.empty();
+    }
+
+    /** Keeps the auction that a ledger entry corrects. */
+    void onEntry(Change change) {
+        if (change instanceof Change.Correction it) {
+            corrected.add(it.hammer().saleId());
+        }
+    }
+
+    private boolean isBilled(DirectoryEntry entry) {
+        return entry.assignment().item().sale() != null && entry.stage() != AuctionStage.LAPSED
+                || sold.contains(entry.auctionId()) || corrected.contains(entry.auctionId());
+    }
+
+    long unbilledForgotten() {
+        return unbilledForgotten;
+    }
 
     /** Adds or replaces, and forgets what was over first if there are too many. Never one whose nodes still serve it: they learn from here that they may go. */
     void put(DirectoryEntry entry) {
@@ -32,17 +80,30 @@ final class AuctionDirectory {
         if (entry.freed() && before != null && !before.freed()) {
             byId.remove(entry.auctionId());
         }
-        byId.put(entry.auctionId(), entry);
-        idByRequest.put(entry.assignment().requestId(), entry.auctionId());
+        index(entry);
         prune();
-        pruneRecords();
+        if (!keepsBills) {
+            pruneRecords();
+        }
         indexNodes();
     }
 
+    private void index(DirectoryEntry entry) {
+        byId.put(entry.auctionId(), entry);
+        idByRequest.put(entry.assignment().requestId(), entry.auctionId());
+        if (entry.hasBuyer()) {
+            sold.add(entry.auctionId());
+        }
+    }
+
+    private long recordsChars() {
+        return byId.values().stream().mapToLong(entry -> entry.record().length()).sum();
+    }
+
     private void pruneRecords() {
-        long chars = byId.values().stream().mapToLong(entry -> entry.record().length()).sum();
+        long chars = recordsChars();
         for (DirectoryEntry entry : all()) {
-            if (chars > RECORDS_CHARS_MAX && !entry.record().isEmpty()) {
+            if (chars > limits.recordsCharsMax() && !entry.record().isEmpty()) {
                 chars -= entry.record().length();
                 byId.put(entry.auctionId(), entry.withRecord(""));
             }
@@ -50,15 +111,21 @@ final class AuctionDirectory {
     }
 
     private void prune() {
-        long over = byId.values().stream().filter(DirectoryEntry::freed).count();
-        for (Iterator<DirectoryEntry> all = byId.values().iterator(); over > OVER_MAX && all.hasNext();) {
+        long over = byId.values().stream().filter(this::mayForget).count();
+        for (Iterator<DirectoryEntry> all = byId.values().iterator(); over > limits.unbilledMax() && all.hasNext();) {
             DirectoryEntry entry = all.next();
-            if (entry.freed()) {
+            if (mayForget(entry)) {
                 all.remove();
+                sold.remove(entry.auctionId());
+                unbilledForgotten += keepsBills ? 1 : 0;
                 idByRequest.remove(entry.assignment().requestId(), entry.auctionId());
                 over--;
             }
         }
+    }
+
+    private boolean mayForget(DirectoryEntry entry) {
+        return entry.freed() && !(keepsBills && isBilled(entry));
     }
 
     private void indexNodes() {
@@ -87,13 +154,20 @@ final class AuctionDirectory {
         return new ArrayList<>(byId.values());
     }
 
-    void replaceAll(Collection<DirectoryEntry> entries) {
+    /** Returns the snapshot's field that {@link #replaceAll} takes, which is null until the directory keeps bills. */
+    Long unbilledForgottenToJson() {
+        return keepsBills ? unbilledForgotten : null;
+    }
+
+    void replaceAll(Collection<DirectoryEntry> entries, Long forgotten, List<LedgerEntry> ledger) {
         byId.clear();
         idByRequest.clear();
-        entries.forEach(entry -> {
-            byId.put(entry.auctionId(), entry);
-            idByRequest.put(entry.assignment().requestId(), entry.auctionId());
-        });
+        sold.clear();
+        corrected.clear();
+        keepsBills = forgotten != null;
+        unbilledForgotten = keepsBills ? forgotten : 0;
+        entries.forEach(this::index);
+        ledger.forEach(entry -> onEntry(entry.change()));
         indexNodes();
     }
 }

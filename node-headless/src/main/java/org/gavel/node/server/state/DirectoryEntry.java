@@ -90,7 +90,16 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
         return !freed;
     }
 
-    /** Returns true for a sale that was opened and is over, but whose lots were lost with its nodes or dropped to save space. */
+    /** Returns true for a single auction that has sold its item. A result that cannot be read may have. */
+    boolean hasBuyer() {
+        try {
+            return stage == AuctionStage.FINISHED && assignment.item().sale() == null && Outcome.fromJson(result).sold();
+        } catch (MalformedException e) {
+            return true;
+        }
+    }
+
+    /** Returns true for a sale that was opened and is over, but whose lots were lost with its nodes or dropped by a version before 0.8. */
     public boolean lacksLots() {
         return assignment.item().sale() != null
                 && (stage == AuctionStage.CANCELLED || stage == AuctionStage.FINISHED && record.isEmpty());
@@ -117,7 +126,12 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
 
     DirectoryEntry withItem(Item item) {
         return new DirectoryEntry(new Assignment(auctionId(), assignment.group(), item, assignment.seller(), assignment.sellerName(), assignment.durationMs(),
-            assignment.requestId()), group, stage, freed, result, record);
+            assignment.requestId(), assignment.currency()), group, stage, freed, result, record);
+    }
+
+    DirectoryEntry withCurrency(String currency) {
+        return new DirectoryEntry(new Assignment(auctionId(), assignment.group(), assignment.item(), assignment.seller(), assignment.sellerName(),
+            assignment.durationMs(), assignment.requestId(), currency), group, stage, freed, result, record);
     }
 
     DirectoryEntry withStage(AuctionStage other) {

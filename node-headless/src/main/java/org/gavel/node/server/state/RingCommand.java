@@ -135,14 +135,22 @@ public sealed interface RingCommand {
         }
     }
 
-    /** Claims an item for a new auction on these nodes (ring order) with these acceptors. */
-    record Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors) implements RingCommand {
+    /**
+     * Claims an item for a new auction on these nodes (ring order) with these acceptors.
+     *
+     * @param keepsBills whether the ring records the auction's currency, and from then on keeps all that bills depend on; false before log format 19
+     */
+    record Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors, boolean keepsBills) implements RingCommand {
+        public Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors) {
+            this(start, members, acceptors, true);
+        }
+
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "itemId", start.itemId(), "requestId", start.requestId(), "clientUid", start.seller().toString(), "sellerName", start.sellerName(),
                 "durationMs", start.durationMs(), "startPriceCents", start.startPriceCents(), "reserveCents", start.reserveCents(),
                 "sale", start.sale() == null ? null : start.sale().toJson(), "members", Json.array(members, NodeJson::write), "acceptors", Json.array(acceptors, NodeJson::write));
-            Json.add(json, "row", start.row() == null ? null : start.row().toJson());
+            Json.add(json, "row", start.row() == null ? null : start.row().toJson(), "keepsBills", keepsBills ? true : null);
         }
     }
 
@@ -416,6 +424,6 @@ public sealed interface RingCommand {
                 in.numberOr("reserveCents", null), in.has("sale") ? Item.fromJson(in.object("sale", "the sale")) : null,
                 in.has("row") ? Item.fromJson(in.object("row", "the item")) : null);
         return new Claim(start, in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode),
-                in.list("acceptors", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readAcceptor));
+                in.list("acceptors", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readAcceptor), in.flagOr("keepsBills", false));
     }
 }

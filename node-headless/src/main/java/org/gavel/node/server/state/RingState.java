@@ -22,6 +22,7 @@ import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.DirectoryPage;
+import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -38,14 +39,14 @@ public final class RingState implements StateMachine {
 
     /** An auction's group number has the generation of its ring above this many bits. */
     static final int GENERATION_SHIFT = 24;
-    private static final int ENTRIES_READ_MAX = AuctionDirectory.OVER_MAX + ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX;
+    private static final int ENTRIES_READ_MAX = ResultLimits.DEFAULTS.unbilledMax() + ResultLimits.DEFAULTS.billedMax() + ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX;
     private static final String MERGING = "this ring is merging with another ring of the cluster; try again in a moment";
 
     private final ItemStock items = new ItemStock();
-    private final AuctionDirectory directory = new AuctionDirectory();
+    private final AuctionDirectory directory;
     private HistoryArchive histories = new HistoryArchive();
     private final ClaimRules claims = new ClaimRules(this);
-    private final AuctionLifecycle course = new AuctionLifecycle(directory, items, claims);
+    private final AuctionLifecycle course;
     private final OwnedNames people = new OwnedNames();
     private final OwnedNames machines = new OwnedNames();
     private final OperatorLog operators = new OperatorLog();
@@ -62,6 +63,16 @@ public final class RingState implements StateMachine {
     private boolean united;
     private long auctionsStarted;
     private String erasure = "";
+
+    public RingState() {
+        this(ResultLimits.DEFAULTS);
+    }
+
+    /** Creates a state with smaller limits, for tests. All replicas of a ring must have the same ones. */
+    public RingState(ResultLimits limits) {
+        directory = new AuctionDirectory(limits);
+        course = new AuctionLifecycle(directory, items, claims);
+    }
 
     /** What {@code replication} puts into a config entry as its payload. */
     public static String payload(RingView view) {
@@ -250,7 +261,10 @@ public final class RingState implements StateMachine {
     }
 
     private RingOutcome enter(RingCommand.Enter command) {
-        Optional<String> refusal = dissolved ? Optional.of(MERGING) : ledger.append(command);
+        Optional<String> refusal = dissolved ? Optional.of(MERGING) : directory.refusal(command.change()).or(() -> ledger.append(command));
+        if (refusal.isEmpty()) {
+            directory.onEntry(command.change());
+        }
         if (refusal.isEmpty() && command.change() instanceof Change.Naming naming) {
             GivenNames.of(naming).forEach(web::onNameGiven);
         } else if (refusal.isEmpty() && ledger.revokesNames(command.change())) {
@@ -277,7 +291,26 @@ public final class RingState implements StateMachine {
     private RingOutcome changeWeb(RingCommand.Web command) {
         Supplier<RingOutcome> rule = () -> outcome(command, dissolved ? Optional.of(MERGING)
                 : web.apply(command.change(), paddlesFor(command.kept()), view));
-        return command.change().isIdempotent() ? rule.get() : once(command.requestId(), command, rule);
+        String currency = eventCurrency();
+        RingOutcome outcome = command.change().isIdempotent() ? rule.get() : once(command.requestId(), command, rule);
+        if (!eventCurrency().equals(currency)) {
+            followEventCurrency();
+        }
+        return outcome;
+    }
+
+    private String eventCurrency() {
+        return web.event().get(EventField.CURRENCY);
+    }
+
+    /** An event has one currency. Elsewhere, an item keeps the one in which it was entered. */
+    private String currencyOf(Item item) {
+        return eventCurrency().isEmpty() ? item.currencyOrEmpty() : eventCurrency();
+    }
+
+    /** An organiser can still correct the event's currency while its running auctions have no bids. Those that are over keep theirs. */
+    private void followEventCurrency() {
+        auctionsRunning().stream().filter(e -> e.assignment().currency() != null).forEach(e -> directory.put(e.withCurrency(currencyOf(e.assignment().item()))));
     }
 
     private RingOutcome erase(RingCommand.Erase command) {
@@ -313,21 +346,25 @@ public final class RingState implements StateMachine {
 
     /** Why this start would be refused however many nodes were idle; empty if it would not. */
     public Optional<String> startRefusal(RingCommand.Start start) {
-        return Optional.ofNullable(claims.itemRefusal(start));
+        return Optional.ofNullable(claims.itemRefusal(start)).or(() -> directory.refusal(start.sale() != null));
     }
 
     private RingOutcome claim(RingCommand.Claim command) {
         // A claim sequenced behind the dissolution would sell in a ring that nobody asks any more.
         String refusal = dissolved ? MERGING : claims.refusal(command);
+        RingCommand.Start start = command.start();
+        if (refusal == null && command.keepsBills()) {
+            directory.keepBills();
+            refusal = directory.refusal(start.sale() != null).orElse(null);
+        }
         if (refusal != null) {
             return RingOutcome.rejected(command.type(), refusal);
         }
-        RingCommand.Start start = command.start();
         CatalogueItem item = items.item(start.itemId()).orElseGet(() -> CatalogueItem.available(start.row() == null ? start.sale() : start.row()));
         auctionsStarted++;
         Assignment assignment = new Assignment(start.itemId() + "-" + auctionsStarted, groupNumber(),
                 item.item().withPrices(start.startPriceCents(), start.reserveCents()), start.seller(), start.sellerName(), start.durationMs(),
-                start.requestId());
+                start.requestId(), command.keepsBills() && start.sale() == null ? currencyOf(item.item()) : null);
         DirectoryEntry entry = new DirectoryEntry(assignment,
                 new DirectoryEntry.Group(command.members(), command.acceptors(), List.of(), List.of(), Uid.NOBODY, 0), AuctionStage.ASSIGNED, false, "", "");
         items.claim(item, entry.auctionId());
@@ -436,9 +473,9 @@ public final class RingState implements StateMachine {
         return items.ownerOf(itemId);
     }
 
-    /** Returns how many finished auctions the directory has dropped to stay within its limit. */
+    /** Returns how many auctions that may have had bills are missing from the directory. Only versions before 0.8 dropped those. */
     public long auctionsForgotten() {
-        return auctionsStarted - directory.all().size();
+        return auctionsStarted - directory.all().size() - directory.unbilledForgotten();
     }
 
     /** False until an INM has put its items into the log. */
@@ -595,7 +632,7 @@ public final class RingState implements StateMachine {
             "operators", operators.toJson(), "ledger", ledger.toJson(), "desks", checkoutDesk.toJson(), "paddles", paddles.toJson(),
             "stock", items.historyJson(), "erasure", erasure.isEmpty() ? null : erasure, "external", external.toJson(), "web", web.toJson(),
             "reservedPaddles", paddles.reservedToJson(), "sharesNodes", sharesNodes ? true : null, "united", united ? true : null,
-            "skippedPaddles", paddles.gapsToJson(), HistoryArchive.FIELD, histories.toJson());
+            "skippedPaddles", paddles.gapsToJson(), "unbilledForgotten", directory.unbilledForgottenToJson(), HistoryArchive.FIELD, histories.toJson());
     }
 
     @Override
@@ -619,6 +656,7 @@ public final class RingState implements StateMachine {
         boolean restoredSharing = in.flagOr("sharesNodes", false);
         boolean restoredUnited = in.flagOr("united", false);
         String restoredErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");
+        Long unbilledForgotten = in.numberOr("unbilledForgotten", null);
         auctionsStarted = in.number("auctionsStarted");
         erasure = restoredErasure;
         founded = restoredFounded;
@@ -627,7 +665,7 @@ public final class RingState implements StateMachine {
         united = restoredUnited;
         view = restored;
         items.replaceWith(restoredItems);
-        directory.replaceAll(entries);
+        directory.replaceAll(entries, unbilledForgotten, restoredLedger.all());
         histories = restoredHistories;
         answers.replaceAll(restoredAnswers);
         people.replaceAll(restoredPeople);

@@ -10,7 +10,7 @@
  * <p>Invariants: an item is claimed by at most one auction and sold at most once; every change of an item compares the auction id; one
  * start of a node serves at most one auction; auction ids and group numbers are never used again; a repeated request gets its first
  * auction, or the answer that it had, from whichever INM; no entry, whatever its bytes, throws.
- * <p>Limits: {@code AuctionDirectory.OVER_MAX} auctions that are over (with their request ids, the oldest forgotten first), {@code RequestAnswers.KEPT_MAX} answers,
+ * <p>Limits: {@code ResultLimits} for auctions that are over (with their request ids), {@code RequestAnswers.KEPT_MAX} answers,
  * {@code ItemCatalogue.ITEMS_MAX} items, {@code DirectoryEntry.Group.MEMBERS_MAX} nodes per auction.
  * <p>Tested in {@code RingStateTest}, {@code RingPropertyTest}, {@code AuctionMachineTest}.
  */

@@ -68,6 +68,20 @@ class ItemCommandsTest {
     }
 
     @Test
+    void shouldKeepTheCurrencyInWhichAnItemWasEntered() throws IOException {
+        Files.writeString(folder.resolve("mugs.csv"), "Title,Start price\nTin mug,£5\n");
+
+        succeed("item add Blue mug --start-price €5 --reserve 8 EUR");
+        succeed("item edit blue-mug --start-price 6");
+        succeed("item add Red mug --start-price 5");
+        succeed("item edit red-mug --start-price 5 CHF");
+        succeed("item import @mugs.csv");
+
+        assertThat(list("--search mug").items()).extracting(ItemInfo::currency).containsExactly("€", "CHF", "£");
+        assertThat(fail(2, "item add Cup --start-price €5 --reserve $8")).contains("in both € and $");
+    }
+
+    @Test
     void shouldAddEditAndRemoveAnItem() {
         assertThat(succeed("item add Oak table --start-price 80 --increment 2 --reserve 90 --description Old"))
                 .containsExactly("added oak-table from 80.00 in steps of 2.00; 'start oak-table' auctions it");

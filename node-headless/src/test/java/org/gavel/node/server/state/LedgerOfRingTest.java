@@ -116,17 +116,6 @@ class LedgerOfRingTest {
     }
 
     @Test
-    void shouldCountTheAuctionsThatItHasForgotten() {
-        for (int i = 1; i <= AuctionDirectory.OVER_MAX + 2; i++) {
-            String auctionId =
-                    lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId();
-            lab.say(new RingCommand.Settle(auctionId, RingLab.closed(false)));
-            lab.say(new RingCommand.Freed(auctionId));
-        }
-        assertThat(ring.auctionsForgotten()).isEqualTo(2);
-    }
-
-    @Test
     void shouldSkipEnteredPaddlesOnlyForEntriesThatSaySo() throws MalformedException {
         enter("r1", new Change.Merge(Bidder.inTheRoom("eve-1", 501, ""), Bidder.inTheRoom("eve-1", 502, "")));
         enter("r2", new Change.Collection(Bidder.inTheRoom("eve-1", 503, ""), List.of("eve-1/1")));

@@ -20,8 +20,16 @@ import org.gavel.protocol.wire.MalformedException;
 final class RingLab {
     static final long FOUNDATION = 77;
 
-    final RingState state = new RingState();
+    final RingState state;
     private long index;
+
+    RingLab() {
+        this(ResultLimits.DEFAULTS);
+    }
+
+    private RingLab(ResultLimits limits) {
+        state = new RingState(limits);
+    }
 
     static NodeRef node(int n) {
         return node(n, 1);
@@ -49,7 +57,11 @@ final class RingLab {
 
     /** A ring of that size with the built-in items. */
     static RingLab of(int size) {
-        RingLab lab = new RingLab();
+        return of(size, ResultLimits.DEFAULTS);
+    }
+
+    static RingLab of(int size, ResultLimits limits) {
+        RingLab lab = new RingLab(limits);
         lab.install(ring(size));
         lab.say(new RingCommand.Catalogue(ItemCatalogue.samples().items()));
         return lab;

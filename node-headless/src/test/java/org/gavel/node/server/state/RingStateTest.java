@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules of the ring's state, protocol.md section 8, one by one. */
 class RingStateTest {
+    private static final int OVER_MAX = ResultLimits.DEFAULTS.unbilledMax();
+
     private final RingLab lab = RingLab.of(9);
     private final RingState ring = lab.state;
 
@@ -345,13 +347,13 @@ class RingStateTest {
 
     @Test
     void shouldForgetTheOldestAuctionsThatAreOver() {
-        int rounds = AuctionDirectory.OVER_MAX + 5;
+        int rounds = OVER_MAX + 5;
         for (int i = 1; i <= rounds; i++) {
             assertThat(lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId()).isEqualTo("lamp-" + i);
             lab.say(new RingCommand.Settle("lamp-" + i, RingLab.closed(false)));
             lab.say(new RingCommand.Freed("lamp-" + i));
         }
-        assertThat(ring.auctions()).hasSize(AuctionDirectory.OVER_MAX);
+        assertThat(ring.auctions()).hasSize(OVER_MAX);
         assertThat(ring.auction("lamp-5")).isEmpty();
         assertThat(ring.auctionOfRequest("r5")).isEmpty();
         assertThat(ring.auctionOfRequest("r6")).isPresent();
@@ -362,7 +364,7 @@ class RingStateTest {
     @Test
     void shouldNotForgetALongAuctionWhenItEndsAfterAThousandShortOnes() {
         lab.say(RingLab.claim("lamp", "long", 2, 3, 4, 5));
-        for (int i = 2; i <= AuctionDirectory.OVER_MAX + 5; i++) {
+        for (int i = 2; i <= OVER_MAX + 5; i++) {
             lab.say(RingLab.claim("globe", "r" + i, 6, 7, 8, 9));
             lab.say(new RingCommand.Settle("globe-" + i, RingLab.closed(false)));
             lab.say(new RingCommand.Freed("globe-" + i));
@@ -371,8 +373,8 @@ class RingStateTest {
         assertThat(ring.auction("lamp-1")).as("settled").isPresent();
         assertThat(lab.say(RingLab.claim("globe", "busy", 5, 6, 7, 8)).reason()).as("its nodes serve it still").contains("lamp-1");
         lab.say(new RingCommand.Freed("lamp-1"));
-        assertThat(ring.auction("lamp-1")).as("freed last, forgotten last").isPresent();
-        assertThat(ring.auctions()).hasSize(AuctionDirectory.OVER_MAX);
+        assertThat(ring.auction("lamp-1")).as("it has a buyer").isPresent();
+        assertThat(ring.auctions()).hasSize(OVER_MAX + 1);
     }
 
     @Test

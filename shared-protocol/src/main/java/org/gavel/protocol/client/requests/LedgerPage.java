@@ -12,7 +12,7 @@ import org.gavel.protocol.client.AuctionInfo;
  * @param more whether further entries follow
  * @param auctions all auctions and sales that the ring remembers; empty on every page but the last
  * @param withoutLots the IDs of the sales that are over and whose lots the ring does not have
- * @param forgotten the number of auctions that the ring has dropped from its directory
+ * @param forgotten the number of auctions that a version before 0.8 has dropped, whatever they had sold
  * @param hasWebGuests whether the web directory has guests, whom the ledger lists too
  * @param doubt a sentence on why the answering node may lack entries or sales, or null
  * @param electing whether a majority is reachable, so that a manager is likely to remove the doubt soon

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleInfo;
@@ -193,6 +194,10 @@ public final class LedgerReader {
     private Ledger ledger(List<Part> parts, LedgerPage page, List<LedgerEntry> entries, List<CheckedIn> guests) {
         List<SaleResult> results = SingleAuctions.inCurrency(
                 Objects.requireNonNullElse(page.currency(), ""),
+                page.auctions().stream()
+                        .filter(auction -> auction.currency() != null)
+                        .collect(Collectors.toMap(
+                                AuctionInfo::auctionId, AuctionInfo::currency, (first, second) -> second)),
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList(),
                 entries,
                 guests);

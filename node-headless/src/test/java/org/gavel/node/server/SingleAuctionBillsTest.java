@@ -1,0 +1,117 @@
+package org.gavel.node.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.cli.output.Tables;
+import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.ResultLimits;
+import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the bills of single auctions keep their amounts and their currencies. */
+class SingleAuctionBillsTest {
+    private static final long BOUND_MS = 40_000;
+
+    private final SimulatedCluster cluster = new SimulatedCluster(1);
+    private final Bidder desk = cluster.bidder("desk");
+
+    @BeforeEach
+    void startNodes() {
+        cluster.start(5).settle();
+    }
+
+    private <T> T await(CompletableFuture<T> answer) {
+        return cluster.await("an answer", answer, BOUND_MS);
+    }
+
+    private void awaitEnd() {
+        cluster.await(
+                "idle nodes", () -> cluster.state().auctions().stream().allMatch(DirectoryEntry::freed), BOUND_MS);
+        cluster.await("released replicas", () -> cluster.idle().size() == 4, BOUND_MS);
+    }
+
+    private void sell(String itemId, String buyer, long cents) {
+        String auctionId = cluster.startAuction(desk, itemId, 2_000).auctionId();
+        assertThat(cluster.bid(cluster.bidder(buyer), auctionId, cents).accepted())
+                .isTrue();
+        awaitEnd();
+    }
+
+    private Bill billOf(String guest) {
+        Ledger ledger = await(cluster.bidder("reader of " + guest).client.ledger());
+        assertThat(ledger.warnings()).isEmpty();
+        assertThat(ledger.bills(ledger.guest(guest))).hasSize(1);
+        return ledger.bills(ledger.guest(guest)).get(0);
+    }
+
+    private void setCurrency(String currency) {
+        await(desk.client.web().changeEvent(new EventChange.SetField(EventField.CURRENCY, currency)));
+    }
+
+    @Test
+    @Tag("full")
+    void shouldKeepBillsAndShortenTheStatusAfterAThousandMoreAuctions() {
+        sell("lamp", "Ada", 120_00);
+        sell("mirror", "Bo", 80_00);
+        Ledger ledger = await(desk.client.ledger());
+        await(desk.client.record(ledger.changes().pay(ledger.guest("Ada"), PaymentMethod.CASH), ""));
+
+        for (int i = 0; i < ResultLimits.DEFAULTS.unbilledMax() + 10; i++) {
+            cluster.startAuction(desk, "globe", 1_000);
+            awaitEnd();
+        }
+        String running = cluster.startAuction(desk, "violin", 600_000).auctionId();
+
+        assertThat(billOf("Ada").paidCents()).isEqualTo(120_00);
+        assertThat(billOf("Ada").balanceCents()).isZero();
+        assertThat(billOf("Bo").balanceCents()).isEqualTo(80_00);
+        assertThat(Tables.status(await(desk.client.status()), List.of()))
+                .hasSizeLessThan(30)
+                .anyMatch(line -> line.startsWith(running))
+                .anyMatch(line -> line.startsWith("globe-1012"))
+                .contains("and 992 earlier; 'results' shows them");
+    }
+
+    @Test
+    void shouldBillAnItemOfALabInTheCurrencyInWhichItWasEntered() {
+        await(desk.client.items().add(new NewItem("mug", "Mug", null, 5_00, 1_00, null, null, "€")));
+
+        sell("mug", "Ada", 5_00);
+
+        assertThat(billOf("Ada").currency()).isEqualTo("€");
+    }
+
+    @Test
+    void shouldKeepTheCurrencyOfAnAuctionThatIsOver() {
+        sell("lamp", "Ada", 120_00);
+        setCurrency("CHF");
+        sell("mirror", "Bo", 80_00);
+
+        setCurrency("£");
+
+        assertThat(billOf("Ada").currency()).isEmpty();
+        assertThat(billOf("Bo").currency()).isEqualTo("CHF");
+    }
+
+    @Test
+    void shouldCorrectTheCurrencyOfARunningAuctionWithTheEvents() {
+        setCurrency("CHF");
+        String auctionId = cluster.startAuction(desk, "lamp", 5_000).auctionId();
+
+        setCurrency("£");
+        cluster.bid(cluster.bidder("Ada"), auctionId, 120_00);
+        awaitEnd();
+
+        assertThat(billOf("Ada").currency()).isEqualTo("£");
+    }
+}

@@ -1,0 +1,132 @@
+package org.gavel.node.server.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Hammer;
+import org.gavel.protocol.wire.MalformedException;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the ring refuses a start before it would have to forget anything that a bill depends on. */
+class ResultLimitsTest {
+    private static final ResultLimits LIMITS = new ResultLimits(2, 4, 100);
+    private static final String RECORD = "{\"lots\":\"" + "x".repeat(60) + "\"}";
+
+    private final RingLab lab = RingLab.of(5, LIMITS);
+    private final RingState ring = lab.state;
+    private int requests;
+
+    private RingCommand.Claim claim(String itemId) {
+        return RingLab.claim(itemId, "r" + ++requests, 2, 3, 4, 5);
+    }
+
+    private RingCommand.Claim claimSale(String name) {
+        SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 0, "€", Steps.USUAL);
+        RingCommand.Claim claim = claim(name);
+        RingCommand.Start start = new RingCommand.Start(
+                name,
+                claim.start().requestId(),
+                new Uid(1),
+                "Mika",
+                60_000,
+                null,
+                null,
+                Item.ofSale(name, name, terms));
+        return new RingCommand.Claim(start, claim.members(), claim.acceptors());
+    }
+
+    private static RingCommand.Claim ofOldLog(RingCommand.Claim claim) {
+        return new RingCommand.Claim(claim.start(), claim.members(), claim.acceptors(), false);
+    }
+
+    private String run(RingCommand.Claim claim, boolean sold) {
+        RingOutcome claimed = lab.say(claim);
+        assertThat(claimed.accepted()).as(claimed.reason()).isTrue();
+        String result = SaleRecord.with(RingLab.closed(sold), claim.start().sale() == null ? "" : RECORD);
+        assertThat(lab.say(new RingCommand.Settle(claimed.auctionId(), result)).accepted())
+                .isTrue();
+        lab.say(new RingCommand.Freed(claimed.auctionId()));
+        return claimed.auctionId();
+    }
+
+    private void runUnsold(int count) {
+        for (int i = 0; i < count; i++) {
+            run(claim("globe"), false);
+        }
+    }
+
+    private RingOutcome sellOnPaper(String auctionId) {
+        Change change = new Change.Correction(
+                new Hammer(auctionId, "lamp", 0, Uid.NOBODY, 0), Bidder.inTheRoom(auctionId, 13, ""), 80_00L);
+        return lab.say(new RingCommand.Enter("r" + ++requests, new Uid(1), "clara", 0, "on paper", change));
+    }
+
+    @Test
+    void shouldForgetOnlyTheAuctionsThatNoBillDependsOn() throws MalformedException {
+        String sold = run(claim("mirror"), true);
+        String sale = run(claimSale("evening"), false);
+        String corrected = run(claim("lamp"), false);
+        assertThat(sellOnPaper(corrected).accepted()).isTrue();
+        runUnsold(3);
+        byte[] snapshot = ring.snapshot();
+        ring.restore(new RingState().snapshot());
+        ring.restore(snapshot);
+
+        runUnsold(3);
+
+        assertThat(ring.auctions())
+                .extracting(DirectoryEntry::auctionId)
+                .containsExactly(sold, sale, corrected, "globe-8", "globe-9");
+        assertThat(ring.auctionsForgotten()).isZero();
+    }
+
+    @Test
+    void shouldRefuseToSellTheItemOfAForgottenAuction() {
+        String forgotten = run(claim("lamp"), false);
+        runUnsold(2);
+
+        assertThat(sellOnPaper(forgotten).reason()).contains("no longer has auction lamp-1");
+    }
+
+    @Test
+    void shouldRefuseAStartOnceItHoldsTheMostBilledAuctions() {
+        ring.availableItems().stream().limit(LIMITS.billedMax()).forEach(item -> run(claim(item.id()), true));
+        RingCommand.Claim next = claim("mirror");
+
+        assertThat(ring.startRefusal(next.start())).get().asString().contains("limit of 4", "new event");
+        assertThat(lab.say(next).accepted()).isFalse();
+        assertThat(ring.auctions()).hasSize(LIMITS.billedMax());
+    }
+
+    @Test
+    void shouldRefuseASaleInsteadOfDroppingTheLotsOfAnother() {
+        run(claimSale("spring"), false);
+        run(claimSale("summer"), false);
+
+        assertThat(ring.auctions()).noneMatch(DirectoryEntry::lacksLots);
+        assertThat(lab.say(claimSale("autumn")).reason()).contains("no room for the lots");
+        assertThat(lab.say(claim("lamp")).accepted()).isTrue();
+    }
+
+    @Test
+    void shouldReplayAnOldLogToItsOldResult() {
+        run(ofOldLog(claim("lamp")), true);
+        run(ofOldLog(claimSale("spring")), false);
+        run(ofOldLog(claimSale("summer")), false);
+
+        assertThat(ring.auctions()).extracting(DirectoryEntry::lacksLots).containsExactly(true, false);
+        assertThat(ring.auctionsForgotten()).isOne();
+        assertThat(ring.snapshot()).asString(StandardCharsets.UTF_8).doesNotContain("unbilledForgotten");
+        runUnsold(3);
+        assertThat(ring.auctionsForgotten()).as("the warning stays").isOne();
+        assertThat(ring.auction("summer-3")).isPresent();
+    }
+}
