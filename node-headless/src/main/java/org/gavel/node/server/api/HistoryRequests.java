@@ -105,7 +105,7 @@ final class HistoryRequests {
         if (isDue) {
             current.ring()
                     .group()
-                    .propose(new RingCommand.Late(bid, context.host().wallClockMs()).toBytes(), 0);
+                    .propose(bid, new RingCommand.Late(bid, context.host().wallClockMs()).toBytes(), 0);
         }
         return !isDue && entry(bid.auctionId()).stage().isOver() ? Optional.of(new JsonObject()) : Optional.empty();
     }

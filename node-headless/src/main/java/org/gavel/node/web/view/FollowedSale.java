@@ -209,6 +209,12 @@ final class FollowedSale implements RelayListener {
                 null);
     }
 
+    /** The event's currency may have been corrected since the auction was listed. */
+    private String singleCurrency() {
+        String ofEvent = directory.event().get(EventField.CURRENCY);
+        return ofEvent.isEmpty() && listed.currency() != null ? listed.currency() : ofEvent;
+    }
+
     /** Replaces the view if anything has changed, and returns true if it did. */
     boolean publish(long nowMs) {
         SaleView before = view;
@@ -220,7 +226,7 @@ final class FollowedSale implements RelayListener {
         boolean connected = relay.isConnected() || relay.isOver();
         Optional<SaleTerms> terms = relay.saleTerms();
         String currency =
-                terms.map(SaleTerms::currency).orElse(directory.event().get(EventField.CURRENCY));
+                terms.map(SaleTerms::currency).orElseGet(this::singleCurrency);
         if (before != null
                 && before.seq() == relay.seq()
                 && before.lots() == table.lots()
