@@ -14,9 +14,11 @@ import org.gavel.protocol.text.Names;
  */
 final class NameChanges {
     private final Ledger ledger;
+    private final Ledger merged;
 
     NameChanges(Ledger ledger) {
         this.ledger = ledger.unmerged();
+        merged = ledger;
     }
 
     Change name(int paddle, String name) {
@@ -78,9 +80,10 @@ final class NameChanges {
     /** Once names are erased, nobody can tell that a list means the guest who has bid, so it must mean a new one. */
     private void requireNoErasedBidder(int paddle, String name) {
         for (Guest holder : ledger.guests(paddle)) {
+            boolean hasPast = hasBidInEndedSale(holder) || isOnJointBill(holder);
             boolean isUsed = Pseudonyms.isPseudonym(holder.name())
-                    ? hasBidInEndedSale(holder) || !ledger.bills(holder).isEmpty()
-                    : holder.name().isEmpty() && hasBidInEndedSale(holder);
+                    ? hasPast || !ledger.bills(holder).isEmpty()
+                    : holder.name().isEmpty() && hasPast;
             if (isUsed && !Names.isSame(name, holder.name())) {
                 throw new LedgerException(
                         Kind.INVALID,
@@ -89,6 +92,12 @@ final class NameChanges {
                                 + " another paddle, or rename paddle " + paddle + " first if they are one person");
             }
         }
+    }
+
+    private boolean isOnJointBill(Guest guest) {
+        return merged.guest(guest.reference())
+                .filter(bill -> bill.bidders().size() > guest.bidders().size())
+                .isPresent();
     }
 
     private boolean hasBidInEndedSale(Guest guest) {

@@ -84,6 +84,14 @@ class UsedPaddlesTest {
     }
 
     @Test
+    void shouldRefuseAListThatPutsANewGuestOnAnErasedGuestsBill() throws IOException {
+        desk.run("guests --merge 13 --into 11");
+        eraseNames();
+
+        assertThat(importList(ExitCode.REFUSED, "13,Fay\n")).contains("paddle 13 to Fay", "nothing was imported");
+    }
+
+    @Test
     void shouldGiveANewGuestAnErasedGuestsPaddleThatWasNeverUsed() throws IOException {
         eraseNames();
 
