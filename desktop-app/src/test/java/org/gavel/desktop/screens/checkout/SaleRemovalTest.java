@@ -18,23 +18,32 @@ import org.gavel.protocol.client.SaleRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Removes the bids of a guest whose paddle a clerk has already used for somebody in the room. */
+/** Removes the bids of a guest whose paddle a clerk has used for somebody in the room. */
 class SaleRemovalTest {
     private static final String SALE = "fair-1";
     private static final int PADDLE = SaleWord.FIRST_OWN_PADDLE;
 
-    private final World world = new World(1).startNodes(5);
+    private final World world = new World(1).startNodes(9);
     private AuctionHouse clerk;
+    private AuctionHouse joker;
 
     @BeforeEach
     void nameAPaddleInTheRoom() {
         assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
         clerk = client("Clerk");
+        begin("fair");
+        joker = client("Joker");
+        await(joker.say(begin("other"), SaleWord.bid("1", 30_00, 0))); // This gives the joker the first paddle.
+        say(clerk, SaleWord.paddle(PADDLE, "Ida"));
+    }
+
+    private String begin(String name) {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
-        await(clerk.startSale(SaleRequest.of("fair", "Fair", terms)));
-        say(clerk, SaleWord.lots(List.of(new SaleLot("1", "Quilt", "", 30_00, 5_00, 0, "", ""))));
-        say(clerk, SaleWord.begin());
-        say(clerk, SaleWord.paddle(PADDLE, "Ida")); // Unlike a bid, this does not reserve the paddle.
+        String id = await(clerk.startSale(SaleRequest.of(name, name, terms))).auctionId();
+        await(ClerkCommands.require(
+                clerk, id, SaleWord.lots(List.of(new SaleLot("1", "Quilt", "", 30_00, 5_00, 0, "", "")))));
+        await(ClerkCommands.require(clerk, id, SaleWord.begin()));
+        return id;
     }
 
     private AuctionHouse client(String name) {
@@ -53,12 +62,12 @@ class SaleRemovalTest {
 
     private SaleRemoval block() {
         await(clerk.block(PADDLE, true));
-        return await(SaleRemoval.ofAllSales(clerk, PADDLE, id -> false)).get(0);
+        return await(SaleRemoval.ofAllSales(clerk, PADDLE, id -> !id.equals(SALE)))
+                .get(0);
     }
 
     @Test
     void shouldRemoveTheBidsOfTheGuestsSparePaddle() {
-        AuctionHouse joker = client("Joker");
         say(joker, SaleWord.bid("1", 30_00, 0));
         say(clerk, SaleWord.bid("1", 40_00, PADDLE));
         say(joker, SaleWord.bid("1", 900_00, 0));
@@ -70,7 +79,6 @@ class SaleRemovalTest {
 
     @Test
     void shouldOfferNothingIfTheGuestHasNotTakenPart() {
-        await(world.newClient("web").client().web().checkIn("Joker", "token-of-the-first-guest"));
         say(clerk, SaleWord.bid("1", 40_00, PADDLE));
 
         SaleRemoval removal = block();
