@@ -17,7 +17,7 @@ import org.gavel.protocol.client.RoomPaddles;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 
-/** Offers to remove a blocked guest's bids on open lots, and lists what must be corrected instead. */
+/** Offers to remove a blocked guest's bids on unsold lots, and lists what must be corrected instead. */
 final class BlockedGuestDialog {
     static final String ID = "guest-blocked";
     private static final double WIDTH_EM = 50;
@@ -69,18 +69,18 @@ final class BlockedGuestDialog {
         if (!removals.isEmpty()) {
             add(
                     sales,
-                    "You can remove all of the guest's bids on open lots. Other guests' own bids stand, and their"
+                    "You can remove all of the guest's bids on unsold lots. Other guests' own bids stand, and their"
                             + " maxima are worked out again. This cannot be undone.");
             remove.setText("Remove "
                     + SaleRemoval.counted(
                             removals.stream().mapToInt(SaleRemoval::bids).sum()));
             remove.setDisable(false);
         } else if (all.stream().allMatch(sale -> sale.trouble().isEmpty())) {
-            add(sales, "The guest has no bids on open lots.");
+            add(sales, "The guest has no bids on lots that can still be sold.");
         }
         Map<Integer, String> guests = RoomPaddles.names(ledger);
         for (SaleRemoval sale : all) {
-            section(sales, sale.title() + ": open lots", sale.changes(guests));
+            section(sales, sale.title() + ": unsold lots", sale.changes(guests));
             section(sales, sale.title() + ": to correct by hand", sale.corrections());
             if (!sale.trouble().isEmpty()) {
                 section(sales, sale.title() + " could not be checked", List.of(LedgerModel.sentence(sale.trouble())));
@@ -112,7 +112,7 @@ final class BlockedGuestDialog {
 
     private void apply(SaleRemoval sale) {
         String title = PlainText.line(sale.title());
-        Notice done = Notice.of("Bids removed in " + title, "All bids by " + guest + " on open lots were removed.");
+        Notice done = Notice.of("Bids removed in " + title, "All bids by " + guest + " on unsold lots were removed.");
         desk.notifyFailure(
                 sale.apply(desk.house()).thenRunAsync(() -> desk.notify(done), desk.ui()),
                 "The removal of bids in " + title + " was not confirmed");

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.checkout;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -70,7 +71,21 @@ final class GuestPhone {
                 "Sign out everywhere",
                 "Use this after a phone or a paddle card is lost. All earlier codes stop working.",
                 () -> change(desk.house().signOut(paddle), "is signed out on all phones"));
-        if (source.ledger().checkedIn().stream().anyMatch(one -> one.paddle() == paddle && one.blocked())) {
+        showWithBlocking(GuestPhone::show);
+    }
+
+    /** Shows only what blocks or unblocks the guest. */
+    void showBlocking() {
+        showWithBlocking(GuestPhone::showBlocking);
+    }
+
+    /** Returns true if the phone of this paddle is blocked. */
+    static boolean isBlocked(LedgerModel source, int paddle) {
+        return source.ledger().checkedIn().stream().anyMatch(one -> one.paddle() == paddle && one.blocked());
+    }
+
+    private void showWithBlocking(Consumer<GuestPhone> showOther) {
+        if (isBlocked(source, paddle)) {
             row(
                     "block",
                     "Unblock",
@@ -92,7 +107,9 @@ final class GuestPhone {
         }
         for (int other : guest.paddles()) {
             if (other != paddle) {
-                overlay.addButton("Paddle " + other + "…", () -> new GuestPhone(desk, source, guest, other).show())
+                overlay.addButton(
+                                "Paddle " + other + "…",
+                                () -> showOther.accept(new GuestPhone(desk, source, guest, other)))
                         .setId(ID + "-paddle-" + other);
             }
         }

@@ -53,6 +53,9 @@ public final class GuestsScreen implements Screen {
     private Button phone;
 
     @FXML
+    private Button block;
+
+    @FXML
     private Button contact;
 
     @FXML
@@ -99,6 +102,7 @@ public final class GuestsScreen implements Screen {
         add.setOnAction(pressed -> dialogs.addGuest());
         rename.setOnAction(pressed -> dialogs.name());
         phone.setOnAction(pressed -> new GuestPhone(desk, source, model.guest()).show());
+        block.setOnAction(pressed -> new GuestPhone(desk, source, model.guest()).showBlocking());
         contact.setOnAction(pressed -> GuestContactDialog.show(desk, model.guest(), contacts::reload));
         checkIn.setOnAction(pressed -> setCheckInClosed(!directory.event().isCheckInClosed()));
         importList.setOnAction(pressed -> new GuestImport(desk, source, model).choose());
@@ -155,6 +159,12 @@ public final class GuestsScreen implements Screen {
         cards.setDisable(source.ledger().guests().isEmpty());
         rename.setDisable(!writable || !model.allows(CheckoutKey.NAME));
         phone.setDisable(!writable || !model.allows(CheckoutKey.PHONE));
+        block.setDisable(phone.isDisable());
+        block.setText(
+                model.guest() != null
+                                && GuestPhone.isBlocked(source, model.guest().paddle())
+                        ? "Unblock…"
+                        : "Block…");
         StyledText last = source.trouble().isEmpty() ? model.outcome() : StyledText.warning(source.trouble(desk));
         outcome.setText(ReadingOrder.leftToRight(desk.explain(model.cause(), last.text())));
         outcome.getStyleClass().setAll("label", "small", last.style() + "-text");

@@ -66,7 +66,7 @@ record SaleRemoval(String title, SaleInfo sale, int paddle, RemovalPreview previ
         return ClerkCommands.send(house, sale, SaleWord.removeBids(paddle, ""));
     }
 
-    /** Describes the effect on each open lot. */
+    /** Describes the effect on each unsold lot. */
     List<String> changes(Map<Integer, String> guests) {
         return preview.changes().stream()
                 .map(change -> name(change.lot()) + ": " + counted(change.bids()) + " to remove. High bid now: "

@@ -82,6 +82,18 @@ class GuestsScreenTest {
     }
 
     @Test
+    void shouldOfferToBlockTheSelectedGuest() {
+        awaitContact("0171 5550123");
+        TestWindow.run(() -> table().getSelectionModel().selectFirst());
+
+        press("guests-block", "Block…");
+
+        await("the dialog", () -> window.find("guest-phone-block", Button.class) != null);
+        assertThat(TestWindow.call(() -> window.stage().getScene().lookup("#guest-phone-sign-out")))
+                .isNull();
+    }
+
+    @Test
     void shouldCloseAndReopenCheckIn() {
         press("guests-check-in", "Close check-in");
         await("closed", () -> event.house().webDirectory().join().event().isCheckInClosed());
