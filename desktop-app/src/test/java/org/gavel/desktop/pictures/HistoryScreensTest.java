@@ -152,6 +152,33 @@ class HistoryScreensTest {
     }
 
     @Test
+    void shouldTakeBackTheDisputedGuestsBidAfterAPreview() throws IOException {
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
+        id = studio.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)))
+                .auctionId();
+        say(
+                SaleWord.lots(List.of(lot("1", "Quilt"))),
+                SaleWord.paddle(4, "Anna"),
+                SaleWord.paddle(5, "Ben"),
+                SaleWord.begin(),
+                SaleWord.maximum("1", 95_00, 4),
+                SaleWord.bid("1", 50_00, 5));
+        studio.open(ScreenId.AUCTIONS);
+        studio.awaitText("#bid-ladder", "Ben");
+        studio.press("history-details");
+        studio.awaitText("#history-table", "Ben");
+        TestWindow.run(() -> ((TableView<?>) studio.app().scene().lookup("#history-table"))
+                .getSelectionModel()
+                .selectFirst());
+        studio.press("history-undo");
+        expect("undo", "#history-undo-question", "from €55 by Anna (4) to €50 by Ben (5)");
+        studio.press(Ids.yes("history-undo-question"));
+        expect("undone", "#history-table", "struck out");
+
+        assertThat(studio.answer(house.sale(id)).lot("1").paddle()).isEqualTo(5);
+    }
+
+    @Test
     void shouldTellTheUserWhoLeadsAgainOrPaysLess() throws IOException {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
         id = as("Noa", client -> client.startSale(SaleRequest.of("fair", "Fair", terms)))

@@ -27,6 +27,11 @@ record ConfinedHistories(ConfinedClient client) implements AuctionHistories {
     }
 
     @Override
+    public CompletableFuture<RemovalPreview> previewUndo(String saleId, String lot, int paddle) {
+        return call(histories -> histories.previewUndo(saleId, lot, paddle));
+    }
+
+    @Override
     public CompletableFuture<Void> reportLate(LateBid bid) {
         return call(histories -> histories.reportLate(bid));
     }

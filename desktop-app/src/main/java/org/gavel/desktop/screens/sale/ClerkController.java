@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ final class ClerkController {
     private static final List<String> NO = List.of("n", "no");
 
     private final BiFunction<String, SaleWord, CompletableFuture<BidResult>> house;
-    private final BiFunction<String, Integer, CompletableFuture<RemovalPreview>> removals;
+    private final BiFunction<String, SaleWord, CompletableFuture<RemovalPreview>> previews;
     private final Executor ui;
     private final LongSupplier clockMs;
     private final Runnable changed;
@@ -45,7 +46,7 @@ final class ClerkController {
     private SaleWord last = SaleWord.clerk();
     /** The command that waits for the answer to its question, or null. */
     private SaleWord held;
-    /** Says how the line of that command was read if it was ambiguous, or what a removal would do. */
+    /** Says how the line of that command was read if it was ambiguous, or what a removal or an undo would do. */
     private String doubt = "";
 
     /** The purchases of the same line that follow the held one. */
@@ -67,17 +68,17 @@ final class ClerkController {
 
     /**
      * @param house sends a command to the sale with the given ID
-     * @param removals previews the removal of a paddle's bids from the sale with the given ID
+     * @param previews says what a removal, or an undo for a paddle, would do to the sale with the given ID
      * @param changed called when the screen must be refreshed
      */
     ClerkController(
             BiFunction<String, SaleWord, CompletableFuture<BidResult>> house,
-            BiFunction<String, Integer, CompletableFuture<RemovalPreview>> removals,
+            BiFunction<String, SaleWord, CompletableFuture<RemovalPreview>> previews,
             Executor ui,
             LongSupplier clockMs,
             Runnable changed) {
         this.house = house;
-        this.removals = removals;
+        this.previews = previews;
         this.ui = ui;
         this.clockMs = clockMs;
         this.changed = changed;
@@ -230,21 +231,23 @@ final class ClerkController {
                 held = null;
                 send(command);
             } else if (held.action() == SaleAction.REMOVE_BIDS) {
-                previewRemoval();
+                preview(RemovalSentences::summary);
+            } else if (RemovalSentences.isUndoOfBid(held, sale.info())) {
+                preview(RemovalSentences::undoSummary);
             }
         }
         changed.run();
     }
 
-    private void previewRemoval() {
+    private void preview(BiFunction<RemovalPreview, LongFunction<String>, String> wording) {
         Replies line = replies;
         doubt = "Looking up the bids…";
-        removals.apply(sale.info().saleId(), held.paddle())
+        previews.apply(sale.info().saleId(), held)
                 .whenCompleteAsync(
                         (preview, failure) -> {
                             if (line == replies) {
                                 doubt = failure == null
-                                        ? RemovalSentences.summary(preview, sale.money()::format)
+                                        ? wording.apply(preview, sale.money()::format)
                                         : "The bids could not be looked up: " + Failures.message(failure) + ".";
                                 changed.run();
                             }

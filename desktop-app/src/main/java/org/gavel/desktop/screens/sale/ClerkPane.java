@@ -36,6 +36,7 @@ import org.gavel.node.client.ClerkRefund;
 import org.gavel.node.text.ClerkSyntax;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
@@ -90,11 +91,7 @@ final class ClerkPane extends HBox implements SaleTab {
         this.onStep = onStep;
         this.desk = desk;
         controller = new ClerkController(
-                this::say,
-                (saleId, paddle) -> desk.house().histories().previewRemoval(saleId, paddle),
-                desk.ui(),
-                () -> desk.view().get().nowMs(),
-                this::refresh);
+                this::say, this::preview, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
         question = new ClerkQuestionBox(yes -> {
             controller.reply(yes);
             line.clear();
@@ -448,6 +445,12 @@ final class ClerkPane extends HBox implements SaleTab {
                             ClerkRefund.UNCHECKED));
             return result;
         });
+    }
+
+    private CompletableFuture<RemovalPreview> preview(String saleId, SaleWord command) {
+        return command.action() == SaleAction.UNDO
+                ? desk.house().histories().previewUndo(saleId, command.lot(), command.paddle())
+                : desk.house().histories().previewRemoval(saleId, command.paddle());
     }
 
     private void warnOfRefund(String note) {

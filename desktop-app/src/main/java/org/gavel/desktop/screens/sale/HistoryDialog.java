@@ -20,8 +20,10 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.text.PlainText;
 
 /** Shows the history of a lot or a whole auction as a table, which follows new lines and loads earlier ones. */
@@ -93,6 +95,9 @@ final class HistoryDialog {
         earlier = overlay.addSubmitButton("Load earlier lines", follower::loadEarlier);
         earlier.getStyleClass().remove("accent");
         earlier.setId(ID + "-earlier");
+        if (mayUndo()) {
+            addUndo(overlay);
+        }
         Button close = overlay.addButton("Close", () -> {});
         close.setId(ID + "-close");
         overlay.setDefault(close);
@@ -102,6 +107,33 @@ final class HistoryDialog {
         fill();
         follower.follow(sale.historyState());
         desk.overlays().show(overlay);
+    }
+
+    private boolean mayUndo() {
+        return sale.isKnown()
+                && !sale.isSingleAuction()
+                && !sale.isOver()
+                && !desk.readOnly()
+                && (sale.isClerk() || desk.phones().get().directory().event().isEvent());
+    }
+
+    private void addUndo(Overlay overlay) {
+        Button undo = overlay.addSubmitButton("Take back the selected guest's last bid…", () -> {
+            HistoryRow row = table.getSelectionModel().getSelectedItem();
+            String guest = PlainText.line(row.line().bidder().label());
+            desk.feeds().withClerkName(() -> UndoDialog.show(desk, sale, undoOf(row), guest));
+        });
+        undo.getStyleClass().remove("accent");
+        undo.setId(ID + "-undo");
+        undo.disableProperty()
+                .bind(table.getSelectionModel()
+                        .selectedItemProperty()
+                        .map(row -> !RemovalSentences.isUndoOfBid(undoOf(row), sale.info()))
+                        .orElse(true));
+    }
+
+    private static SaleWord undoOf(HistoryRow row) {
+        return SaleWord.undoOf(row.line().lot(), row.line().bidder().paddle(), "");
     }
 
     private void fill() {

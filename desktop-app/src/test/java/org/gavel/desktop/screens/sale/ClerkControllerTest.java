@@ -27,7 +27,7 @@ class ClerkControllerTest {
                 sent.add(command);
                 return answer;
             },
-            (id, paddle) -> preview,
+            (id, command) -> preview,
             Runnable::run,
             () -> 0,
             () -> {});
@@ -68,6 +68,20 @@ class ClerkControllerTest {
         assertThat(sent).isEmpty();
         clerk.type("y");
         assertThat(sent).containsExactly(SaleWord.removeBids(17, ""));
+    }
+
+    @Test
+    void shouldPreviewAnUndoForAPaddleButNotAPlainOne() {
+        clerk.type("#1 17 undo");
+        preview.complete(new RemovalPreview(List.of(new RemovalPreview.Change("1", 1, null, null)), List.of()));
+
+        assertThat(clerk.question().orElseThrow().text()).contains("Lot 1 loses 1 bid", "paddle 17 on lot 1?");
+        assertThat(sent).isEmpty();
+
+        clerk.type("y");
+        clerk.type("#1 undo");
+
+        assertThat(sent).containsExactly(SaleWord.undoOf("1", 17, ""), SaleWord.undo("1", ""));
     }
 
     @Test

@@ -289,6 +289,13 @@ public final class ClerkCommand extends BidderCommand {
             }
             return say(house, info, command);
         }
+        if (RemovalSentences.isUndoOfBid(command, info)) {
+            RemovalPreview preview = await(house.histories().previewUndo(sale, command.lot(), command.paddle()));
+            if (preview.changes().isEmpty()) {
+                return refuse(RemovalSentences.undoSummary(preview, Money::format));
+            }
+            RemovalSentences.preview(preview).forEach(context.lines()::err);
+        }
         if (command.paddle() != 0) {
             ledger.lookUp(command.paddle(), info);
         }

@@ -50,6 +50,9 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
             return Optional.of(
                     new ClerkQuestion(RemovalSentences.question(command.paddle()), "Remove the bids", command));
         }
+        if (RemovalSentences.isUndoOfBid(command, sale)) {
+            return Optional.of(new ClerkQuestion(RemovalSentences.undoQuestion(command), "Take it back", command));
+        }
         if (command.action() == SaleAction.PADDLE) {
             return beforeRenaming(command, sale, guests);
         }

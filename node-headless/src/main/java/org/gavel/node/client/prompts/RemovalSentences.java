@@ -2,16 +2,21 @@ package org.gavel.node.client.prompts;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 
-/** Tells a clerk what removing a guest's bids would do. */
+/** Tells a clerk what removing a guest's bids, or undoing the last one, would do. */
 public final class RemovalSentences {
     /** More would not fit below the line in which a clerk types. */
     private static final int SUMMARY_LOTS_MAX = 3;
@@ -20,6 +25,23 @@ public final class RemovalSentences {
 
     public static String question(int paddle) {
         return "A removal cannot be undone. Remove all bids of paddle " + paddle + " from the lots that are not sold?";
+    }
+
+    /** Returns true for an undo that takes back a guest's bid or maximum, and not a purchase or the hammer. */
+    public static boolean isUndoOfBid(SaleWord command, SaleInfo sale) {
+        LotInfo lot = command.action() == SaleAction.UNDO && command.paddle() != 0 ? sale.lot(command.lot()) : null;
+        return lot != null && !lot.hasFixedPrice() && !lot.isSold();
+    }
+
+    public static String undoQuestion(SaleWord undo) {
+        return "Take back the last bid or maximum of paddle " + undo.paddle() + " on lot " + undo.lot() + "?";
+    }
+
+    /** Describes the preview of an undo. */
+    public static String undoSummary(RemovalPreview preview, LongFunction<String> money) {
+        return preview.changes().isEmpty()
+                ? "This paddle has no bid or maximum on this lot that can be taken back."
+                : summary(preview, money);
     }
 
     /** Returns a line for each lot that changes, and one for the closed lots. */
@@ -49,6 +71,9 @@ public final class RemovalSentences {
     }
 
     private static String describe(RemovalPreview.Change change, LongFunction<String> money) {
+        if (change.bids() == 0 && Objects.equals(change.before(), change.after())) {
+            return "Lot " + change.lot() + " stays at " + highBid(change.after(), money) + ".";
+        }
         return "Lot " + change.lot() + " loses " + change.bids() + (change.bids() == 1 ? " bid" : " bids")
                 + ", and goes from " + highBid(change.before(), money) + " to " + highBid(change.after(), money) + ".";
     }

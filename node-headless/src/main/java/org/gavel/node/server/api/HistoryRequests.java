@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.gavel.node.server.auction.AuctionGroup;
@@ -50,7 +51,8 @@ final class HistoryRequests {
             boolean isStaff,
             HistoryPage.Status status,
             long lineage,
-            IntFunction<RemovalPreview> removal) {}
+            IntFunction<RemovalPreview> removal,
+            BiFunction<String, Integer, RemovalPreview> undo) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -139,7 +141,8 @@ final class HistoryRequests {
                         history.wasStaff(asker) || isStaffEverywhere(client, asker),
                         HistoryPage.Status.OVER,
                         lineage(current.ring().foundation(), current.ring().group()),
-                        paddle -> RemovalPreview.of(List.of(), history, paddle)));
+                        paddle -> RemovalPreview.of(List.of(), history, paddle),
+                        (lot, paddle) -> new RemovalPreview(List.of(), List.of())));
     }
 
     private Optional<JsonObject> fromReplica(JsonFields question, NodeRef client, Uid asker) throws MalformedException {
@@ -172,7 +175,8 @@ final class HistoryRequests {
                         isStaff,
                         status,
                         lineage(auction.number(), auction.group()),
-                        state::previewRemoval)));
+                        state::previewRemoval,
+                        state::previewUndo)));
     }
 
     /** A new generation may have lost lines that a client has read. */
@@ -200,7 +204,7 @@ final class HistoryRequests {
 
     private JsonObject answer(JsonFields question, NodeRef client, Uid asker, Found found) throws MalformedException {
         if (question.has(HistoryCalls.PADDLE)) {
-            return preview((int) question.number(HistoryCalls.PADDLE), found);
+            return preview(question, found);
         }
         HistoryQuery asked = HistoryQuery.fromJson(question);
         HistoryQuery query = found.isSale
@@ -235,15 +239,15 @@ final class HistoryRequests {
         return new CorrectionLines(auctionId, found.isSale, entries).addTo(page, linesOfLot, isStaff);
     }
 
-    private static JsonObject preview(int paddle, Found found) {
+    private static JsonObject preview(JsonFields question, Found found) throws MalformedException {
         if (!found.isStaff) {
-            throw new IllegalArgumentException("only a clerk of this sale may remove bids; ask one to admit you");
+            throw new IllegalArgumentException("only a clerk of this sale may take bids back; ask one to admit you");
         }
+        int paddle = (int) question.number(HistoryCalls.PADDLE);
+        RemovalPreview preview = question.has(HistoryCalls.UNDO_LOT)
+                ? found.undo.apply(question.text(HistoryCalls.UNDO_LOT, ID_CHARS_MAX), paddle)
+                : found.removal.apply(paddle);
         return Json.add(
-                GSON.toJsonTree(found.removal.apply(paddle)).getAsJsonObject(),
-                "seq",
-                found.history.seq(),
-                "status",
-                found.status.word());
+                GSON.toJsonTree(preview).getAsJsonObject(), "seq", found.history.seq(), "status", found.status.word());
     }
 }

@@ -110,6 +110,16 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void shouldPreviewAnUndoForAPaddleButAskNoScript() {
+        assertThat(answering("no", "clerk", "sale-1", "#1 4 undo"))
+                .contains("from 400.00", "to 300.00", "nothing was sent");
+        assertThat(answering("yes", "clerk", "sale-1", "#1 4 undo")).doesNotContain("nothing was sent");
+        assertThat(answering("yes", "clerk", "sale-1", "#1 4 undo")).contains("no bid or maximum");
+        assertThat(clerk("#1 3 undo")).doesNotContain("?");
+        assertThat(answering("no", "clerk", "sale-1", "#1 2 undo")).contains("from 200.00", "to 100.00");
+    }
+
+    @Test
     void shouldRemoveBidsOnlyAfterAPreviewAndAYes() {
         assertThat(answering("no", "clerk", "sale-1", "remove-bids 4"))
                 .contains("from 400.00", "to 300.00", "nothing was sent");

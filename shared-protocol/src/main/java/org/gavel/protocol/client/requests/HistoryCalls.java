@@ -39,6 +39,7 @@ public final class HistoryCalls implements AuctionHistories {
     public static final String NODES = "nodes";
     public static final String SEEN = "seen";
     public static final String PADDLE = "paddle";
+    public static final String UNDO_LOT = "undoLot";
 
     private static final Gson GSON = new Gson();
     private static final long WAIT_MS = 2_000;
@@ -78,8 +79,16 @@ public final class HistoryCalls implements AuctionHistories {
 
     @Override
     public CompletableFuture<RemovalPreview> previewRemoval(String saleId, int paddle) {
-        return ask(saleId, Json.object("auctionId", saleId, PADDLE, paddle))
-                .thenApply(body -> GSON.fromJson(body, RemovalPreview.class));
+        return preview(saleId, Json.object("auctionId", saleId, PADDLE, paddle));
+    }
+
+    @Override
+    public CompletableFuture<RemovalPreview> previewUndo(String saleId, String lot, int paddle) {
+        return preview(saleId, Json.object("auctionId", saleId, PADDLE, paddle, UNDO_LOT, lot));
+    }
+
+    private CompletableFuture<RemovalPreview> preview(String saleId, JsonObject question) {
+        return ask(saleId, question).thenApply(body -> GSON.fromJson(body, RemovalPreview.class));
     }
 
     @Override
