@@ -42,3 +42,22 @@ test("the bill has one line for the tickets of one lot and price, with their num
   const [, rows] = bills.children[0].children;
   assert.deepEqual(rows.children.map(String), ["2 × Seat No. 2/1, 2/7 €20.00", "Seat No. 2/4 €7.00"]);
 });
+
+test("a bill with a refund does not ask the guest to pay", () => {
+  const note = new FakeElement();
+  globalThis.document = {
+    createElement: () => new FakeElement(),
+    getElementById: (id) => (id === "bill-note" ? note : new FakeElement()),
+  };
+  const noteFor = (...balances) => {
+    const sales = new Sales(() => 0);
+    const bill = { currency: "€", purchases: [], extras: [], totalCents: 0 };
+    sales.setMe({ paddle: 23, lots: [], bills: balances.map((balanceCents) => ({ ...bill, balanceCents })) });
+    new BillView({ sales, session: { loadShortCode() {} }, servers: {} }).render(true);
+    return String(note);
+  };
+
+  assert.match(noteFor(-500, 0), /for your refund/);
+  assert.match(noteFor(-500, 700), /to pay/);
+  assert.match(noteFor(0), /Nothing is left/);
+});

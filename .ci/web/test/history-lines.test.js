@@ -5,7 +5,9 @@ import {
   closedAtMs,
   correctionInForce,
   counts,
+  outcome,
 } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/history-lines.js";
+import { speak } from "./catalogue.js";
 
 const bid = (paddle, amountCents, struck) => ({ kind: "bid", paddle, amountCents, struck });
 const amounts = (lot, lines) => bidLines(lot, lines, false).map((line) => line.amountCents);
@@ -32,4 +34,10 @@ test("a second chance heads the list, and the bids above it no longer count", ()
 test("the closing time is when bidding stopped for the last time", () => {
   const lines = ["passed", "reoffered", "closed", "passed", "sold"].map((kind, atMs) => ({ kind, atMs }));
   assert.equal(closedAtMs(lines.reverse()), 2);
+});
+
+test("a maximum is named as the last attempt, whether or not it has placed a bid at once", () => {
+  speak("en");
+  for (const line of [{ kind: "maximum" }, { ...bid(1, 1000), byMaximum: true }])
+    assert.equal(outcome(line, { sale: {} }), "Your last bid · Maximum · Accepted");
 });

@@ -168,10 +168,10 @@ class WebModelInClusterTest {
             assertThat(node.sale(SALE).orElseThrow().lots())
                     .extracting(LotView::correction)
                     .containsExactly(
-                            new LotView.Correction(true, 35_00, false),
-                            new LotView.Correction(true, 20_00, true),
-                            new LotView.Correction(false, 0, false),
-                            new LotView.Correction(true, 15_00, true),
+                            new LotView.Correction(true, 35_00, false, ben.paddle()),
+                            new LotView.Correction(true, 20_00, true, null),
+                            new LotView.Correction(false, 0, false, null),
+                            new LotView.Correction(true, 15_00, true, null),
                             null);
         }
         assertThat(sale().lots().changedAfter(seq)).containsExactly(lot("1"), lot("2"), lot("3"), lot("4"));
@@ -204,7 +204,7 @@ class WebModelInClusterTest {
         record(ledger -> ledger.changes().merge(ledger.guest("Ben"), ledger.guest("Anna")));
         record(ledger -> ledger.changes().correct(SALE, "1", null, null, 25_00L));
 
-        assertThat(lot("1").correction()).isEqualTo(new LotView.Correction(true, 25_00, true));
+        assertThat(lot("1").correction()).isEqualTo(new LotView.Correction(true, 25_00, true, null));
     }
 
     /** Each node reads the ledger at its own time, so no seq says whether a reader has seen a correction. */

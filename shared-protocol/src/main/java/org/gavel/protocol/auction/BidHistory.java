@@ -283,9 +283,9 @@ public final class BidHistory {
         for (HistoryLine line : lines) {
             if (isStaff || !reader.isNobody() && line.bidder().id().equals(reader)) {
                 shown.add(line.withoutSecret());
-            } else if (line.kind().isPrivate()) {
-                hidden = line;
-            } else if (!Strikes.revealsMaximum(line)) {
+            } else if (line.isPrivate()) {
+                hidden = line.kind() == HistoryLine.Kind.BID ? hidden : line;
+            } else {
                 boolean isOfHidden = hidden != null
                         && hidden.seq() == line.seq()
                         && hidden.bidder().equals(line.bidder());

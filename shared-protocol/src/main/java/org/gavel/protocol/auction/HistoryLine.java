@@ -74,7 +74,7 @@ public record HistoryLine(
             return this == CORRECTED || this == VOIDED;
         }
 
-        /** Returns true if only the staff and the line's bidder may see it. */
+        /** Returns true if every line of this kind is {@linkplain HistoryLine#isPrivate private}. */
         public boolean isPrivate() {
             return isRefusal() || this == MAXIMUM || this == MAXIMUM_ENDED || this == COMMAND;
         }
@@ -117,6 +117,14 @@ public record HistoryLine(
     /** Returns true for a bid that still counts, whether or not it has been outbid. */
     public boolean isStandingBid() {
         return kind == Kind.BID && !struck;
+    }
+
+    /**
+     * Returns true if only the staff and the line's bidder may see it. Besides the private kinds, that is a struck bid
+     * that shows how far a maximum goes.
+     */
+    public boolean isPrivate() {
+        return kind.isPrivate() || Strikes.revealsMaximum(this);
     }
 
     /** Returns this line under other names, such as those of the guest list. */

@@ -49,6 +49,7 @@ final class HistoryResponses {
                 "missing", history.shared().dropped() + history.shared().unrecorded());
         json.add("lines", Json.array(lines.stream().limit(limit).toList(), line -> line(line, history)));
         history.lastAttempt().ifPresent(line -> json.add("lastAttempt", line(line, history)));
+        history.exposedCents().ifPresent(cents -> json.addProperty("exposedCents", cents));
         return json;
     }
 

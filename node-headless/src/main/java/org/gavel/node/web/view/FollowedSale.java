@@ -40,7 +40,7 @@ final class FollowedSale implements RelayListener {
     private final LotTable table = new LotTable();
     private final OwnLots ownLots;
     private final SaleHistory history;
-    private final StruckBidders struckBidders;
+    private final HistoryBidders historyBidders;
     private AuctionRelay relay;
     /** Whether the present relay has reported the lots, and so knows the sale. */
     private boolean known;
@@ -60,7 +60,7 @@ final class FollowedSale implements RelayListener {
         this.onChange = onChange;
         ownLots = new OwnLots(listed.auctionId());
         history = new SaleHistory(client, listed.auctionId());
-        struckBidders = new StruckBidders(client, listed.auctionId(), ownLots, () -> onChange.accept(this));
+        historyBidders = new HistoryBidders(client, listed.auctionId(), ownLots, () -> onChange.accept(this));
     }
 
     /** Starts to follow the sale, unless a relay is following it or has seen it end. */
@@ -142,15 +142,15 @@ final class FollowedSale implements RelayListener {
         if (restored) {
             history.onSnapshot();
         }
-        if (restored && listed.isSale() && !ownLots.isEmpty()) {
-            struckBidders.checkRecent();
+        if (restored && (!ownLots.isEmpty() || lots.stream().anyMatch(lot -> lot.bids() > 0))) {
+            historyBidders.checkAll();
         }
     }
 
     @Override
     public void onLot(LotInfo lot) {
         history.onLotChanged(lot.lot());
-        struckBidders.onLot(table.lots().find(lot.lot()).orElseThrow().status(), lot, relay.seq());
+        historyBidders.onLot(table.lots().find(lot.lot()).orElseThrow().status(), lot, relay.seq());
         table.update(complete(lot), relay.seq());
         noteOwners(lot);
     }
@@ -159,7 +159,7 @@ final class FollowedSale implements RelayListener {
     public void onBid(String lot, Uid bidder, List<PlacedBid> placed) {
         ownLots.add(bidder, lot);
         history.onBid(bidder, relay.seq(), relay.timeMs());
-        struckBidders.onBid(lot, bidder, relay.seq());
+        historyBidders.onBid(lot, bidder, relay.seq());
     }
 
     @Override
@@ -225,8 +225,7 @@ final class FollowedSale implements RelayListener {
         SaleView.Clock clock = clock(before, nowMs);
         boolean connected = relay.isConnected() || relay.isOver();
         Optional<SaleTerms> terms = relay.saleTerms();
-        String currency =
-                terms.map(SaleTerms::currency).orElseGet(this::singleCurrency);
+        String currency = terms.map(SaleTerms::currency).orElseGet(this::singleCurrency);
         if (before != null
                 && before.seq() == relay.seq()
                 && before.lots() == table.lots()

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine;
@@ -18,7 +19,7 @@ import org.gavel.protocol.auction.HistoryPage;
  * @param saleTimeMs returns the sale's clock at a bid's seq, or 0 if this node does not know it
  */
 public record LotHistory(HistoryPage shared, HistoryPage own, LongUnaryOperator saleTimeMs) {
-    /** Returns the public lines and the reader's refusals and maxima, newest first. */
+    /** Returns the public lines and the reader's private ones, newest first. */
     public List<HistoryLine> lines() {
         List<HistoryLine> lines = new ArrayList<>(ownLines().toList());
         lines.addAll(shared.lines());
@@ -40,14 +41,27 @@ public record LotHistory(HistoryPage shared, HistoryPage own, LongUnaryOperator 
                                 .anyMatch(set -> set.kind() == HistoryLine.Kind.MAXIMUM && set.seq() == line.seq()));
     }
 
-    /** Returns the reader's latest bid, purchase or refusal. A refusal is left out once a later maximum is accepted. */
+    /**
+     * Returns the line of the reader's latest bid, maximum or purchase, whether or not it was accepted. A maximum
+     * appears as the bid that it placed at once, if there is one. Its replies to later bids are not the reader's acts.
+     */
     public Optional<HistoryLine> lastAttempt() {
         return lines().stream()
                 .filter(this::isOwn)
-                .filter(line -> line.kind().isRefusal()
-                        ? ownLines().noneMatch(set -> set.kind() == HistoryLine.Kind.MAXIMUM && set.seq() > line.seq())
-                        : line.kind() == HistoryLine.Kind.BID || line.kind() == HistoryLine.Kind.PURCHASE)
+                .filter(line -> switch (line.kind()) {
+                    case BID -> line.source() != HistoryLine.Source.MAXIMUM && !line.isPrivate();
+                    case MAXIMUM, PURCHASE, REFUSED_BID, REFUSED_MAXIMUM -> true;
+                    default -> false;
+                })
                 .findFirst();
+    }
+
+    /** Returns the reader's highest automatic bid that everybody could see until a correction made it needless. */
+    public OptionalLong exposedCents() {
+        return ownLines()
+                .filter(line -> line.kind() == HistoryLine.Kind.BID)
+                .mapToLong(HistoryLine::amountCents)
+                .max();
     }
 
     /** Returns true if the latest lines may be missing. */
@@ -56,9 +70,9 @@ public record LotHistory(HistoryPage shared, HistoryPage own, LongUnaryOperator 
                 || own != null && own.status() == HistoryPage.Status.PROVISIONAL;
     }
 
-    /** Returns true if a clerk may have struck one of the reader's maxima since the private lines were read. */
+    /** Returns true if a clerk may have changed the reader's maxima or their bids since the private lines were read. */
     boolean mayHaveStruckMaximum() {
-        return ownLines().anyMatch(line -> line.kind() == HistoryLine.Kind.MAXIMUM && !line.struck())
+        return ownLines().anyMatch(line -> line.kind() == HistoryLine.Kind.MAXIMUM)
                 && !isProvisional()
                 && own.revision() != shared.revision()
                 && own.seq() < shared.seq();

@@ -147,7 +147,10 @@ final class LotTable {
                 && (row.hammer() == null
                         ? row.buyer().paddles().contains(status.paddle())
                         : row.buyer().equals(row.hammerBuyer()));
-        return new LotView.Correction(row.isSold(), row.priceCents(), toHighBidder);
+        Integer paddle = row.isSold() && !toHighBidder
+                ? row.buyer().paddles().stream().findFirst().orElse(null)
+                : null;
+        return new LotView.Correction(row.isSold(), row.priceCents(), toHighBidder, paddle);
     }
 
     private static LotView.Status status(LotInfo lot) {

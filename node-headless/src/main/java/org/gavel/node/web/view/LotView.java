@@ -65,8 +65,9 @@ public record LotView(String lot, Text text, Status status, Correction correctio
      *
      * @param priceCents 0 unless it is sold
      * @param toHighBidder whether it is on the bill of the guest who had the high bid at the close
+     * @param paddle the paddle of any other buyer, or null
      */
-    public record Correction(boolean sold, long priceCents, boolean toHighBidder) {}
+    public record Correction(boolean sold, long priceCents, boolean toHighBidder, Integer paddle) {}
 
     LotView withText(Text latest, long seq) {
         return new LotView(lot, latest, status, correction, stateSeq, seq);

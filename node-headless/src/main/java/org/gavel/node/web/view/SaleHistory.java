@@ -75,7 +75,7 @@ final class SaleHistory {
                 guest,
                 (id, known) -> known != null && known.lot().equals(lot)
                         ? known
-                        : new Own(lot, cache(lot, guest, line -> line.kind().isPrivate())));
+                        : new Own(lot, cache(lot, guest, HistoryLine::isPrivate)));
         return shared.thenCombine(
                         inTime(own.lines(), PRIVATE_AGE_MS_MAX),
                         (page, ofGuest) -> new LotHistory(page, ofGuest, this::saleTimeMs))

@@ -14,7 +14,7 @@ import {
 import { historyPath, sleep } from "./http.js";
 import { formatMoment, locale, sentences, t } from "./locale.js";
 import { isOver, isSold, isSoldToHighBidder } from "./sales.js";
-import { bidderName } from "./wording.js";
+import { bidderName, exposedSentence } from "./wording.js";
 
 const FIRST_ROWS = 3;
 /** The short list asks for few lines, to spare the Wi-Fi. */
@@ -64,7 +64,7 @@ export class BidHistory {
     const version = this.#version;
     if (!lot.fixedPrice && version !== this.#loaded && !this.#isLoading) this.#load(lot, version);
 
-    const { lines, total, missing, provisional, lastAttempt } = this.#history;
+    const { lines, total, missing, provisional, lastAttempt, exposedCents } = this.#history;
     const bids = bidLines(lot, lines, version === this.#loaded);
     const correction = correctionInForce(lines);
     // The high bid, or the sale that has replaced it, stays in sight below any number of struck lines.
@@ -83,6 +83,8 @@ export class BidHistory {
     const closed = isOver(lot) && formatMoment(closedAtMs(lines));
     setText(byId("history-closed"), closed && joined(t("history.closed"), closed));
     setText(byId("history-last"), lastAttempt && outcome(lastAttempt, lot));
+    const isExposed = exposedCents === this.#page.sales.maximumCents(lot);
+    setText(byId("history-exposed"), isExposed && exposedSentence(lot, exposedCents));
 
     const isBuyer = isSoldToHighBidder(lot) && this.#page.sales.standing(lot) !== "cancelled";
     const isReassigned = isSold(lot) && !isSoldToHighBidder(lot);

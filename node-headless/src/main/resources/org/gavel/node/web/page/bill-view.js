@@ -42,13 +42,15 @@ export class BillView {
     const isFinal = [...sales.byId.values()].every((sale) => sale.state === "finished");
     const open = sales.lots.filter((lot) => !isOver(lot) && !lot.fixedPrice && sales.standing(lot));
     const unknown = t("bill.unknown");
-    const note = bills.length ? t("bill.show") : t("bill.empty");
-    const isSettled = bills.length > 0 && bills.every((bill) => bill.balanceCents === 0);
+    const owes = bills.some((bill) => bill.balanceCents > 0);
+    const isRefundDue = bills.some((bill) => bill.balanceCents < 0);
+    const paid = isRefundDue ? t("bill.showForRefund") : t("bill.settled");
+    const note = owes ? t("bill.show") : bills.length ? paid : t("bill.empty");
     setText(byId("bill-paddle"), String(session.guest?.paddle));
     setText(byId("bill-name"), session.guest?.name);
-    setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : isSettled ? t("bill.settled") : note);
+    setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : note);
     show(byId("bill-forgetful"), !session.isDurable);
-    show(byId("payment"), me?.paymentNote && bills.some((bill) => bill.balanceCents > 0));
+    show(byId("payment"), me?.paymentNote && owes);
     this.#renderShortCode(hasMoved);
     show(byId("bill-open"), open.length);
     setChildren(

@@ -90,7 +90,10 @@ export const details = (line) =>
  */
 export function outcome(line, lot) {
   const reason = isRefused(line) && (isTooLow(line.reasonCode) ? t("history.tooLow") : refusal(line.reasonCode));
-  return joined(t("history.last"), amount(line, lot), details(line), stands(line) && t("history.accepted"), reason);
+  // The first bid of a maximum says little about where that maximum stands now.
+  const attempt = line.byMaximum ? { ...line, amountCents: 0, byMaximum: false } : line;
+  const isAccepted = stands(line) || (line.kind === "maximum" && !line.struck);
+  return joined(t("history.last"), amount(attempt, lot), details(attempt), isAccepted && t("history.accepted"), reason);
 }
 
 /** @param {(string | false | undefined)[]} parts */

@@ -4,7 +4,7 @@ import { sentences, t } from "./locale.js";
 import { isStale } from "./outbox.js";
 import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
-import { answerMessage, bidSentence, leadMessage, standingMessage } from "./wording.js";
+import { answerMessage, bidSentence, leadMessage, standingMessage, takenBackMessage } from "./wording.js";
 
 /** News that calls for action stays until it is dismissed. Other news goes away by itself. */
 const BRIEF_MS = 6000;
@@ -18,6 +18,8 @@ export class Messages {
   #messages = new Map();
   /** @type {Map<string, Standing>} */
   #standings = new Map();
+  /** @type {Map<string, number>} The number of bids on each lot on which the guest had the highest one. */
+  #leads = new Map();
   /** Counts the answers to the guest's bids, each of which may have added to a history. */
   answers = 0;
   #openLot = "";
@@ -38,6 +40,7 @@ export class Messages {
   clear() {
     this.#messages.clear();
     this.#standings.clear();
+    this.#leads.clear();
     this.#staleKey = "";
   }
 
@@ -151,17 +154,25 @@ export class Messages {
     // The answer to the guest's own bid says what became of it.
     if (pending && !isStale(pending)) {
       this.#messages.delete(lot.key);
+      this.#leads.delete(lot.key);
       return;
     }
     const before = this.#standings.get(lot.key);
     const standing = sales.standing(lot);
     const shown = this.#messages.get(lot.key);
-    const message =
-      standing && (leadMessage(lot, before, standing) ?? standingMessage(lot, standing, sales.priceCents(lot)));
+    const regained = leadMessage(lot, shown?.isRegained ? "outbid" : before, standing, sales.maximumCents(lot));
+    const message = standing && (regained ?? standingMessage(lot, standing, sales.priceCents(lot)));
+    const isHigh = sales.isHighBidder(lot);
+    // Whoever outbids the guest adds a bid.
+    const isTakenBack = !!sales.me && !isHigh && lot.state === "open" && lot.bids <= (this.#leads.get(lot.key) ?? -1);
+    if (isHigh) this.#leads.set(lot.key, lot.bids);
+    else this.#leads.delete(lot.key);
+    if (isHigh && shown?.isTakenBack) this.#messages.delete(lot.key);
     if (shown?.standing && shown.standing !== standing) this.#messages.delete(lot.key);
     // The price moves on while the message is shown.
     else if (shown && message && shown.title === message.title) shown.text = message.text;
-    if (message && before && before !== standing) this.add(message, lot.key);
+    if (isTakenBack) this.add(takenBackMessage(lot), lot.key);
+    else if (message && before && before !== standing) this.add(message, lot.key);
     this.#standings.set(lot.key, standing);
   }
 

@@ -75,7 +75,7 @@
  * @property {number} [buyNowCents]
  * @property {number} [confirmAboveCents]
  * @property {{priceCents: number, sold: number, left?: number}} [fixedPrice]
- * @property {{sold: boolean, priceCents: number, toHighBidder: boolean}} [correction]
+ * @property {{sold: boolean, priceCents: number, toHighBidder: boolean, paddle?: number}} [correction]
  * @property {string} [picture]
  */
 
@@ -107,7 +107,7 @@
  * @property {string} [reasonCode]
  */
 
-/** @typedef {{total: number, missing: number, provisional?: boolean, lines: HistoryLine[], lastAttempt?: HistoryLine}} LotHistory */
+/** @typedef {{total: number, missing: number, provisional?: boolean, lines: HistoryLine[], lastAttempt?: HistoryLine, exposedCents?: number}} LotHistory */
 
 /** @typedef {{saleId: string, lot: string, title: string, priceCents: number, picture?: string, listedLot?: string}} Purchase */
 
@@ -202,6 +202,8 @@
  * @property {"good" | "bad" | "warn" | "plain"} tone
  * @property {string} title
  * @property {string} [text]
+ * @property {boolean} [isRegained] it says that the guest has the highest bid again
+ * @property {boolean} [isTakenBack] it is withdrawn when the guest has the highest bid again
  * @property {boolean} [isRefusal] the message is not carried along to other lots
  * @property {Standing} [standing] the message is withdrawn when the guest's standing on its lot is another
  */

@@ -253,12 +253,32 @@ export const isTooLow = (code = "") => /^(bid-too-low|below-start-price|maximum-
  * @param {Lot} lot
  * @param {Standing | undefined} before
  * @param {Standing} standing
+ * @param {number} maximumCents the guest's maximum, which the history showed to everybody when it was outbid
  * @returns {Message | undefined}
  */
-export function leadMessage(lot, before, standing) {
+export function leadMessage(lot, before, standing, maximumCents = 0) {
   if (!["outbid", "lost"].includes(before ?? "") || !["winning", "reserve"].includes(standing)) return undefined;
-  const text = t("news.againText", { price: formatMoney(lot.priceCents, lot.sale) });
-  return { tone: "warn", title: t("news.again", { title: shorten(lot.title) }), text, standing };
+  const text = sentences(
+    t("news.againText", { price: formatMoney(lot.priceCents, lot.sale) }),
+    maximumCents > lot.priceCents && exposedSentence(lot, maximumCents),
+  );
+  return { tone: "warn", title: t("news.again", { title: shorten(lot.title) }), text, standing, isRegained: true };
+}
+
+/**
+ * @param {Lot} lot
+ * @param {number} maximumCents
+ */
+export const exposedSentence = (lot, maximumCents) =>
+  t("maximum.exposed", { amount: formatMoney(maximumCents, lot.sale) });
+
+/**
+ * @param {Lot} lot
+ * @returns {Message}
+ */
+export function takenBackMessage(lot) {
+  const title = t("news.takenBack", { title: shorten(lot.title) });
+  return { tone: "warn", title, text: t("news.takenBackText"), isTakenBack: true };
 }
 
 /** Words a server's refusal by its code, because the server's own sentence is always English. */

@@ -100,7 +100,7 @@ final class FakeModel implements WebModel {
                         "Anna",
                         90_00L,
                         new LotView.FixedPrice(10_00, 1, 9)),
-                new LotView.Correction(true, 70_00, false),
+                new LotView.Correction(true, 70_00, false, 7),
                 seq,
                 LIST_SEQ);
     }
@@ -226,7 +226,10 @@ final class FakeModel implements WebModel {
                 query,
                 line(guest, HistoryLine.Kind.BID, HistoryLine.Source.MAXIMUM, false),
                 line(guest, HistoryLine.Kind.PURCHASE, HistoryLine.Source.CLERK, true));
-        HistoryPage own = page(query, line(guest, HistoryLine.Kind.REFUSED_BID, HistoryLine.Source.PHONE, false));
+        HistoryPage own = page(
+                query,
+                line(guest, HistoryLine.Kind.REFUSED_BID, HistoryLine.Source.PHONE, false),
+                line(guest, HistoryLine.Kind.BID, HistoryLine.Source.MAXIMUM, true));
         return CompletableFuture.completedFuture(new LotHistory(shared, guest.isNobody() ? null : own, seq -> 5));
     }
 

@@ -47,7 +47,7 @@ final class RandomSale {
             case 1 -> running = !running;
             case 2 -> billPaddles = billPaddles == null ? List.of(1, GUEST.paddle()) : null;
             case 3 -> set(lot, status(state.equals("open") ? "sold" : "open", 1), lot.correction());
-            case 4 -> set(lot, lot.status(), new LotView.Correction(true, seq, false));
+            case 4 -> set(lot, lot.status(), new LotView.Correction(true, seq, false, null));
             case 5 ->
                 lots = lots.with(new LotView(lot.lot(), text(), lot.status(), lot.correction(), lot.stateSeq(), seq));
             case 6 -> {

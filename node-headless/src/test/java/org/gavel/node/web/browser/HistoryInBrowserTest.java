@@ -49,6 +49,7 @@ class HistoryInBrowserTest {
                             await(cluster.clerk().sale(sale)).lot("1").paddle(), ""));
             page.awaitText("You have the highest bid on Teapot again");
             page.awaitText("Taken back");
+            page.awaitText("Your maximum of €30 was shown as a bid");
 
             page.tap("Bid €11");
             cluster.command(sale, SaleWord.of(SaleAction.CLOSE_LOTS, "1", ""));
@@ -89,6 +90,33 @@ class HistoryInBrowserTest {
             await(cluster.clerk().record(changes.voidSale(sale, "1"), "Tom has left"));
             page.awaitText("Sale cancelled by the desk");
             page.awaitNoText("Tom has left");
+            venue.assertCleanConsole();
+        }
+    }
+
+    @Test
+    void shouldSayThatABidWasTakenBack() throws Exception {
+        try (Venue venue = new Venue(null, Device.USUAL)) {
+            Page page = venue.page;
+            WebCluster cluster = venue.cluster;
+            SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
+            String sale = await(cluster.clerk().startSale(SaleRequest.of("eve", "Evening", terms)))
+                    .auctionId();
+            cluster.command(sale, SaleWord.lots(List.of(new SaleLot("1", "Teapot", "", 10_00, 2_00, 0, "", ""))));
+            cluster.command(sale, SaleWord.begin());
+            cluster.command(sale, SaleWord.bid("1", 50_00, 7));
+            venue.reset();
+            page.open(venue.east.url());
+            page.checkIn("Anna");
+            page.tap("link", "Teapot*");
+            page.setMaximum("80");
+            page.awaitText("By your maximum");
+            int anna = await(cluster.clerk().sale(sale)).lot("1").paddle();
+
+            cluster.command(sale, SaleWord.undoOf("1", anna, ""));
+
+            page.awaitText("Your bid on Teapot was taken back");
+            page.awaitNoText("Outbid");
             venue.assertCleanConsole();
         }
     }
