@@ -21,6 +21,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,6 +71,20 @@ class BlockedMaximumsTest {
 
     private AuctionState state(String auctionId) {
         return cluster.group(cluster.active(auctionId), auctionId).machine().state();
+    }
+
+    /** Names a paddle without telling the ring, as clients before version 0.8 did. */
+    private void nameWithoutReservation(int paddle, String name) {
+        SimulatedCluster.Running auctioneer = cluster.active(SALE);
+        Message.Submit command = new Message.Submit(
+                state(SALE).terms().seller(),
+                1,
+                1,
+                1,
+                SaleWord.paddle(paddle, name).toBytes());
+        auctioneer.host.execute(() -> cluster.group(auctioneer, SALE).group().submit(command, 0));
+        cluster.await(
+                "the paddle", () -> state(SALE).participants().stream().anyMatch(one -> one.paddle() == paddle), 5_000);
     }
 
     @Test
@@ -135,7 +150,7 @@ class BlockedMaximumsTest {
     @Test
     void shouldNotNameAPaddleThatTheGuestSharesWithABidderInTheRoom() {
         begin(1);
-        evening.say(SaleWord.paddle(anna.paddle() + 1, "Ida")); // Unlike a bid, this does not reserve the paddle.
+        nameWithoutReservation(anna.paddle() + 1, "Ida");
         GuestView late = evening.checkIn(node, "Late");
         maximum(late, SALE, "1", MILLION);
         cluster.run(3_000);
