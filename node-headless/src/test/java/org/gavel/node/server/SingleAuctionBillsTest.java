@@ -8,6 +8,7 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.ResultLimits;
+import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
@@ -89,6 +90,21 @@ class SingleAuctionBillsTest {
         sell("mug", "Ada", 5_00);
 
         assertThat(billOf("Ada").currency()).isEqualTo("€");
+    }
+
+    @Test
+    void shouldShowPhonesTheItemsCurrencyUnlessTheEventHasOne() {
+        await(desk.client.items().add(new NewItem("mug", "Mug", null, 5_00, 1_00, null, null, "€")));
+        String auctionId = cluster.startAuction(desk, "mug", 600_000).auctionId();
+        WebModel web = new WebEvening(cluster).webNode();
+
+        assertThat(await(web.findSale(auctionId)).orElseThrow().currency()).isEqualTo("€");
+
+        setCurrency("CHF");
+        cluster.await(
+                "the event's currency",
+                () -> web.sale(auctionId).orElseThrow().currency().equals("CHF"),
+                BOUND_MS);
     }
 
     @Test

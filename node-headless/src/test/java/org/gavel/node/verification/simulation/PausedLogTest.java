@@ -12,6 +12,8 @@ import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.Violation;
+import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,20 @@ class PausedLogTest {
         world.run(60_000);
 
         assertThat(waiting("activated")).isOne();
+    }
+
+    @Test
+    void shouldAppendALateBidOnce() {
+        assertThat(world.runUntil(this::isSettled, BOUND_MS)).isTrue();
+        SimulatedClient guest = world.newClient("guest");
+        LateBid late = new LateBid(
+                auctionId, "", new HistoryLine.Person(guest.uid(), "guest", 0), HistoryLine.Source.PHONE, 99_00);
+        idle.forEach(node -> node.host().isolate(70_000));
+
+        guest.host().execute(() -> guest.client().histories().reportLate(late));
+        world.run(10_000);
+
+        assertThat(waiting("late")).isOne();
     }
 
     @Test
