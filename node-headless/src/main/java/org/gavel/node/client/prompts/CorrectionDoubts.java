@@ -79,13 +79,32 @@ public final class CorrectionDoubts {
     public static List<String> beforeRunnerUp(
             Ledger ledger, ResultRow row, Change change, LotInfo lot, AmountNotation notation) {
         List<String> doubts = new ArrayList<>(before(ledger, row, change, notation));
-        if (!(change instanceof Change.Correction sale) || lot == null || lot.reserveMet() == null) {
+        if (!(change instanceof Change.Correction sale)) {
             return doubts;
         }
-        doubts.add("The runner-up's bid of " + notation.billed(sale.priceCents(), row.currency())
-                + (lot.reserveMet()
-                        ? " may be below this lot's reserve, which is in your list of lots."
-                        : " is below this lot's reserve."));
+        String amount = notation.billed(sale.priceCents(), row.currency());
+        if (isPaperBid(ledger, sale) && (lot == null || sale.priceCents() < lowestKnownBid(lot))) {
+            doubts.add("The paper bid of " + amount
+                    + " may be below this lot's start price, which is in your list of lots.");
+        }
+        if (lot != null && lot.reserveMet() != null) {
+            doubts.add("The runner-up's bid of " + amount
+                    + (lot.reserveMet() || sale.priceCents() > lot.priceCents()
+                            ? " may be below this lot's reserve, which is in your list of lots."
+                            : " is below this lot's reserve."));
+        }
         return doubts;
+    }
+
+    private static boolean isPaperBid(Ledger ledger, Change.Correction sale) {
+        return ledger.entries().stream()
+                .anyMatch(entry -> entry.change() instanceof Change.PaperBid bid
+                        && bid.hammer().equals(sale.hammer())
+                        && bid.cents() == sale.priceCents());
+    }
+
+    /** A lot with bids no longer shows its start price, but each of those bids has reached it. */
+    private static long lowestKnownBid(LotInfo lot) {
+        return lot.runnerUp() == null ? lot.priceCents() : lot.runnerUp().amountCents();
     }
 }

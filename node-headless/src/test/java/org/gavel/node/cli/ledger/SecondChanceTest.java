@@ -25,7 +25,9 @@ class SecondChanceTest {
     @BeforeEach
     void beginASale() throws IOException {
         desk = new Terminal(5, folder);
-        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,increment\n1,Lamp,10,5\n2,Sofa,10,5\n");
+        Files.writeString(
+                folder.resolve("lots.csv"),
+                "lot,title,start price,increment,reserve\n1,Lamp,10,5,\n2,Sofa,10,5,\n3,Vase,10,5,80\n");
         desk.run("sell @lots.csv --way silent --each 1h --name fair");
     }
 
@@ -75,6 +77,31 @@ class SecondChanceTest {
         assertSells("--next-bidder", "15 for 100");
         assertSells("--next-bidder", "11 for 20");
         assertNobodyIsLeft();
+    }
+
+    @Test
+    void shouldWarnOfAPaperBidThatMayBeBelowTheStartPrice() throws IOException {
+        closeAfter("11 20", "12 100");
+        enterPaper("1 13 50\n1 14 5");
+
+        assertThat(desk.run("correct fair-1/1 --next-bidder"))
+                .contains("13 for 50")
+                .doesNotContain("start price");
+        assertThat(desk.run("correct fair-1/1 --next-bidder"))
+                .contains("11 for 20")
+                .doesNotContain("start price");
+        assertThat(desk.run("correct fair-1/1 --next-bidder"))
+                .contains("paper bid of 5.00 may be below this lot's start price");
+    }
+
+    @Test
+    void shouldSayThatABidIsBelowTheReserveOnlyIfThatIsCertain() throws IOException {
+        desk.run("clerk fair-1 #3 11 50");
+        desk.run("clerk fair-1 close all");
+        enterPaper("3 13 130\n3 14 120");
+
+        assertThat(desk.run("correct fair-1/3 --next-bidder")).contains("120.00 may be below this lot's reserve");
+        assertThat(desk.run("correct fair-1/3 --next-bidder")).contains("50.00 is below this lot's reserve");
     }
 
     @Test
