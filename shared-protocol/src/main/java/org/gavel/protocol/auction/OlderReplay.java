@@ -35,6 +35,9 @@ final class OlderReplay {
      */
     private final Set<HistoryLine> lowerings = new HashSet<>();
 
+    /** The place at which a passed lot has ended, or -1. Its maximum stays, because a clerk may still accept it. */
+    private final long passedSeq;
+
     private LotState lot;
 
     /** The place of the last command that an undo would take back. */
@@ -45,6 +48,11 @@ final class OlderReplay {
         this.rules = rules;
         this.gapSeq = gapSeq;
         this.nowMs = nowMs;
+        passedSeq = history.stream()
+                .filter(line -> present.phase() == LotPhase.PASSED && line.kind() == Kind.PASSED)
+                .mapToLong(HistoryLine::seq)
+                .max()
+                .orElse(-1);
         for (int known = -1; known < lowerings.size(); ) {
             known = lowerings.size();
             replayAll(history);
@@ -106,7 +114,7 @@ final class OlderReplay {
             people.put(line.bidder().id(), line.bidder());
             if (line.kind() == Kind.MAXIMUM_ENDED) {
                 lot = lot.withoutMaximums(line.bidder().id()::equals);
-            } else if (line.kind() == Kind.PASSED) {
+            } else if (line.kind() == Kind.PASSED && line.seq() != passedSeq) {
                 lot = lot.withoutMaximums();
             } else if (!line.struck()
                     && (line.kind() == Kind.MAXIMUM || line.kind() == Kind.BID && line.source() != Source.MAXIMUM)) {

@@ -22,6 +22,7 @@ import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Combines undos and removals with other corrections, on a lot that starts at 30 and rises by 5. */
@@ -93,11 +94,14 @@ class TakingBidsBackTest {
         assertThat(sale.lead()).isEqualTo("11 at 40");
     }
 
-    @Test
-    void shouldRemoveBidsFromAPassedLotThatAClerkMayStillAccept() {
+    @ParameterizedTest
+    @EnumSource(names = {"FORMAT_18", "FORMAT_19"})
+    void shouldRemoveBidsFromAPassedLotThatAClerkMayStillAccept(RuleSet rulesOfBids) {
+        sale = new SaleOnPaper(2, rulesOfBids);
         sale.say(SaleWord.lots(List.of(SaleOnPaper.lot(1, 1_000))));
         sale.maximum(11, 60);
         sale.bid(47, 900);
+        sale.apply(Uid.NOBODY, sale.machine.state().goOnCommand());
         sale.say(SaleWord.closeLots("1"));
         sale.apply(Uid.NOBODY, AuctionCommand.close());
 
