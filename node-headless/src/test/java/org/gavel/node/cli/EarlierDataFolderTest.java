@@ -197,6 +197,32 @@ class EarlierDataFolderTest {
         assertThat(priceAfterBid("lamp-1", "80")).isEqualTo(8_000);
     }
 
+    /**
+     * Four nodes were killed with a paid live sale and a running silent one. The reserve of lot 1 was raised, and three
+     * {@code undo} commands then took all its bids. A {@code remove-bids} cleared lot 3, but skipped the withdrawn lot
+     * 2. Today's rules would give other results for lots 1 and 2, but the stored entries keep theirs.
+     */
+    @Test
+    void shouldKeepTheResultsOfEarlierUndosAndRemovals() throws IOException {
+        resumeEvent("9cd0c604");
+
+        assertPrintsAsBefore("9cd0c604", "sale late-2", "results", "checkout", "ledger", "guests");
+        // A clerk printed the history, which has lines that only clerks see.
+        run("clerk", "late-2", "desk");
+        assertPrintsAsBefore("9cd0c604", "bids late-2/1");
+
+        assertThat(priceAfterBid("late-2/2", "50"))
+                .as("the stored maximum of 60.00 answers")
+                .isEqualTo(5_500);
+        assertThat(priceAfterBid("late-2/1", "30")).isEqualTo(3_000);
+        run("clerk", "late-2", "undo", "2");
+        run("clerk", "late-2", "undo", "1");
+        assertThat(run("sale", "late-2"))
+                .filteredOn(line -> line.has("lot"))
+                .extracting(lot -> lot.get("priceCents").getAsLong())
+                .containsExactly(1_000L, 4_500L, 2_000L, 2_000L, 2_500L);
+    }
+
     private static boolean isAlone(SimulatedNode node) {
         return node.inside().ringState() != null
                 && node.inside().ringState().web().event().computers().stream()
