@@ -354,7 +354,12 @@ public final class ClerkInput {
             throw new IllegalArgumentException("there is no lot '" + lot
                     + "' in this sale; to give a reason, write: undo 12 " + BECAUSE + " " + rest);
         }
-        return SaleWord.undo(lot, reason(afterFirstWord(rest)));
+        String text = afterFirstWord(rest);
+        SaleWord command = SaleWord.undo(lot, reason(text));
+        if (text.matches("\\p{Nd}+")) {
+            doubt += " To take back that paddle's last bid, write '#" + lot + " " + text + " undo'.";
+        }
+        return command;
     }
 
     SaleWord removeBids(String rest) {

@@ -107,7 +107,7 @@ public record MergePlan(List<LotChange> changes) {
             lines.add("sold lots stay as they are, and open lots with bids keep their prices");
         }
         if (changed() + count(Kind.SAME) > 0) {
-            lines.add("reserves and increments are taken from the list; their amounts are not compared");
+            lines.add("reserves and increments are taken from the list; changes to them are not listed or counted");
         }
         return lines;
     }

@@ -90,6 +90,14 @@ class ClerkSlipsTest {
         assertThat(program.out).containsExactly("took back the bid of 100.00 by paddle 48; lot 2 Sofa: asking 100.00");
     }
 
+    @Test
+    void aPaddleAfterUndoShowsHowToTakeBackItsBid() {
+        sellTheLampAndBidOnTheSofa();
+        prompt(true, "#2 undo 48", "no");
+        assertThat(String.join("\n", program.err)).contains("#2 48 undo");
+        assertThat(clerk("#2 48 undo")).isZero();
+    }
+
     private void prompt(boolean atTerminal, String... lines) {
         program.out.clear();
         program.err.clear();
