@@ -130,7 +130,7 @@ public final class Difference {
 
     public List<OtherHolder> otherHolders() {
         Stream<Person> ofEntries = entries.values().stream()
-                .flatMap(one -> guestsOf(one.entry.change()))
+                .flatMap(one -> one.entry.change().bidders().stream())
                 .map(guest -> formerHolders.getOrDefault(guest.paddle(), Person.NOBODY));
         return Stream.of(commands().stream().map(one -> one.line.bidder()), checkIns.values().stream(), ofEntries)
                 .flatMap(people -> people)
@@ -152,19 +152,6 @@ public final class Difference {
                 ? !former.id().equals(present.id())
                 : !former.name().isEmpty()
                         && !Names.isSame(Participant.shortened(former.name()), Participant.shortened(present.name()));
-    }
-
-    private static Stream<Bidder> guestsOf(Change change) {
-        if (change instanceof Change.Naming naming) {
-            return naming.names().stream().map(Change.NewName::bidder);
-        }
-        if (change instanceof Change.Payment payment) {
-            return Stream.of(payment.guest());
-        }
-        if (change instanceof Change.Charge charge) {
-            return Stream.of(charge.guest());
-        }
-        return change instanceof Change.Correction correction ? Stream.ofNullable(correction.buyer()) : Stream.empty();
     }
 
     private static Map<Integer, Person> holders(RingState ring) {
