@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Plays random evenings of bidders, clerks and desks on a simulated cluster. It does not restate the rules, but
- * compares runs: {@link RandomBidding} a corrected lot with one that never had the bid, and {@link RandomDesk} the bills
- * before and after what must not change them.
+ * compares runs: {@link RandomBidding} a corrected lot with one that never had the bid, and {@link RandomDesk} the
+ * bills before and after what must not change them.
  */
 @Tag("full")
 class CombinedCorrectionsTest {

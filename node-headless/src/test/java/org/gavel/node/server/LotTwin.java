@@ -71,9 +71,7 @@ final class LotTwin {
 
     /** Returns true if the real lot has been offered afresh since it was last followed. */
     boolean isOutdatedBy(LotState lot) {
-        return phase != lot.phase()
-                && !lot.phase().isOver()
-                && lot.standing().bids() == 0;
+        return phase != lot.phase() && !lot.phase().isOver() && lot.standing().bids() == 0;
     }
 
     void onBid(SaleWord bid, long seq) {

@@ -156,7 +156,8 @@ final class RandomBidding {
         Map<Integer, Integer> bills = state.snapshot().sale().bills();
         for (String number : LOTS) {
             LotState lot = lot(number);
-            if (!twins.containsKey(number) || mayOfferAfresh && twins.get(number).isOutdatedBy(lot)) {
+            if (!twins.containsKey(number)
+                    || mayOfferAfresh && twins.get(number).isOutdatedBy(lot)) {
                 twins.put(number, new LotTwin(lot));
             }
             twins.get(number).follow(lot, bills, way);
@@ -177,9 +178,8 @@ final class RandomBidding {
         } else {
             say(command);
         }
-        commandsOf(number, paddle).stream()
-                .filter(seq -> !known.contains(seq))
-                .forEach(seq -> twins.get(number).onBid(command, seq));
+        commandsOf(number, paddle).stream().filter(seq -> !known.contains(seq)).forEach(seq -> twins.get(number)
+                .onBid(command, seq));
         return lot(number).standing().bids() > before.standing().bids();
     }
 
@@ -217,9 +217,8 @@ final class RandomBidding {
     }
 
     private void remove(int paddle) {
-        LOTS.stream()
-                .filter(number -> lot(number).phase() != LotPhase.SOLD)
-                .forEach(number -> twins.get(number).forget(paddle, any -> true));
+        LOTS.stream().filter(number -> lot(number).phase() != LotPhase.SOLD).forEach(number -> twins.get(number)
+                .forget(paddle, any -> true));
         say(SaleWord.removeBids(paddle, ""));
         compare("a removal equals the run in which that guest never bid");
     }
@@ -268,11 +267,12 @@ final class RandomBidding {
 
     private void changeConditions(String number) {
         switch (evening.random.nextInt(3)) {
-            case 0 -> Stream.of(
-                            SaleWord.withdraw(number, ""),
-                            SaleWord.lots(List.of(anyTerms(number))),
-                            SaleWord.restore(number))
-                    .forEach(this::say);
+            case 0 ->
+                Stream.of(
+                                SaleWord.withdraw(number, ""),
+                                SaleWord.lots(List.of(anyTerms(number))),
+                                SaleWord.restore(number))
+                        .forEach(this::say);
             case 1 -> {
                 String from = Integer.toString(evening.anyPaddle());
                 String into = Integer.toString(evening.anyPaddle());

@@ -30,6 +30,7 @@ import org.gavel.protocol.text.AmountNotation;
 final class RandomDesk {
     private static final long AUCTION_MS = 600_000;
     private static final long START_CENTS = 10_00;
+    private static final int LATE_PADDLE = 14;
 
     private final RandomEvening evening;
     /** The paddles that have backed out of each fall of the hammer. */
@@ -86,9 +87,8 @@ final class RandomDesk {
         declined.remove(row.hammer());
         if (evening.onceIn(4)) {
             record("void " + row.address(), it -> it.changes().voidSale(row.saleId(), row.lot()));
-        } else if (record(
-                "correct " + row.address() + " to " + paddle,
-                it -> it.changes().correct(row.saleId(), row.lot(), paddle, null, 300_00L))) {
+        } else if (record("correct " + row.address() + " to " + paddle, it -> it.changes()
+                .correct(row.saleId(), row.lot(), paddle, null, 300_00L))) {
             evening.entered.add(paddle);
         }
     }
@@ -123,9 +123,13 @@ final class RandomDesk {
         assertThat(ledger.row(row.saleId(), row.lot()).buyer().paddles())
                 .as("a second chance goes to no bill that has backed out")
                 .noneMatch(out::contains);
-        assertThat(ledger.unmerged().row(row.saleId(), row.lot()).buyer().paddles())
+        // A buyer in a single auction may be known only by the phone's ID.
+        assertThat(ledger.unmerged().row(row.saleId(), row.lot()).buyer().bidders())
                 .as("a second chance goes to no blocked guest")
-                .noneMatch(evening.blocked::contains);
+                .noneMatch(buyer -> evening.phones.stream()
+                        .anyMatch(phone -> evening.blocked.contains(phone.paddle())
+                                && (phone.paddle() == buyer.paddle()
+                                        || phone.uid().equals(buyer.id()))));
     }
 
     private void offerToTheRunnerUpTwice(ResultRow row) {
@@ -163,7 +167,10 @@ final class RandomDesk {
     private int nextPaddleOfACheckIn() {
         return Math.max(
                         evening.entered.stream().reduce(500, Math::max),
-                        evening.phones.stream().mapToInt(GuestView::paddle).max().orElse(0))
+                        evening.phones.stream()
+                                .mapToInt(GuestView::paddle)
+                                .max()
+                                .orElse(0))
                 + 1;
     }
 
@@ -197,8 +204,9 @@ final class RandomDesk {
     /** Before an erasure, a list may name the holder of a paddle. Afterwards, its names are those of new guests. */
     private void importGuest(int paddle) {
         String name = "Listed " + evening.story.size();
-        boolean wasErased = isErased && evening.ledger().guests(paddle).stream()
-                .noneMatch(guest -> guest.allNames().contains("Listed"));
+        boolean wasErased = isErased
+                && evening.ledger().guests(paddle).stream()
+                        .noneMatch(guest -> guest.allNames().contains("Listed"));
         List<String> before = bills();
         evening.tell("import", paddle, name);
         evening.attempt(() -> evening.house.recordAll(
@@ -213,8 +221,9 @@ final class RandomDesk {
 
     void eraseNames() {
         evening.tell("erase-names");
-        unchangedBy("an erasure", () -> isErased |= evening.attempt(evening.house::eraseNames)
-                .isPresent());
+        unchangedBy(
+                "an erasure",
+                () -> isErased |= evening.attempt(evening.house::eraseNames).isPresent());
     }
 
     // ---------------------------------------------------------------- single auctions
@@ -225,8 +234,10 @@ final class RandomDesk {
                 .auctionId();
     }
 
-    /** The guests bid from their phones in turn, and one of them may be blocked afterwards. */
+    /** The guests bid from their phones in turn, one of them is blocked afterwards, and the winner backs out. */
     void holdSingleAuction() {
+        evening.giveAPhoneTo(LATE_PADDLE); // This guest and the next have bid nowhere else.
+        checkIn();
         String id = startAuction();
         List<GuestView> bidders = new ArrayList<>(evening.phones);
         for (int turn = 0; turn < bidders.size(); turn++) {
@@ -239,6 +250,7 @@ final class RandomDesk {
         evening.await(evening.house.block(paddle, true));
         evening.blocked.add(paddle);
         evening.cluster.run(1_000);
+        evening.ledger().rows(id).stream().filter(ResultRow::isSold).forEach(this::offerToTheNext);
     }
 
     void holdAuctionsWithoutBids(int count) {

@@ -86,6 +86,16 @@ final class RandomEvening {
         return guest;
     }
 
+    /** Signs in a guest who has a paddle of the room. */
+    void giveAPhoneTo(int paddle) {
+        String token = WebEvening.token("room" + paddle);
+        await(house.record(ledger().changes().name(paddle, "Room " + paddle), ""));
+        await(evening.clerk.client.web().addTokens(List.of(paddle), () -> token));
+        cluster.run(1_000);
+        phones.add(await(web.guest(token)).orElseThrow());
+        tell("paddle", paddle, "gets a phone");
+    }
+
     void bidByPhone(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
         attempt(() -> web.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys));
     }
@@ -104,7 +114,9 @@ final class RandomEvening {
             return Optional.ofNullable(await(request.get()));
         } catch (LedgerException | CompletionException e) {
             Throwable cause = e instanceof CompletionException ? e.getCause() : e;
-            if (cause instanceof LedgerException || cause instanceof RefusedException || cause instanceof GuestRefusal) {
+            if (cause instanceof LedgerException
+                    || cause instanceof RefusedException
+                    || cause instanceof GuestRefusal) {
                 tell("  refused:", cause.getMessage());
                 return Optional.empty();
             }

@@ -3,6 +3,7 @@ package org.gavel.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.HistoryGuests;
 import org.gavel.node.client.NextBidder;
@@ -50,12 +51,16 @@ class SecondChanceInClusterTest {
         return evening.await(desk.ledger());
     }
 
+    private Optional<NextBidder> nextBidder() {
+        Ledger ledger = ledger();
+        return evening.await(NextBidder.find(
+                new ConfinedClient(evening.clerk.host, desk, "closed"), ledger, ledger.row(auction, "")));
+    }
+
     private String sellToNextBidder() {
         Ledger ledger = ledger();
         ResultRow row = ledger.row(auction, "");
-        NextBidder next = evening.await(
-                        NextBidder.find(new ConfinedClient(evening.clerk.host, desk, "closed"), ledger, row))
-                .orElseThrow();
+        NextBidder next = nextBidder().orElseThrow();
         return evening.await(desk.record(next.sale(ledger, row), ""))
                 .row(auction, "")
                 .buyer()
@@ -81,5 +86,15 @@ class SecondChanceInClusterTest {
         assertThat(sellToNextBidder()).isEqualTo("Bea (12)");
         assertThat(sellToNextBidder()).isEqualTo("Guest11 (11)");
         assertThat(ledger().guests()).hasSize(3);
+    }
+
+    @Test
+    void shouldRememberWhoHasDeclinedAfterTheirNameIsTakenBack() {
+        sellToNextBidder();
+        evening.await(desk.record(ledger().changes().reverse(2), "")); // This entry has named paddle 12.
+        sellToNextBidder();
+
+        assertThat(ledger().row(auction, "").buyer().paddle()).isEqualTo(11);
+        assertThat(nextBidder()).isEmpty();
     }
 }

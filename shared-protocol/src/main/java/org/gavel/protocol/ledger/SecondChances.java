@@ -171,10 +171,10 @@ public final class SecondChances {
         return keyIn(bills, offer);
     }
 
+    /** Within one lot, the ID tells apart those whom the ledger does not know. */
     private static String keyIn(Ledger ledger, Offer offer) {
         return ledger.guest(offer.bidder())
-                .map(Guest::reference)
-                .orElse(offer.bidder())
-                .key();
+                .map(guest -> guest.reference().key())
+                .orElseGet(offer.bidder().id()::toString);
     }
 }

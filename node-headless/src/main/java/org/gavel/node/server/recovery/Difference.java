@@ -29,7 +29,6 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.link.Links;
