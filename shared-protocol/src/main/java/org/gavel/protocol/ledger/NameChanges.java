@@ -79,19 +79,26 @@ final class NameChanges {
 
     /** Once names are erased, nobody can tell that a list means the guest who has bid, so it must mean a new one. */
     private void requireNoErasedBidder(int paddle, String name) {
-        for (Guest holder : ledger.guests(paddle)) {
-            boolean hasPast = hasBidInEndedSale(holder) || isOnJointBill(holder);
-            boolean isUsed = Pseudonyms.isPseudonym(holder.name())
-                    ? hasPast || !ledger.bills(holder).isEmpty()
-                    : holder.name().isEmpty() && hasPast;
-            if (isUsed && !Names.isSame(name, holder.name())) {
-                throw new LedgerException(
-                        Kind.INVALID,
-                        "the list gives paddle " + paddle + " to " + name + ", but names were erased and "
-                                + holder.label() + " has bids or a bill, so nothing was imported; give " + name
-                                + " another paddle, or rename paddle " + paddle + " first if they are one person");
-            }
+        // A paddle that only a merge mentions has no holder of its own.
+        List<Guest> used = ledger.guests(paddle).isEmpty()
+                ? merged.guests(paddle)
+                : ledger.guests(paddle).stream()
+                        .filter(holder -> isUsedByErased(holder) && !Names.isSame(name, holder.name()))
+                        .toList();
+        if (!used.isEmpty()) {
+            throw new LedgerException(
+                    Kind.INVALID,
+                    "the list gives paddle " + paddle + " to " + name + ", but names were erased and "
+                            + used.get(0).label() + " has bids or a bill, so nothing was imported; give " + name
+                            + " another paddle, or rename paddle " + paddle + " first if they are one person");
         }
+    }
+
+    private boolean isUsedByErased(Guest holder) {
+        boolean hasPast = hasBidInEndedSale(holder) || isOnJointBill(holder);
+        return Pseudonyms.isPseudonym(holder.name())
+                ? hasPast || !ledger.bills(holder).isEmpty()
+                : holder.name().isEmpty() && hasPast;
     }
 
     private boolean isOnJointBill(Guest guest) {

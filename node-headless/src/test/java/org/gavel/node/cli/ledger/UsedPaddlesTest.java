@@ -83,9 +83,13 @@ class UsedPaddlesTest {
         assertThat(desk.run("guests")).doesNotContain("Emil", "Fay");
     }
 
-    @Test
-    void shouldRefuseAListThatPutsANewGuestOnAnErasedGuestsBill() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldRefuseAListThatPutsANewGuestOnAnErasedGuestsBill(boolean keepsName) throws IOException {
         desk.run("guests --merge 13 --into 11");
+        if (!keepsName) {
+            desk.run("ledger --reverse 2");
+        }
         eraseNames();
 
         assertThat(importList(ExitCode.REFUSED, "13,Fay\n")).contains("paddle 13 to Fay", "nothing was imported");
