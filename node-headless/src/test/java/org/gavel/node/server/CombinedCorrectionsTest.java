@@ -26,22 +26,22 @@ class CombinedCorrectionsTest {
 
     @Test
     void shouldKeepWinnersAndBillsRightThroughAnyCombinationOfCorrections() {
-        List<String> failures = new ArrayList<>();
+        List<Long> failed = new ArrayList<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             RandomEvening evening = new RandomEvening(seed);
             try {
                 play(evening, seed);
             } catch (AssertionError | RuntimeException e) {
-                failures.add("seed " + seed + ": " + e.toString().replaceAll("\\s+", " "));
+                failed.add(seed);
+                System.out.println("seed " + seed + ": " + e.toString().replaceAll("\\s+", " "));
                 if (SEEDS == 1) {
                     throw new AssertionError(String.join("\n", evening.story), e);
                 }
             }
         }
-        failures.forEach(System.out::println);
-        assertThat(failures.size())
+        assertThat(failed)
                 .as("failed seeds; -Dgavel.firstSeed=SEED -Dgavel.seeds=1 prints the steps of one")
-                .isZero();
+                .isEmpty();
     }
 
     private static void play(RandomEvening evening, long seed) {

@@ -58,15 +58,22 @@ final class LotTwin {
             terms = lot.lot();
             byClerk(SaleWord.lots(List.of(terms)));
         }
-        if (phase != lot.phase() && lot.phase() == LotPhase.WITHDRAWN) {
+        if (phase != lot.phase()) {
+            onPhase(lot.phase(), way);
+        }
+        phase = lot.phase();
+    }
+
+    /** A live sale's passed lot keeps its bids and may be reopened, as a withdrawn one does here. */
+    private void onPhase(LotPhase now, SaleWay way) {
+        if (now == LotPhase.WITHDRAWN || now == LotPhase.PASSED && way == SaleWay.LIVE) {
             byClerk(SaleWord.withdraw(number, ""));
-        } else if (phase == LotPhase.WITHDRAWN && lot.phase() != phase) {
+        } else if (now == LotPhase.OPEN) {
             byClerk(SaleWord.restore(number));
-        } else if (phase != lot.phase() && lot.phase() == LotPhase.PASSED && way != SaleWay.LIVE) {
+        } else if (now == LotPhase.PASSED) {
             byClerk(SaleWord.closeLots(number));
             byAuctioneer(AuctionCommand.close());
         }
-        phase = lot.phase();
     }
 
     /** Returns true if the real lot has been offered afresh since it was last followed. */

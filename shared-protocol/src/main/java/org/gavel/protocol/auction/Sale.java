@@ -469,7 +469,11 @@ final class Sale {
             Undone hammer = lot.phase() == LotPhase.SOLD
                     ? Undone.of(Undone.Kind.SOLD, bidders.of(lot.standing().leader()), lot.hammerCents())
                     : Undone.of(Undone.Kind.PASSED, null, 0);
-            return undone(hammer, lots.put(lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX)), remark);
+            // The start price may have changed while the lot was passed.
+            LotState reopened = lot.standing().bids() == 0 && rules.includes(RuleSet.FORMAT_19)
+                    ? lot.opened(AuctionTerms.DURATION_MS_MAX)
+                    : lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX);
+            return undone(hammer, lots.put(reopened), remark);
         }
         return CommandResult.rejected(
                 lot.phase() == LotPhase.OPEN

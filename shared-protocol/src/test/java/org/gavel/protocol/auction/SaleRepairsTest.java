@@ -159,4 +159,15 @@ class SaleRepairsTest {
         send(CLARA, AuctionCommand.join("Clara", -1));
         assertThat(sale.participants()).extracting(Participant::paddle).containsExactly(507, 9_001, 9_002);
     }
+
+    @Test
+    void shouldAskForTheNewStartPriceWhenAPassedLotWithoutBidsIsReopened() {
+        BiddingRoom room = BiddingRoom.sale(SaleWay.LIVE, Steps.USUAL, BiddingRoom.lot("1", 10_00, 5_00, 0, 0));
+        room.clerk(SaleWord.passed("1"));
+        room.clerk(SaleWord.lots(List.of(BiddingRoom.lot("1", 40_00, 5_00, 0, 0))));
+
+        room.play("undo");
+
+        assertThat(room.standing().minimumCents()).isEqualTo(40_00);
+    }
 }

@@ -232,7 +232,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 at.canUndoBid()
                         ? undoBid(at)
                         : sale.way() == SaleWay.LIVE && (at.is(Phase.SOLD) || at.is(Phase.PASSED))
-                                ? at.withPhase(Phase.OPEN)
+                                ? reopen(at)
                                 : null;
             case WITHDRAW -> at.is(Phase.SOLD) ? null : withdraw(at);
             case ACCEPT -> at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? accept(at) : null;
@@ -243,6 +243,10 @@ final class SequentialLot implements SequentialObject<LotPosition> {
             case RESUME -> at.paused() ? at.withPaused(false) : null;
             default -> null;
         };
+    }
+
+    private LotPosition reopen(LotPosition at) {
+        return at.now().bids() == 0 && sale.rules().includes(RuleSet.FORMAT_19) ? at.opened() : at.withPhase(Phase.OPEN);
     }
 
     private LotPosition accept(LotPosition at) {

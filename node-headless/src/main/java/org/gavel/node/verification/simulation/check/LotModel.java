@@ -99,7 +99,6 @@ final class LotModel {
 
     void open(long untilMs) {
         reset();
-        lead = opening();
         reopen(untilMs);
     }
 
@@ -282,6 +281,7 @@ final class LotModel {
     }
 
     void reopen(long untilMs) {
+        lead = bids() == 0 ? opening() : lead;
         state = LotPhase.OPEN;
         closedEarly = false;
         calls = 0;
