@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.LedgerException.Kind;
 import org.gavel.protocol.text.Names;
@@ -94,11 +95,15 @@ final class NameChanges {
         }
     }
 
+    /** A nameless paddle that bids in a running sale is a new guest's, whom the list may name. */
     private boolean isUsedByErased(Guest holder) {
-        boolean hasPast = hasBidInEndedSale(holder) || isOnJointBill(holder);
-        return Pseudonyms.isPseudonym(holder.name())
-                ? hasPast || !ledger.bills(holder).isEmpty()
-                : holder.name().isEmpty() && hasPast;
+        boolean isNameless = holder.name().isEmpty();
+        if (!isNameless && !Pseudonyms.isPseudonym(holder.name())) {
+            return false;
+        }
+        boolean isNew = isNameless && hasBidIn(holder, sale -> !sale.finished());
+        return hasBidIn(holder, SaleResult::finished)
+                || !isNew && (isOnJointBill(holder) || !ledger.bills(holder).isEmpty());
     }
 
     private boolean isOnJointBill(Guest guest) {
@@ -107,8 +112,8 @@ final class NameChanges {
                 .isPresent();
     }
 
-    private boolean hasBidInEndedSale(Guest guest) {
-        return ledger.sales().stream().filter(SaleResult::finished).anyMatch(sale -> guest.bidders().stream()
+    private boolean hasBidIn(Guest guest, Predicate<SaleResult> which) {
+        return ledger.sales().stream().filter(which).anyMatch(sale -> guest.bidders().stream()
                 .anyMatch(one -> one.saleId().equals(sale.saleId())));
     }
 

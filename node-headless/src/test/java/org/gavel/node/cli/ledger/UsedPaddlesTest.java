@@ -96,6 +96,15 @@ class UsedPaddlesTest {
     }
 
     @Test
+    void shouldRefuseAListThatGivesANewGuestTheChargesOfANamelessPaddle() throws IOException {
+        desk.run("charge 13 4 Wine");
+        desk.run("ledger --reverse 2");
+        eraseNames();
+
+        assertThat(importList(ExitCode.REFUSED, "13,Fay\n")).contains("paddle 13 to Fay", "nothing was imported");
+    }
+
+    @Test
     void shouldGiveANewGuestAnErasedGuestsPaddleThatWasNeverUsed() throws IOException {
         eraseNames();
 
