@@ -80,7 +80,10 @@ class RingTest {
         cluster.start(5).settle();
         Running inm = cluster.inm();
         RingCommand refused = new RingCommand.Catalogue(ItemCatalogue.samples().items());
-        inm.host.execute(() -> IntStream.range(0, 100).forEach(i -> inm.node.ring().group().propose(refused.toBytes(), 0)));
+        for (int i = 0; i < 100; i++) {
+            inm.host.execute(() -> inm.node.ring().group().propose(refused.toBytes(), 0));
+            cluster.run(10); // An equal proposal is ignored until the last one is committed.
+        }
         cluster.run(1_000);
         long index = inm.node.ring().group().committedIndex();
         long before = inm.host.datagramsSent();
