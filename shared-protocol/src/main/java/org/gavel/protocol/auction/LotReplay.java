@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryLine.Source;
@@ -21,7 +20,6 @@ final class LotReplay {
     private final ReplayNotes notes;
     private final SaleTerms terms;
     private final long fromSeq;
-    private final Predicate<HistoryLine> mustNotBid;
     private final long endsAtMs;
     private final Map<Uid, Person> people = new HashMap<>();
     private final List<HistoryLine> lines = new ArrayList<>();
@@ -30,21 +28,11 @@ final class LotReplay {
     private boolean isPassed;
     private HistoryLine lastStep;
 
-    /**
-     * @param fromSeq the place of the first command that was taken back; earlier lines stay as they are
-     * @param mustNotBid selects the commands that are taken back too, unless they still only change a maximum
-     */
-    LotReplay(
-            LotState present,
-            List<HistoryLine> history,
-            ReplayNotes notes,
-            SaleTerms terms,
-            long fromSeq,
-            Predicate<HistoryLine> mustNotBid) {
+    /** @param fromSeq the place of the first command that was taken back; earlier lines stay as they are */
+    LotReplay(LotState present, List<HistoryLine> history, ReplayNotes notes, SaleTerms terms, long fromSeq) {
         this.notes = notes;
         this.terms = terms;
         this.fromSeq = fromSeq;
-        this.mustNotBid = mustNotBid;
         endsAtMs = present.standing().endsAtMs();
         lot = present.opened(endsAtMs);
         int start = 0;
@@ -102,14 +90,10 @@ final class LotReplay {
                 command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID,
                 command.amountCents(),
                 notes.partnersAt(command.seq()).contains(leader) ? leader : 0);
-        BidEffect effect = bid.check().isEmpty() ? bid.effect() : null;
-        if (mustNotBid.test(command) && (effect == null || effect.placesBid())) {
-            return Strikes.takenBack(command);
-        }
-        if (effect == null) {
+        if (bid.check().isPresent()) {
             return command.withReason(ReasonCode.NO_LONGER_VALID.with()).asStruck();
         }
-        apply(command, effect, placed);
+        apply(command, bid.effect(), placed);
         return standing(command);
     }
 

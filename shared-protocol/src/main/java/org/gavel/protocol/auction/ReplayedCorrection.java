@@ -2,7 +2,6 @@ package org.gavel.protocol.auction;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Corrects a lot by striking commands and replaying the others. This is the only way back, whatever the depth.
@@ -11,7 +10,6 @@ import java.util.function.Predicate;
  */
 record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes notes, long gapSeq, SaleTerms terms)
         implements LotCorrection {
-    /** The sender's later changes of the maximum go too if they would now bid, or the undo would seem to do nothing. */
     @Override
     public Optional<Result> undoLastStep() {
         LotReplay whole = whole();
@@ -37,11 +35,30 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
                         && replayed.standing().priceCents() != lot.standing().priceCents()) {
             return Optional.empty();
         }
-        LotReplay rest = replay(
-                Strikes.ofCommand(lines, command),
-                command.seq(),
-                later -> later.seq() > command.seq() && later.bidder().equals(command.bidder()));
+        LotReplay rest = replay(without(command), command.seq());
         return Optional.of(result(rest, unexplainedBids(whole), describe(command)));
+    }
+
+    /**
+     * Strikes a command and its sender's later changes of the maximum, which may have built on a mistaken price. The
+     * last change stays if it lowers the maximum, so that nobody is held to more than before.
+     */
+    private List<HistoryLine> without(HistoryLine command) {
+        List<HistoryLine> own = lines.stream()
+                .filter(line -> Strikes.isCommand(line)
+                        && line.seq() >= command.seq()
+                        && line.bidder().equals(command.bidder()))
+                .toList();
+        List<HistoryLine> rest = Strikes.ofCommands(lines, own);
+        HistoryLine last = own.get(own.size() - 1);
+        if (own.size() == 1 || last.kind() != HistoryLine.Kind.MAXIMUM) {
+            return rest;
+        }
+        List<HistoryLine> earlier =
+                rest.stream().takeWhile(line -> line.seq() < last.seq()).toList();
+        long inForce =
+                replay(earlier, Long.MAX_VALUE).lot().maximumOf(last.bidder().id());
+        return last.amountCents() <= inForce ? Strikes.ofCommands(lines, own.subList(0, own.size() - 1)) : rest;
     }
 
     @Override
@@ -52,16 +69,16 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
                         && line.bidder().id().equals(guest.uid()))
                 .findFirst()
                 .map(first -> first.seq() > gapSeq && !notes.hasDroppedCommandsOf(guest.uid())
-                        ? result(replay(rest, first.seq(), any -> false), unexplainedBids(whole()), null)
-                        : result(replay(rest, 0, any -> false), notes.droppedBidsExceptOf(guest.uid()), null));
+                        ? result(replay(rest, first.seq()), unexplainedBids(whole()), null)
+                        : result(replay(rest, 0), notes.droppedBidsExceptOf(guest.uid()), null));
     }
 
     private LotReplay whole() {
-        return replay(lines, Long.MAX_VALUE, any -> false);
+        return replay(lines, Long.MAX_VALUE);
     }
 
-    private LotReplay replay(List<HistoryLine> rest, long fromSeq, Predicate<HistoryLine> mustNotBid) {
-        return new LotReplay(lot, rest, notes, terms, fromSeq, mustNotBid);
+    private LotReplay replay(List<HistoryLine> rest, long fromSeq) {
+        return new LotReplay(lot, rest, notes, terms, fromSeq);
     }
 
     /** Returns the number of bids that only the dropped commands have placed. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.identity.Uid;
@@ -27,7 +28,7 @@ final class Strikes {
     }
 
     /** Strikes a line, so that no replay applies it again. */
-    static HistoryLine takenBack(HistoryLine line) {
+    private static HistoryLine takenBack(HistoryLine line) {
         return has(line, ReasonCode.NO_LONGER_VALID) ? line.withReason(Reason.NONE) : line.asStruck();
     }
 
@@ -65,13 +66,14 @@ final class Strikes {
                 lines, line -> OF_BIDDING.contains(line.kind()) && line.bidder().paddle() == paddle);
     }
 
-    /** Strikes the command of one entry, with the bid that it has placed for its sender. */
-    static List<HistoryLine> ofCommand(List<HistoryLine> lines, HistoryLine command) {
+    /** Strikes some commands of one bidder, with the bids that they have placed for that bidder. */
+    static List<HistoryLine> ofCommands(List<HistoryLine> lines, List<HistoryLine> commands) {
+        Set<Long> entries = commands.stream().map(HistoryLine::seq).collect(Collectors.toSet());
         return where(
                 lines,
                 line -> OF_BIDDING.contains(line.kind())
-                        && line.seq() == command.seq()
-                        && line.bidder().equals(command.bidder()));
+                        && entries.contains(line.seq())
+                        && line.bidder().equals(commands.get(0).bidder()));
     }
 
     /** @param lot the lot after the undo */

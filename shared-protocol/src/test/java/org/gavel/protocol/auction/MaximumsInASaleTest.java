@@ -34,7 +34,7 @@ class MaximumsInASaleTest {
             0  | A max 10; B bid 6; A max 8; undo             | A 5  | 8  | 1
             0  | A max 10; A bid 12; undo                     | A 5  | 10 | 1
             0  | A max 10; A bid 7; A max 8; undo             | A 5  | 8  | 1
-            0  | A max 10; A bid 7; A max 20; undo            | A 5  | 20 | 1
+            0  | A max 10; A bid 7; A max 20; undo            | A 5  | 10 | 1
             0  | A max 10; undo; B bid 5                      | B 5  | 0  | 1
             50 | A max 40; A max 75; undo                     | A 5  | 40 | 1
             """)

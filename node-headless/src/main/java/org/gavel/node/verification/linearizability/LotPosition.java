@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.gavel.node.verification.prices.Lead;
-import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -133,16 +132,15 @@ record LotPosition(
         return (phase == Phase.OPEN || phase.isByClock()) && highBids.size() > 1;
     }
 
-    /**
-     * Returns the lot as it would be without its last step. A later change of the maximum stays unless it would bid.
-     */
-    LotPosition withoutLastStep(ReferencePrices prices) {
+    /** Undoes the last step. A later change of the maximum stays, unless it is the sender's own and raises it. */
+    LotPosition withoutLastStep() {
         LotPosition earlier = withHighBids(highBids.subList(1, highBids.size()));
-        Lead changed = earlier.now().withMaximum(now().maximumCents());
-        boolean stays = highBids.get(0).isChanged()
-                && changed.bidder().equals(now().bidder())
-                && prices.liftedToReserve(changed).equals(changed);
-        return stays ? earlier.withLead(changed, Uid.NOBODY) : earlier;
+        HighBid step = highBids.get(0);
+        boolean stays = step.isChanged()
+                && earlier.now().bidder().equals(now().bidder())
+                && (!step.sender().equals(now().bidder())
+                        || now().maximumCents() <= earlier.now().maximumCents());
+        return stays ? earlier.withLead(earlier.now().withMaximum(now().maximumCents()), Uid.NOBODY) : earlier;
     }
 
     /** Undoes the last step by the rules before log format 19. */

@@ -231,9 +231,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
             case UNDO ->
                 at.canUndoBid()
                         ? undoBid(at)
-                        : sale.way() == SaleWay.LIVE && (at.is(Phase.SOLD) || at.is(Phase.PASSED))
-                                ? reopen(at)
-                                : null;
+                        : sale.way() == SaleWay.LIVE && (at.is(Phase.SOLD) || at.is(Phase.PASSED)) ? reopen(at) : null;
             case WITHDRAW -> at.is(Phase.SOLD) ? null : withdraw(at);
             case ACCEPT -> at.now().bids() > 0 && !at.is(Phase.SOLD) && !at.is(Phase.WITHDRAWN) ? accept(at) : null;
             case REOFFER ->
@@ -246,7 +244,9 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     }
 
     private LotPosition reopen(LotPosition at) {
-        return at.now().bids() == 0 && sale.rules().includes(RuleSet.FORMAT_19) ? at.opened() : at.withPhase(Phase.OPEN);
+        return at.now().bids() == 0 && sale.rules().includes(RuleSet.FORMAT_19)
+                ? at.opened()
+                : at.withPhase(Phase.OPEN);
     }
 
     private LotPosition accept(LotPosition at) {
@@ -273,8 +273,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     }
 
     private LotPosition undoBid(LotPosition at) {
-        LotPosition after =
-                sale.rules().includes(RuleSet.FORMAT_19) ? at.withoutLastStep(prices(at)) : at.withoutLastBid();
+        LotPosition after = sale.rules().includes(RuleSet.FORMAT_19) ? at.withoutLastStep() : at.withoutLastBid();
         return at.is(Phase.OPEN) ? after : after.withPhase(byClock(after));
     }
 

@@ -87,18 +87,20 @@ final class ReferenceBids {
         return offers.stream().anyMatch(offer -> senders.stream().anyMatch(offer.isPartner));
     }
 
-    /** Takes back a command, and its sender's later ones unless they still only change a maximum. */
+    /** Takes back a command and its sender's later ones, but not the last of those if it lowers the maximum. */
     List<Offer> takeBack(Offer command) {
-        List<Offer> taken = new ArrayList<>(List.of(command));
-        events.remove(command);
-        for (Offer later : offersOf(command.sender)) {
-            Outcome without = replay();
-            if (later.origin.seq() > command.origin.seq()
-                    && (!without.accepted.contains(later.origin) || without.placed.containsKey(later.origin))) {
-                events.remove(later);
-                taken.add(later);
-            }
+        List<Offer> own = offersOf(command.sender);
+        List<Offer> taken = new ArrayList<>(own.subList(own.indexOf(command), own.size()));
+        Offer last = taken.get(taken.size() - 1);
+        events.removeAll(taken.subList(0, taken.size() - 1));
+        Lead before = replay(events.subList(0, events.indexOf(last))).lead;
+        if (last != command
+                && last.kind == BidKind.MAXIMUM
+                && before.bidder().equals(last.sender)
+                && last.cents <= before.maximumCents()) {
+            taken.remove(last);
         }
+        events.removeAll(taken);
         return taken;
     }
 
@@ -107,6 +109,10 @@ final class ReferenceBids {
     }
 
     Outcome replay() {
+        return replay(events);
+    }
+
+    private static Outcome replay(List<Event> events) {
         Outcome outcome = new Outcome();
         for (Event event : events) {
             if (event instanceof Offer offer) {
