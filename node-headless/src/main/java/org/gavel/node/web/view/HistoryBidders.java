@@ -43,7 +43,7 @@ final class HistoryBidders {
     private final OwnLots ownLots;
     private final Runnable onChange;
 
-    /** The readings that are under way, by lot. */
+    /** The readings that are in flight, by lot. */
     private final Map<String, Reading> awaited = new HashMap<>();
 
     private long lastBidSeq;

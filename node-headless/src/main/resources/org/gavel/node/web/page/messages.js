@@ -163,7 +163,7 @@ export class Messages {
     const regained = leadMessage(lot, shown?.isRegained ? "outbid" : before, standing, sales.maximumCents(lot));
     const message = standing && (regained ?? standingMessage(lot, standing, sales.priceCents(lot)));
     const isHigh = sales.isHighBidder(lot);
-    // Whoever outbids the guest adds a bid.
+    // A rival who outbids the guest adds a bid.
     const isTakenBack = !!sales.me && !isHigh && lot.state === "open" && lot.bids <= (this.#leads.get(lot.key) ?? -1);
     if (isHigh) this.#leads.set(lot.key, lot.bids);
     else this.#leads.delete(lot.key);
