@@ -374,10 +374,9 @@ class StartTest {
             RingGroup ring = inm.node.ring();
             RingView view = ring.view();
             ring.group().reconfigure(ring.group().committedConfiguration().acceptors(), RingState.payload(view));
-            byte[] idle = new RingCommand.Founded().toBytes();
             long place = 0;
-            while (place >= 0) {
-                place = ring.group().propose(idle, 0);
+            for (int i = 0; place >= 0; i++) {
+                place = ring.group().propose(new RingCommand.Freed("unknown-" + i).toBytes(), 0); // An equal proposal would be ignored.
             }
         });
     }
