@@ -20,7 +20,8 @@ local TYPES = {
   [58] = "Recall", [59] = "Recalled", [60] = "WordWanted", [61] = "Word", [62] = "Overdue", [63] = "Unreachable",
   [64] = "PathCheck", [65] = "Relay", [66] = "Relayed", [67] = "Forgotten", [68] = "FaultSurvey",
   [69] = "FaultSurveyReply", [70] = "PreVote", [71] = "PreVoteReply", [72] = "Doubtful", [73] = "Recover",
-  [74] = "LossQuery", [75] = "LossReply", [76] = "KeptDown", [77] = "CrowdReply", [120] = "ProcessCheck",
+  [74] = "LossQuery", [75] = "LossReply", [76] = "KeptDown", [77] = "CrowdReply", [78] = "MulticastAck",
+  [120] = "ProcessCheck",
 }
 
 local function decimal(name, label) return ProtoField.uint64("gavel." .. name, label, base.DEC) end

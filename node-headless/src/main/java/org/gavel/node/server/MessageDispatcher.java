@@ -102,6 +102,7 @@ final class MessageDispatcher {
         on(Message.Verdict.class, (from, notice) -> participant.onFailureNotice(notice));
         on(Message.Forgotten.class, (from, forgotten) -> participant.onForgotten(from.peer(), forgotten.node()));
         on(Message.Multicast.class, this::toFailureNotices);
+        on(Message.MulticastAck.class, this::toFailureNotices);
         on(Message.Stability.class, this::toFailureNotices);
 
         // Between the manager and the nodes of an auction

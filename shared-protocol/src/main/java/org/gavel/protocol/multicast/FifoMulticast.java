@@ -1,12 +1,10 @@
 package org.gavel.protocol.multicast;
 
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
@@ -21,28 +19,39 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 
 /**
- * Reliable FIFO multicast to the members of a view, with agreement: what one correct member delivers, all do, even when the sender dies
- * halfway. See the package description.
+ * Reliable FIFO multicast to the members of a view (protocol.md section 3).
+ *
+ * <p>The textbook's algorithm has every receiver forward every message, which takes n² datagrams. Here a receiver
+ * forwards only if the origin fails, so a message usually takes three datagrams for each member, besides the link's
+ * acknowledgement:
+ *
+ * <ol>
+ *   <li>The origin sends a {@code Multicast} to each member, and repeats it until it is acknowledged.
+ *   <li>A member delivers in the order of the sequence numbers, answers {@code MulticastAck}, and keeps the message.
+ *   <li>Once all have acknowledged, the message is <i>stable</i>. The origin announces that with {@code Stability}, and
+ *       everybody discards the message.
+ * </ol>
+ *
+ * <p>If the origin is dead, has left or does not answer, each member that keeps a message takes its place in steps 1
+ * and 3. That gives <i>agreement</i>: what one correct member has delivered, all will deliver.
  */
 public final class FifoMulticast {
-    /** Messages of one origin that are not known to be everywhere. */
+    /** The limit of one origin's messages that some member may lack. */
     public static final int UNSTABLE_MAX = 1024;
-    /** Messages of one origin that wait for an earlier one. */
-    public static final int EARLY_MAX = 1024;
-    /** Messages of views that are not installed here yet. */
+    /** The limit of one origin's messages that wait for an earlier one. */
+    public static final int HELD_BACK_MAX = 1024;
+    /** The limit of the messages from views that are not installed here yet. */
     public static final int FUTURE_MAX = 1024;
-    /** Messages sent again to one who lacks them, at a time. */
-    private static final int RESEND_MAX = 64;
-    /** How often members tell each other what they have delivered, while anything is unstable. */
-    static final long STABILITY_MS = 500;
+    /** The limit of the origins that are remembered, which is well above the size of a ring. */
+    static final int ORIGINS_MAX = 512;
 
-    /**
-     * What of an ended origin came early, and whose predecessor did not come within so many reports, is dropped: see {@link #giveUpEarly}. What somebody still lacks after
-     * so many is repaired by everyone: see {@link #resend}.
-     */
-    private static final int REPORTS_IN_VAIN_MAX = 4;
+    private static final long ROUND_MS = 500;
+    /** A member that lags is sent this many messages in one round. */
+    private static final int REPAIRS_MAX = 64;
 
-    private enum Timer { STABILITY }
+    private enum Timer {
+        ROUND
+    }
 
     private final long group;
     private final NodeRef self;
@@ -51,15 +60,17 @@ public final class FifoMulticast {
     private final MulticastDelivery delivery;
     private final MessageCodec codec = new MessageCodec();
     private final Timers<Timer> timers;
+    private final Map<PeerId, NodeRef> others = new LinkedHashMap<>();
+    private final Map<MessageStream.Id, MessageStream> streams = new LinkedHashMap<>();
+    private final FutureMessages future = new FutureMessages(FUTURE_MAX);
 
     private ViewId view = ViewId.NONE;
-    private boolean member;
-    private final Map<PeerId, MulticastMember> others = new LinkedHashMap<>();
-    private Origins origins;
-    /** Logs of which something was delivered since the last report. */
-    private final Set<OriginLog> changed = new LinkedHashSet<>();
-    private final FutureMessages future = new FutureMessages(FUTURE_MAX);
-    private long sequence;
+    /** This member's own messages, or null while it is not in the view. */
+    private MessageStream own;
+    /** The messages of an origin that is new here are delivered only if they were sent in this view or a later one. */
+    private long firstViewToDeliver;
+
+    private int reminders;
 
     public FifoMulticast(long group, NodeRef self, Host host, Links links, MulticastDelivery delivery) {
         this.group = group;
@@ -67,314 +78,282 @@ public final class FifoMulticast {
         this.host = host;
         this.links = links;
         this.delivery = delivery;
-        origins = new Origins(self.peer(), 0);
-        timers = new Timers<>(host, timer -> tellStability());
+        timers = new Timers<>(host, timer -> onRound());
     }
 
-    // ---------------------------------------------------------------- what the layer above calls
-
     /**
-     * Sends to all members, oneself included (delivered at the end of the pass).
+     * Sends a message to all members. This one delivers it at the end of the event-loop iteration.
      *
-     * @return false, and nothing is sent, if no view with this member is installed or {@link #UNSTABLE_MAX} messages are still unstable
+     * @return false, without sending, if this member is in no view or has {@link #UNSTABLE_MAX} unstable messages
      */
-    public boolean multicast(Message inner) {
-        OriginLog own = origins.of(self.peer());
-        if (!member || own.unstable.size() >= UNSTABLE_MAX) {
+    public boolean multicast(Message content) {
+        if (own == null || own.unstableCount() >= UNSTABLE_MAX) {
             return false;
         }
-        long stable = own.stable();
-        own.delivered = ++sequence;
-        Message.Multicast message = new Message.Multicast(self.peer(), view, sequence, stable, codec.encode(group, inner));
-        host.atEndOfPass(() -> delivery.onDelivered(message, inner));
-        if (others.isEmpty()) {
-            return true;
-        }
-        keep(own, message);
-        // A full window is repaired like a loss: the member's next stability report shows what it lacks.
-        others.values().forEach(other -> links.send(other.node, group, message));
+        Message.Multicast message = new Message.Multicast(
+                self.peer(), view, own.received() + 1, own.stable(), codec.encode(group, content));
+        own.offer(message);
+        own.takeInOrder();
+        host.atEndOfPass(() -> delivery.onDelivered(message, content));
+        others.values().forEach(other -> links.send(other, group, message));
+        timers.setIfIdle(Timer.ROUND, ROUND_MS);
         return true;
     }
 
-    /** A {@link Message.Multicast} or {@link Message.Stability} arrived from a member. */
+    /** Handles a {@code Multicast}, a {@code MulticastAck} or a {@code Stability}. */
     public void onMessage(PeerId from, Message message) {
-        switch (message.type()) {
-            case MULTICAST -> onMulticast((Message.Multicast) message);
-            case STABILITY -> onStability(from, (Message.Stability) message);
-            default -> throw new IllegalArgumentException("not a multicast message: " + message.type());
+        if (message instanceof Message.Multicast multicast && isAhead(multicast.view())) {
+            future.keep(multicast);
+        } else if (!others.containsKey(from)) {
+            return; // A sender that is new in the next view will repeat its message.
+        } else if (message instanceof Message.Multicast multicast) {
+            onMulticast(from, multicast);
+        } else if (message instanceof Message.MulticastAck ack) {
+            onAck(others.get(from), ack);
+        } else if (message instanceof Message.Stability stability) {
+            onStability(stability);
         }
     }
 
-    /** These senders are dead: passes what they left unstable on to all others. To be called before the view without them is installed. */
-    public void flush(Collection<PeerId> dead) {
-        for (PeerId origin : dead) {
-            OriginLog log = origins.get(origin);
-            if (log != null && !origin.equals(self.peer())) {
-                log.ended = true;
-                passOn(log);
-                trace(TraceKind.FLUSHED, origin, "forwarded " + log.unstable.size() + " of its messages that may not have reached every member");
-            }
-        }
-    }
-
-    /** This view holds from now on; a view of another foundation starts afresh. */
-    public void installView(ViewId id, List<NodeRef> members) {
-        if (id.equals(view)) {
-            return;
-        }
-        boolean newcomer = !member || id.foundation() != view.foundation();
-        if (newcomer) {
-            becomeNewcomer(id);
-        }
-        long since = newcomer ? id.number() : view.number() + 1;
-        view = id;
-        member = members.stream().anyMatch(self::sameStart);
-        origins.install(since, view.number());
-        takeMembers(members, since);
-        forgetOrigins();
-        future.take(id.foundation()).forEach(this::onMulticast);
-        discardStable();
-    }
-
-    /** This member gives its group up: its reports end. */
-    public void close() {
-        member = false;
-        timers.cancelAll();
-    }
-
-    /** Messages kept because they may not be everywhere. */
+    /** Returns the number of messages that are kept because some member may lack them. */
     public int unstable() {
-        return origins.logs().mapToInt(log -> log.unstable.size()).sum();
+        return streams.values().stream().mapToInt(MessageStream::unstableCount).sum();
     }
 
     // ---------------------------------------------------------------- views
 
-    /** What went on before, here or in another foundation, is no concern of us; the others' messages tell which of them is the first for us. */
-    private void becomeNewcomer(ViewId id) {
-        origins = new Origins(self.peer(), id.number());
-        sequence = OriginLog.before(id.number());
+    /** Takes the place of these dead origins at once, without waiting for the view that excludes them. */
+    public void flush(Collection<PeerId> dead) {
+        streams.values().stream()
+                .filter(stream -> dead.contains(stream.id.origin()))
+                .forEach(this::takeOver);
+    }
+
+    /** Installs a view. Views may be skipped. A member that was not in the last one begins as a new origin. */
+    public void installView(ViewId id, List<NodeRef> members) {
+        if (id.equals(view)) {
+            return;
+        }
+        boolean isMember = members.stream().anyMatch(self::sameStart);
+        if (!isMember || id.foundation() != view.foundation()) {
+            close();
+        }
+        view = id;
+        if (!isMember) {
+            return;
+        }
+        if (own == null) {
+            firstViewToDeliver = id.number();
+            own = open(new MessageStream.Id(self.peer(), id.number()));
+            own.isSending = true;
+        }
         others.clear();
-        changed.clear();
-    }
-
-    /**
-     * @param since the first view in which whoever is new may have come. An image of the state skips views: too early costs a resend, too late what it lacks; and whoever
-     *              was here before may have gone and come back, and have forgotten what it said that it has
-     */
-    private void takeMembers(List<NodeRef> members, long since) {
-        Set<PeerId> present = new LinkedHashSet<>();
-        members.forEach(m -> present.add(m.peer()));
-        others.keySet().retainAll(present);
-        for (NodeRef node : members) {
-            MulticastMember before = others.get(node.peer());
-            if (!node.sameStart(self) && (before == null || since < view.number())) {
-                others.put(node.peer(), new MulticastMember(node, before == null ? since : before.joinedAt, view.number()));
-            }
-            if (!node.sameStart(self) && before == null) {
-                beginStay(node.peer(), since);
-            }
-            origins.of(node.peer()).goesOn();
-        }
-        origins.endedWith(view.number(), present).forEach(this::becomeEnded);
-    }
-
-    private void becomeEnded(OriginLog log) {
-        if (!log.ended) {
-            log.ended = true;
-            passOn(log);
-        }
-    }
-
-    /** Whoever was here before, was put out and is back begins anew. */
-    private void beginStay(PeerId origin, long since) {
-        OriginLog log = origins.get(origin);
-        if (log != null) {
-            heardOf(log, OriginLog.before(since));
-        }
-    }
-
-    /**
-     * What comes before it went down with its sender, or is with those that cannot be reached now: as if it had been lost on its way, too. Whoever has what is missing
-     * keeps all of it until we have it, and tells us in its own reports; else those that miss it would report for ever.
-     */
-    private void giveUpEarly(OriginLog log) {
-        if (log.ended && !log.early.isEmpty() && ++log.reportsInVain >= REPORTS_IN_VAIN_MAX) {
-            trace(TraceKind.GAVE_UP, log.origin, "dropped " + log.early.size() + " of its messages: no reachable member has the preceding message");
-            log.early.clear();
-            log.reportsInVain = 0;
-        }
-    }
-
-    private void forgetOrigins() {
-        for (PeerId origin : origins.forget(others.keySet())) {
-            changed.removeIf(log -> log.origin.equals(origin));
-            others.values().forEach(other -> other.forget(origin));
-        }
-    }
-
-    // ---------------------------------------------------------------- messages
-
-    private void onMulticast(Message.Multicast message) {
-        boolean ahead = message.view().foundation() != view.foundation() || message.view().number() > view.number();
-        if (ahead) {
-            future.keep(message);
-            return;
-        }
-        OriginLog newest = origins.known(message.origin(), message.sequence());
-        if (newest == null || !member || !OriginLog.fit(message.stableUpTo(), message.sequence())) {
-            return;
-        }
-        heardOf(newest, message.sequence());
-        OriginLog log = newest.of(message.sequence());
-        if (log == null) {
-            return;
-        }
-        log.beginBehind(message.stableUpTo());
-        if (message.sequence() <= log.delivered) {
-            return;
-        }
-        if (log.early.size() >= EARLY_MAX || log.unstable.size() >= UNSTABLE_MAX) {
-            return;
-        }
-        log.early.put(message.sequence(), message);
-        deliverEarly(log);
-        if (!log.early.isEmpty()) {
-            timers.setIfIdle(Timer.STABILITY, STABILITY_MS);
-        }
-    }
-
-    /** Whoever was put out and is back begins anew: nobody repairs what it had sent before but the others, as if it were dead. */
-    private void heardOf(OriginLog newest, long sequence) {
-        OriginLog over = newest.heardOf(sequence);
-        if (over != null) {
-            passOn(over);
-        }
-    }
-
-    private void deliverEarly(OriginLog log) {
-        Message.Multicast next = log.early.remove(log.delivered + 1);
-        for (; next != null; next = log.early.remove(log.delivered + 1)) {
-            log.delivered++;
-            log.reportsInVain = 0;
-            changed.add(log);
-            keep(log, next);
-            if (log.ended) {
-                passOn(log, next);
-            }
-            if (next.view().number() >= origins.joinedAt()) {
-                deliver(log.origin, next); // else it is only kept for those who lack it: what we deliver behind it, they can deliver only behind it
+        members.stream().filter(node -> !node.sameStart(self)).forEach(node -> others.put(node.peer(), node));
+        for (MessageStream stream : streams.values()) {
+            stream.retainMembers(others.keySet());
+            if (!others.containsKey(stream.id.origin())) {
+                takeOver(stream);
             }
         }
-    }
-
-    private void deliver(PeerId origin, Message.Multicast message) {
-        try {
-            Envelope inner = codec.decode(message.bytes(), 0, message.bytes().length);
-            delivery.onDelivered(message, inner.message());
-        } catch (MalformedException e) {
-            trace(TraceKind.DROPPED, origin, e.getMessage());
-        }
-    }
-
-    private void keep(OriginLog log, Message.Multicast message) {
-        log.unstable.put(message.sequence(), message);
-        timers.setIfIdle(Timer.STABILITY, STABILITY_MS);
-    }
-
-    private void passOn(OriginLog log) {
-        log.unstable.values().forEach(message -> passOn(log, message));
-    }
-
-    private void passOn(OriginLog log, Message.Multicast message) {
-        Message.Multicast copy = log.copyOf(message);
-        for (MulticastMember other : others.values()) {
-            if (log.isLackedBy(other, message)) {
-                links.send(other.node, group, copy);
-            }
-        }
-    }
-
-    // ---------------------------------------------------------------- stability
-
-    private void tellStability() {
-        Set<OriginLog> rows = new LinkedHashSet<>(changed);
-        origins.logs().filter(log -> !log.isStable()).forEach(rows::add);
-        changed.clear();
-        origins.logs().forEach(this::giveUpEarly);
-        discardStable();
-        if (!rows.isEmpty() && member) {
-            others.values().forEach(other -> sendRows(other, rowsOf(rows), false));
-        }
-        boolean unfinished = origins.logs().anyMatch(log -> !log.isStable());
-        if (unfinished && member) {
-            timers.setIfIdle(Timer.STABILITY, STABILITY_MS);
-        }
-    }
-
-    private static List<Message.DeliveredRow> rowsOf(Collection<OriginLog> logs) {
-        return logs.stream().map(log -> new Message.DeliveredRow(log.origin, log.delivered)).toList();
-    }
-
-    private void sendRows(MulticastMember other, List<Message.DeliveredRow> rows, boolean answer) {
-        // Said again as long as it matters: kept for one that is cut off, it would reach it later with all the others that were true once.
-        links.sendUnreliable(other.node, group, new Message.Stability(view, answer, rows));
-    }
-
-    private void onStability(PeerId from, Message.Stability stability) {
-        MulticastMember other = others.get(from);
-        if (other == null || stability.view().foundation() != view.foundation() || stability.view().number() < other.seenAt) {
-            return; // of a stranger, or of its stay before this one: what it had delivered then it has forgotten
-        }
-        Set<OriginLog> answer = new LinkedHashSet<>();
-        List<Message.DeliveredRow> forgotten = new ArrayList<>();
-        for (Message.DeliveredRow row : stability.delivered()) {
-            OriginLog newest = origins.known(row.origin(), row.sequence());
-            if (newest != null) {
-                heardOf(newest, row.sequence());
-            }
-            OriginLog log = newest == null ? null : newest.of(row.sequence());
-            if (log == null) {
-                if (OriginLog.stayOf(row.sequence()) <= view.number()) { // else its sender comes with a view that is not installed here yet
-                    forgotten.add(row);
-                }
-                continue;
-            }
-            if (row.sequence() > log.delivered) {
-                answer.add(log);
-            }
-            if (row.sequence() > other.delivered(row.origin(), OriginLog.stayOf(row.sequence()))) {
-                other.hasDelivered(row.origin(), row.sequence(), newest.oldestStay());
-            } else if (log.isStable()) {
-                answer.add(log); // it repeats itself, so it lacks our word, which was lost with a link; and no report of ours says it again
+        for (Message.Multicast message : future.take(id.foundation())) {
+            if (isAhead(message.view())) {
+                future.keep(message);
             } else {
-                resend(other, log);
+                onMulticast(message.origin(), message);
             }
         }
-        discardStable();
-        // An answer is never answered: two members with nothing new would go on for ever.
-        // What is forgotten here is not lacked any more: whoever keeps it for us need not.
-        if (!stability.answer() && !(answer.isEmpty() && forgotten.isEmpty())) {
-            forgotten.addAll(rowsOf(answer));
-            sendRows(other, forgotten, true);
+    }
+
+    /** Leaves the group, and forgets its messages. */
+    public void close() {
+        own = null;
+        others.clear();
+        streams.clear();
+        timers.cancelAll();
+    }
+
+    private boolean isAhead(ViewId other) {
+        return other.foundation() != view.foundation() || other.number() > view.number();
+    }
+
+    // ---------------------------------------------------------------- receiving
+
+    private void onMulticast(PeerId from, Message.Multicast message) {
+        MessageStream.Id id = MessageStream.Id.of(message.origin(), message.sequence());
+        if (message.origin().equals(self.peer())
+                || message.stableUpTo() < id.start()
+                || message.stableUpTo() >= message.sequence()) {
+            return;
+        }
+        MessageStream stream = streams.containsKey(id) ? streams.get(id) : open(id);
+        stream.onStable(message.stableUpTo());
+        stream.offer(message);
+        deliverInOrder(stream);
+        if (others.containsKey(from)) {
+            acknowledge(others.get(from), stream, false);
         }
     }
 
-    // It has stood still since its last report, so what it lacks is not just under way. Only the origin repairs, or anyone if that is dead, or if it came later: the origin
-    // may have forgotten it by then, as it has if its process ended and another goes on as the same member. Its next report asks again for what gets lost: a link would keep
-    // each copy for one that cannot be reached just now.
-    private void resend(MulticastMember other, OriginLog log) {
-        boolean all = log.ended || log.origin.equals(self.peer()) || ++log.repairsInVain > REPORTS_IN_VAIN_MAX;
-        log.unstable.values().stream().filter(m -> log.isLackedBy(other, m) && (all || m.view().number() < other.seenAt)).limit(RESEND_MAX)
-            .forEach(m -> links.sendUnreliable(other.node, group, log.copyOf(m)));
+    /** Forgets the origin that has been silent for longest if there are too many, and never delivers its past again. */
+    private MessageStream open(MessageStream.Id id) {
+        if (streams.size() >= ORIGINS_MAX) {
+            MessageStream oldest = streams.values().stream()
+                    .filter(stream -> stream != own)
+                    .min(Comparator.comparingLong(MessageStream::lastView))
+                    .orElseThrow();
+            streams.remove(oldest.id);
+            firstViewToDeliver = Math.max(firstViewToDeliver, oldest.lastView() + 1);
+        }
+        return streams.computeIfAbsent(id, MessageStream::new);
     }
 
-    private void discardStable() {
-        origins.logs().forEach(log -> log.discardStable(others.values()));
+    /** A message from before this member joined is only kept, because others can deliver later ones only after it. */
+    private void deliverInOrder(MessageStream stream) {
+        List<Message.Multicast> next = stream.takeInOrder();
+        if (next.isEmpty()) {
+            return;
+        }
+        timers.setIfIdle(Timer.ROUND, ROUND_MS);
+        if (stream.isSending) {
+            others.values().forEach(other -> forward(stream, next, other));
+        } else if (!others.containsKey(stream.id.origin())) {
+            takeOver(stream);
+        }
+        for (Message.Multicast message : next) {
+            if (!stream.hasGap && (stream.hasDelivered || message.view().number() >= firstViewToDeliver)) {
+                stream.hasDelivered = true;
+                deliver(message);
+            }
+        }
+    }
+
+    private void deliver(Message.Multicast message) {
+        try {
+            Envelope content = codec.decode(message.bytes(), 0, message.bytes().length);
+            delivery.onDelivered(message, content.message());
+        } catch (MalformedException e) {
+            trace(TraceKind.DROPPED, message.origin(), e.getMessage());
+        }
+    }
+
+    private void acknowledge(NodeRef to, MessageStream stream, boolean isReminder) {
+        links.sendUnreliable(
+                to, group, new Message.MulticastAck(view, stream.id.origin(), stream.received(), isReminder));
+    }
+
+    /** An origin that still waits for a member names it, because this one may reach a member that the origin cannot. */
+    private void onStability(Message.Stability stability) {
+        MessageStream stream = find(stability.view(), stability.origin(), stability.stableUpTo());
+        if (stream == null || stream == own) {
+            return;
+        }
+        stream.onStable(stability.stableUpTo());
+        if (!stability.lagging().equals(PeerId.UNKNOWN)) {
+            stream.watch.onOriginBusy();
+        }
+        if (others.containsKey(stability.lagging())) {
+            repeat(stream, others.get(stability.lagging()), REPAIRS_MAX);
+        }
+        deliverInOrder(stream);
+    }
+
+    private MessageStream find(ViewId ofSender, PeerId origin, long sequence) {
+        return ofSender.foundation() == view.foundation() ? streams.get(MessageStream.Id.of(origin, sequence)) : null;
+    }
+
+    // ---------------------------------------------------------------- sending, as the origin or in its place
+
+    private void takeOver(MessageStream stream) {
+        if (!stream.isSending && stream.unstableCount() > 0) {
+            stream.isSending = true;
+            others.values().forEach(other -> forward(stream, stream.lackedBy(other.peer()), other));
+            trace(
+                    TraceKind.FLUSHED,
+                    stream.id.origin(),
+                    "forwarded " + stream.unstableCount() + " of its messages that may not have reached every member");
+        }
+    }
+
+    private void forward(MessageStream stream, Collection<Message.Multicast> messages, NodeRef to) {
+        if (!to.peer().equals(stream.id.origin())) {
+            messages.forEach(message -> links.send(to, group, stream.copyOf(message)));
+        }
+    }
+
+    /** A reliable link would queue every repetition for a member that is out of reach. */
+    private void repeat(MessageStream stream, NodeRef to, int messagesMax) {
+        stream.lackedBy(to.peer()).stream()
+                .limit(messagesMax)
+                .forEach(message -> links.sendUnreliable(to, group, stream.copyOf(message)));
+    }
+
+    private void onAck(NodeRef from, Message.MulticastAck ack) {
+        MessageStream stream = find(ack.view(), ack.origin(), ack.receivedUpTo());
+        if (stream == null) {
+            return;
+        }
+        if (stream.onAcknowledged(from.peer(), ack.receivedUpTo())) {
+            repeat(stream, from, REPAIRS_MAX);
+        }
+        if (ack.isReminder()) {
+            // The members that remind take turns in helping those that lag.
+            List<NodeRef> lagging = lagging(stream);
+            PeerId next = lagging.isEmpty()
+                    ? PeerId.UNKNOWN
+                    : lagging.get(Math.floorMod(reminders++, lagging.size())).peer();
+            links.sendUnreliable(from, group, new Message.Stability(view, ack.origin(), stream.stable(), next));
+        }
+    }
+
+    private List<NodeRef> lagging(MessageStream stream) {
+        return others.values().stream()
+                .filter(other -> !stream.lackedBy(other.peer()).isEmpty())
+                .toList();
+    }
+
+    private void onRound() {
+        for (MessageStream stream : streams.values()) {
+            if (stream.unstableCount() > 0 && stream.isSending) {
+                announceOrRepeat(stream);
+            } else if (stream.unstableCount() > 0) {
+                awaitOrigin(stream);
+            }
+            stream.isSending &= stream == own || stream.unstableCount() > 0;
+        }
+        if (unstable() > 0) {
+            timers.set(Timer.ROUND, ROUND_MS);
+        }
+    }
+
+    /** A member that lags is sent one message, and the others only once it answers. */
+    private void announceOrRepeat(MessageStream stream) {
+        long stable = stream.acknowledgedByAll(others.keySet());
+        if (stable > stream.stable()) {
+            stream.onStable(stable);
+            Message.Stability stability = new Message.Stability(view, stream.id.origin(), stable, PeerId.UNKNOWN);
+            others.values().forEach(other -> links.sendUnreliable(other, group, stability));
+        }
+        for (NodeRef other : lagging(stream)) {
+            stream.onAsked(other.peer());
+            repeat(stream, other, 1);
+        }
+    }
+
+    private void awaitOrigin(MessageStream stream) {
+        switch (stream.watch.onRound()) {
+            case WAIT -> {}
+            case REMIND -> acknowledge(others.get(stream.id.origin()), stream, true);
+            case TAKE_OVER -> {
+                stream.isSending = true;
+                announceOrRepeat(stream);
+            }
+        }
     }
 
     private void trace(TraceKind kind, PeerId subject, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "multicast", kind.word(), group, subject.uid(), sentence));
+            host.trace(new TraceEvent(
+                    host.wallClockMs(), self.uid(), "multicast", kind.word(), group, subject.uid(), sentence));
         }
     }
 }

@@ -180,11 +180,11 @@ public sealed interface Message {
         @Override public Multicast withBytes(byte[] b) { return new Multicast(origin, view, sequence, stableUpTo, b); }
     }
 
-    /** What I have delivered, per origin: lets members discard what is stable. {@code answer}: to a member's own report, not to be answered. */
-    record Stability(ViewId view, boolean answer, List<DeliveredRow> delivered) implements Message { }
+    /** The sender has an origin's messages up to this number. A reminder asks the origin whether they are stable. */
+    record MulticastAck(ViewId view, PeerId origin, long receivedUpTo, boolean isReminder) implements Message { }
 
-    /** One row of {@link Stability}; -1: nothing has come from that origin yet. */
-    record DeliveredRow(PeerId origin, long sequence) { }
+    /** Every member has an origin's messages up to this number. {@code lagging} is a member that lacks a later one, or {@link PeerId#UNKNOWN}. */
+    record Stability(ViewId view, PeerId origin, long stableUpTo, PeerId lagging) implements Message { }
 
     // ---------------------------------------------------------------- replication (protocol.md section 7)
 

@@ -77,6 +77,7 @@ public enum MessageType {
     LOSS_REPLY(75, Message.LossReply.class),
     KEPT_DOWN(76, Message.KeptDown.class),
     CROWD_REPLY(77, Message.CrowdReply.class),
+    MULTICAST_ACK(78, Message.MulticastAck.class),
     PROCESS_CHECK(120, Message.ProcessCheck.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];

@@ -53,7 +53,7 @@ class LongAwayTest {
     /** One of a's, who came with the first view, by way of b. */
     private void tellC(long number, long view, long stableUpTo) {
         byte[] bytes = new MessageCodec().encode(Links.RING_GROUP, new Message.DeliveredUpTo(number));
-        long before = OriginLog.before(1);
+        long before = new MessageStream.Id(a.ref.peer(), 1).start();
         c.host.execute(() -> c.multicast.onMessage(b.ref.peer(),
             new Message.Multicast(a.ref.peer(), new ViewId(77, 1, view), before + number, before + stableUpTo, bytes)));
     }
@@ -93,7 +93,7 @@ class LongAwayTest {
     void shouldForgetFirstWhoHasBeenGoneForLongest() {
         List<NodeRef> three = Stream.of(a, b, c).map(m -> m.ref).toList();
         List<NodeRef> many = new ArrayList<>(three);
-        LongStream.range(0, Origins.MAX)
+        LongStream.range(0, FifoMulticast.ORIGINS_MAX)
             .forEach(i -> many.add(new NodeRef(new Uid(0x1000 + i), 1, a.ref.address(), "", ProcessIdentity.UNKNOWN)));
         List<List<NodeRef>> views = List.of(three, many, three);
         for (int i = 0; i < views.size(); i++) {

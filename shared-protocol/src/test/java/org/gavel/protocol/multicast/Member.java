@@ -53,7 +53,10 @@ final class Member implements LinkListener, DatagramReceiver {
 
     /** Was put out though it lives: gives its group up, and comes back as a newcomer. */
     void forgetAll() {
-        host.execute(() -> multicast = newMulticast());
+        host.execute(() -> {
+            multicast.close();
+            multicast = newMulticast();
+        });
     }
 
     /** Multicasts its next number, 1 first. */

@@ -47,6 +47,7 @@ public record StepFilter(boolean routine, boolean ringLog) {
                     PRE_VOTE,
                     PRE_VOTE_REPLY,
                     MULTICAST,
+                    MULTICAST_ACK,
                     STABILITY,
                     ACTIVE_REPORT,
                     COPY_REPORT,

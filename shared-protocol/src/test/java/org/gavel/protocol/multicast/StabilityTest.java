@@ -1,0 +1,93 @@
+package org.gavel.protocol.multicast;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.MessageCodec;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a multicast becomes stable, and what that costs. */
+class StabilityTest {
+    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+
+    private List<Member> ring(int size) {
+        List<Member> ring = IntStream.rangeClosed(1, size)
+                .mapToObj(id -> new Member(network.newHost("m" + id), id))
+                .toList();
+        ring.forEach(member -> member.install(1, ring));
+        network.run(10);
+        return ring;
+    }
+
+    private long datagramsOfOneMessage(List<Member> ring) {
+        long before = network.counters().arrived();
+        ring.get(0).say();
+        network.run(20_000);
+        return network.counters().arrived() - before;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 100})
+    void shouldCostEachMemberFourDatagrams(int size) {
+        List<Member> ring = ring(size);
+        datagramsOfOneMessage(ring); // The first message also opens the links.
+
+        assertThat(datagramsOfOneMessage(ring)).isLessThanOrEqualTo(4L * size);
+        assertThat(Member.unstable(ring.toArray(Member[]::new))).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 100})
+    void shouldNotMakeEverybodySendWhileOneMemberIsUnplugged(int size) {
+        List<Member> ring = ring(size);
+        datagramsOfOneMessage(ring);
+        ring.get(1).host.powerOff();
+
+        assertThat(datagramsOfOneMessage(ring)).isLessThanOrEqualTo(20L * size);
+    }
+
+    @Test
+    void shouldReachAMemberThatTheOriginCannot() {
+        List<Member> ring = ring(5);
+        network.cut(ring.get(0).host, ring.get(4).host);
+
+        ring.get(0).say();
+        network.run(3_000);
+
+        assertThat(ring.get(4).gotFrom(ring.get(0))).containsExactly(1L);
+    }
+
+    @Test
+    void shouldNotDeliverAgainWhatAForgottenOriginHasSent() {
+        List<Member> ring = ring(2);
+        Member receiver = ring.get(0);
+        for (int view = 1; view <= FifoMulticast.ORIGINS_MAX + 1; view++) {
+            receiver.install(view, ring);
+            forward(ring.get(1), receiver, view);
+        }
+
+        forward(ring.get(1), receiver, 1);
+        network.run(10);
+
+        assertThat(receiver.got).hasSize(FifoMulticast.ORIGINS_MAX + 1);
+        assertThat(receiver.got.values()).containsOnly(List.of(1L));
+    }
+
+    /** Passes on the first message of an origin that was a member only in this view. */
+    private static void forward(Member from, Member to, long view) {
+        PeerId origin = new PeerId(new Uid(1_000 + view), 1);
+        long start = new MessageStream.Id(origin, view).start();
+        byte[] content = new MessageCodec().encode(Links.RING_GROUP, new Message.DeliveredUpTo(1));
+        Message.Multicast message = new Message.Multicast(origin, new ViewId(77, 1, view), start + 1, start, content);
+        to.host.execute(() -> to.multicast.onMessage(from.ref.peer(), message));
+    }
+}
