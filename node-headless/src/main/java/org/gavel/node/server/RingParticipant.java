@@ -185,7 +185,7 @@ final class RingParticipant implements CurrentRing {
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(node -> context.links().sendUnreliable(node, Links.NODE_GROUP, notice));
         } else if (isMember(notice.dead().peer())) {
-            session.failureNotices().tell(notice);
+            session.failureNotices().tell(notice, leader() == null || leader().sameStart(notice.dead()));
         }
     }
 

@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
@@ -12,6 +13,11 @@ import org.gavel.protocol.wire.Message;
 
 /** Decides to whom a member of the ring sends heartbeats, whom it monitors, and who its witnesses are. */
 final class RingWatch {
+    /** Without a manager, a member monitors this many on each side, and hears of the others from their neighbours. */
+    private static final int NEIGHBOURS = 5;
+    /** A ring that has had no manager for this many heartbeats may be partitioned, so everybody monitors everybody. */
+    private static final int BEATS_OF_AN_ELECTION = 3;
+
     private final NodeContext context;
     private final RingParticipant participant;
     private final Auctions auctions;
@@ -20,6 +26,7 @@ final class RingWatch {
     private long announcedIndex;
 
     private boolean isLogStalled;
+    private int beatsWithoutManager;
 
     RingWatch(NodeContext context, RingParticipant participant, Auctions auctions) {
         this.context = context;
@@ -29,6 +36,7 @@ final class RingWatch {
 
     void beat() {
         NodeRef manager = participant.leader();
+        beatsWithoutManager = manager == null ? Math.min(BEATS_OF_AN_ELECTION, beatsWithoutManager + 1) : 0;
         isLogStalled = participant.isManager() && participant.ring().group().committedIndex() < announcedIndex;
         announcedIndex = participant.isManager() ? participant.ring().group().lastIndex() : 0;
         if (participant.isManager()) {
@@ -36,7 +44,7 @@ final class RingWatch {
             return;
         }
         if (isMember() && (manager == null || context.policy().monitorsAllMembers())) {
-            ringNodes().stream()
+            peersWithoutManager().stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(this::sendHeartbeat);
         } else if (manager != null
@@ -59,6 +67,19 @@ final class RingWatch {
 
     private List<NodeRef> ringNodes() {
         return participant.view() == null ? List.of() : participant.view().nodes();
+    }
+
+    /** Returns the members that this one exchanges heartbeats with in an event, or while there is no manager. */
+    private List<NodeRef> peersWithoutManager() {
+        List<NodeRef> ring = ringNodes();
+        if (context.policy().monitorsAllMembers() || beatsWithoutManager == BEATS_OF_AN_ELECTION) {
+            return ring;
+        }
+        int own = (int) ring.stream().takeWhile(node -> !context.isSelf(node)).count();
+        return IntStream.range(0, ring.size())
+                .filter(other -> Math.min(Math.abs(other - own), ring.size() - Math.abs(other - own)) <= NEIGHBOURS)
+                .mapToObj(ring::get)
+                .toList();
     }
 
     private void sendHeartbeat(NodeRef node) {
@@ -98,7 +119,14 @@ final class RingWatch {
         List<NodeRef> monitored = new ArrayList<>();
         List<NodeRef> members = new ArrayList<>(ringNodes());
         if (isMember()) {
-            members.stream().filter(this::isMonitoredInRing).forEach(monitored::add);
+            boolean reliesOnManager =
+                    participant.leader() != null && !context.policy().monitorsAllMembers();
+            monitored.addAll(
+                    reliesOnManager
+                            ? members.stream()
+                                    .filter(this::isMonitoredWithManager)
+                                    .toList()
+                            : peersWithoutManager());
             monitored.addAll(participant.ring().awaitedJoiners());
         } else if (participant.leader() != null) {
             monitored.add(
@@ -121,15 +149,11 @@ final class RingWatch {
     /**
      * An auctioneer vouches that its followers are alive, but not that a manager whose log has stalled reaches them.
      */
-    private boolean isMonitoredInRing(NodeRef node) {
-        NodeRef manager = participant.leader();
-        if (context.policy().monitorsAllMembers() || manager == null) {
-            return true;
-        }
+    private boolean isMonitoredWithManager(NodeRef node) {
         return participant.isManager()
                 ? isLogStalled
                         || !participant.desk().isAnsweredFor(node)
                         || context.health().isDead(node)
-                : manager.sameStart(node);
+                : participant.leader().sameStart(node);
     }
 }

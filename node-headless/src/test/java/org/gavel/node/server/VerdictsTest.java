@@ -51,7 +51,7 @@ class VerdictsTest {
         }
 
         void tellOf(Party dead) {
-            host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, FailureCause.UNACKNOWLEDGED, false, List.of())));
+            host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, FailureCause.UNACKNOWLEDGED, false, List.of()), false));
         }
 
         @Override

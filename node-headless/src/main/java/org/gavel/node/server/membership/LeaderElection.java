@@ -1,5 +1,6 @@
 package org.gavel.node.server.membership;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -135,6 +136,18 @@ public abstract class LeaderElection {
                             .map(NodeRef::uid)
                             .collect(Collectors.toSet()));
         }
+    }
+
+    /** Returns the members in the order in which they may start an election. */
+    final List<NodeRef> livingCandidatesFirst() {
+        Ballot ballot = ballot(lcr.failures() >= FAILURES_MAX);
+        return ballot == null
+                ? List.of()
+                : ballot.members().stream()
+                        .filter(member -> !health.isDead(member))
+                        .sorted(Comparator.comparing(
+                                member -> !ballot.isCandidate().test(member)))
+                        .toList();
     }
 
     /** Gives the others time to name a leader or to start an election, before this node starts one. */

@@ -32,6 +32,9 @@ final class PreVote {
     /** The pause between two rounds starts at this fraction of a heartbeat, and doubles up to a whole one. */
     private static final int FIRST_ROUNDS_PER_HEARTBEAT = 16;
 
+    /** This many candidates ask at once. In a larger ring, their token reaches the others before their turns. */
+    private static final int IN_FIRST_TURN = 8;
+
     private final NodeContext context;
     private final ReplicatedGroup group;
     private final LeaderElection election;
@@ -67,9 +70,19 @@ final class PreVote {
             reportedPause = false;
             pauseMs = 0;
             answered.clear();
-            beginRound();
+            awaitTurn();
         } else {
             passIfGranted();
+        }
+    }
+
+    private void awaitTurn() {
+        int turns = Turns.before(context.self(), election.livingCandidatesFirst(), IN_FIRST_TURN);
+        if (turns == 0) {
+            beginRound();
+        } else if (!passIfGranted()) {
+            long turnMs = context.settings().heartbeatMs() / FIRST_ROUNDS_PER_HEARTBEAT;
+            timers.set(Timer.ROUND, turns * (turnMs + context.detector().graceMs()));
         }
     }
 

@@ -1,10 +1,16 @@
 package org.gavel.node.server.membership;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.multicast.FifoMulticast;
@@ -17,7 +23,14 @@ import org.gavel.protocol.wire.Message;
  * do, even when its sender dies halfway.
  */
 public final class Verdicts {
+    /** A notice reaches a ring on a LAN well within this time. */
+    private static final long TURN_MS = 20;
+
+    private final NodeContext context;
     private final PeerId self;
+    /** The notices that wait for this node's turn, and are dropped if another member is first. */
+    private final Map<PeerId, Host.Cancellable> waiting = new HashMap<>();
+    private List<NodeRef> members = List.of();
     private final FifoMulticast multicast;
     /** Those of this node that the multicast has not taken: it waits for a view with this node on its disk, or for others to hear what was said before. Bounded by the view. */
     private final Map<PeerId, Message.Verdict> untold = new LinkedHashMap<>();
@@ -31,6 +44,7 @@ public final class Verdicts {
     /** @param whenViewIsStored runs what it is given once a later process of this node would know that the present view was installed */
     public Verdicts(NodeContext context, Links links, Consumer<Runnable> whenViewIsStored, Consumer<Message.Verdict> onVerdict, VerdictWatcher watcher) {
         this.whenViewIsStored = whenViewIsStored;
+        this.context = context;
         this.onVerdict = onVerdict;
         this.watcher = watcher;
         self = context.self().peer();
@@ -42,6 +56,7 @@ public final class Verdicts {
         @Override
         public void onDelivered(PeerId origin, Message message) {
             if (message instanceof Message.Verdict verdict && !origin.equals(self)) {
+                stopWaiting(verdict.dead().peer());
                 onVerdict.accept(verdict);
             }
         }
@@ -56,7 +71,9 @@ public final class Verdicts {
     public void install(RingView view) {
         watcher.onView(view);
         multicast.installView(view.id(), view.nodes());
+        members = view.nodes();
         untold.keySet().removeIf(peer -> !view.contains(peer));
+        List.copyOf(waiting.keySet()).stream().filter(peer -> !view.contains(peer)).forEach(this::stopWaiting);
         if (firstView == 0) {
             firstView = view.id().number();
             whenViewIsStored.accept(() -> {
@@ -79,23 +96,55 @@ public final class Verdicts {
         watcher.onSeat();
         firstView = 0;
         untold.clear();
+        List.copyOf(waiting.keySet()).forEach(this::stopWaiting);
         multicast.installView(view.id(), view.nodes());
     }
 
-    /** Tells all about a dead member, and passes on what the dead one had not finished telling. */
-    public void tell(Message.Verdict verdict) {
-        multicast.flush(List.of(verdict.dead().peer()));
+    /**
+     * Tells all about a dead member, and passes on what the dead one had not finished telling.
+     *
+     * @param takesTurns whether many members monitor the dead one; they then take turns in ring order
+     */
+    public void tell(Message.Verdict verdict, boolean takesTurns) {
+        PeerId dead = verdict.dead().peer();
+        multicast.flush(List.of(dead));
+        stopWaiting(dead);
+        int turns = takesTurns ? Turns.before(context.self(), livingAfter(verdict.dead()), 1) : 0;
+        if (turns == 0) {
+            sendOrKeep(verdict);
+        } else {
+            waiting.put(dead, context.host().schedule(turns * (TURN_MS + context.detector().graceMs() / 2), () -> {
+                waiting.remove(dead);
+                sendOrKeep(verdict);
+            }));
+        }
+    }
+
+    private List<NodeRef> livingAfter(NodeRef dead) {
+        List<NodeRef> order = new ArrayList<>(members);
+        Collections.rotate(order, -(int) members.stream().takeWhile(member -> !member.sameStart(dead)).count());
+        order.removeIf(context.health()::isDead);
+        return order;
+    }
+
+    private void sendOrKeep(Message.Verdict verdict) {
         if (!send(verdict)) {
             untold.put(verdict.dead().peer(), verdict);
         }
     }
 
+    private void stopWaiting(PeerId dead) {
+        Optional.ofNullable(waiting.remove(dead)).ifPresent(Host.Cancellable::cancel);
+    }
+
     /** Drops a notice that is still waiting, because its node has answered. */
     public void revoke(PeerId peer) {
         untold.remove(peer);
+        stopWaiting(peer);
     }
 
     public void close() {
+        List.copyOf(waiting.keySet()).forEach(this::stopWaiting);
         multicast.close();
     }
 
