@@ -1,8 +1,9 @@
 package org.gavel.node.server;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
@@ -13,7 +14,7 @@ import org.gavel.protocol.wire.Message;
 
 /** Decides to whom a member of the ring sends heartbeats, whom it monitors, and who its witnesses are. */
 final class RingWatch {
-    /** Without a manager, a member monitors this many on each side, and hears of the others from their neighbours. */
+    /** Without a manager, a member monitors this many living ones on each side, and hears of the others from their neighbours. */
     private static final int NEIGHBOURS = 5;
     /** A ring that has had no manager for this many heartbeats may be partitioned, so everybody monitors everybody. */
     private static final int BEATS_OF_AN_ELECTION = 3;
@@ -26,7 +27,8 @@ final class RingWatch {
     private long announcedIndex;
 
     private boolean isLogStalled;
-    private int beatsWithoutManager;
+    /** A process that has not seen a manager yet must find out who is running at all. */
+    private int beatsWithoutManager = BEATS_OF_AN_ELECTION;
 
     RingWatch(NodeContext context, RingParticipant participant, Auctions auctions) {
         this.context = context;
@@ -44,7 +46,7 @@ final class RingWatch {
             return;
         }
         if (isMember() && (manager == null || context.policy().monitorsAllMembers())) {
-            peersWithoutManager().stream()
+            heartbeatPeers().stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(this::sendHeartbeat);
         } else if (manager != null
@@ -70,16 +72,21 @@ final class RingWatch {
     }
 
     /** Returns the members that this one exchanges heartbeats with in an event, or while there is no manager. */
-    private List<NodeRef> peersWithoutManager() {
+    private List<NodeRef> heartbeatPeers() {
         List<NodeRef> ring = ringNodes();
         if (context.policy().monitorsAllMembers() || beatsWithoutManager == BEATS_OF_AN_ELECTION) {
             return ring;
         }
         int own = (int) ring.stream().takeWhile(node -> !context.isSelf(node)).count();
-        return IntStream.range(0, ring.size())
-                .filter(other -> Math.min(Math.abs(other - own), ring.size() - Math.abs(other - own)) <= NEIGHBOURS)
-                .mapToObj(ring::get)
-                .toList();
+        Set<NodeRef> near = new HashSet<>();
+        for (int direction : List.of(1, -1)) {
+            for (int distance = 1, living = 0; distance < ring.size() && living < NEIGHBOURS; distance++) {
+                NodeRef next = ring.get(Math.floorMod(own + direction * distance, ring.size()));
+                near.add(next);
+                living += context.health().isDead(next) ? 0 : 1;
+            }
+        }
+        return ring.stream().filter(near::contains).toList();
     }
 
     private void sendHeartbeat(NodeRef node) {
@@ -126,7 +133,7 @@ final class RingWatch {
                             ? members.stream()
                                     .filter(this::isMonitoredWithManager)
                                     .toList()
-                            : peersWithoutManager());
+                            : heartbeatPeers());
             monitored.addAll(participant.ring().awaitedJoiners());
         } else if (participant.leader() != null) {
             monitored.add(

@@ -30,6 +30,8 @@ import org.gavel.protocol.wire.MessageCodec;
  *   <li>A member delivers in the order of the sequence numbers, answers {@code MulticastAck}, and keeps the message.
  *   <li>Once all have acknowledged, the message is <i>stable</i>. The origin announces that with {@code Stability}, and
  *       everybody discards the message.
+ *   <li>A member that has not heard so after a while reminds the origin. If the origin still waits for a member, its
+ *       answer names that one, and the reminding member sends it the message too, in case only the origin is cut off.
  * </ol>
  *
  * <p>If the origin is dead, has left or does not answer, each member that keeps a message takes its place in steps 1
@@ -69,8 +71,6 @@ public final class FifoMulticast {
     private MessageStream own;
     /** The messages of an origin that is new here are delivered only if they were sent in this view or a later one. */
     private long firstViewToDeliver;
-
-    private int reminders;
 
     public FifoMulticast(long group, NodeRef self, Host host, Links links, MulticastDelivery delivery) {
         this.group = group;
@@ -145,7 +145,7 @@ public final class FifoMulticast {
         if (own == null) {
             firstViewToDeliver = id.number();
             own = open(new MessageStream.Id(self.peer(), id.number()));
-            own.isSending = true;
+            own.actsAsOrigin = true;
         }
         others.clear();
         members.stream().filter(node -> !node.sameStart(self)).forEach(node -> others.put(node.peer(), node));
@@ -186,7 +186,9 @@ public final class FifoMulticast {
             return;
         }
         MessageStream stream = streams.containsKey(id) ? streams.get(id) : open(id);
-        stream.onStable(message.stableUpTo());
+        if (message.stableUpTo() > stream.received()) {
+            stream.onStable(message.stableUpTo()); // Only a member that has joined since can lack a stable message.
+        }
         stream.offer(message);
         deliverInOrder(stream);
         if (others.containsKey(from)) {
@@ -194,7 +196,7 @@ public final class FifoMulticast {
         }
     }
 
-    /** Forgets the origin that has been silent for longest if there are too many, and never delivers its past again. */
+    /** Adds an origin. If there are too many, it forgets the one whose last message is oldest, and never delivers a message of that age from an unknown origin again. */
     private MessageStream open(MessageStream.Id id) {
         if (streams.size() >= ORIGINS_MAX) {
             MessageStream oldest = streams.values().stream()
@@ -207,20 +209,20 @@ public final class FifoMulticast {
         return streams.computeIfAbsent(id, MessageStream::new);
     }
 
-    /** A message from before this member joined is only kept, because others can deliver later ones only after it. */
+    /** A message from before this member joined is not delivered. It is kept, because another member may need it before it can deliver later ones. */
     private void deliverInOrder(MessageStream stream) {
         List<Message.Multicast> next = stream.takeInOrder();
         if (next.isEmpty()) {
             return;
         }
         timers.setIfIdle(Timer.ROUND, ROUND_MS);
-        if (stream.isSending) {
+        if (stream.actsAsOrigin) {
             others.values().forEach(other -> forward(stream, next, other));
         } else if (!others.containsKey(stream.id.origin())) {
             takeOver(stream);
         }
         for (Message.Multicast message : next) {
-            if (!stream.hasGap && (stream.hasDelivered || message.view().number() >= firstViewToDeliver)) {
+            if (stream.hasDelivered || message.view().number() >= firstViewToDeliver) {
                 stream.hasDelivered = true;
                 deliver(message);
             }
@@ -241,15 +243,17 @@ public final class FifoMulticast {
                 to, group, new Message.MulticastAck(view, stream.id.origin(), stream.received(), isReminder));
     }
 
-    /** An origin that still waits for a member names it, because this one may reach a member that the origin cannot. */
+    /**
+     * Ignores an announcement from a later view. A member that this view still has may lack those messages, and would skip them if this one passed the news on.
+     */
     private void onStability(Message.Stability stability) {
         MessageStream stream = find(stability.view(), stability.origin(), stability.stableUpTo());
-        if (stream == null || stream == own) {
+        if (stream == null || stream == own || isAhead(stability.view())) {
             return;
         }
         stream.onStable(stability.stableUpTo());
         if (!stability.lagging().equals(PeerId.UNKNOWN)) {
-            stream.watch.onOriginBusy();
+            stream.watch.onOriginWaiting();
         }
         if (others.containsKey(stability.lagging())) {
             repeat(stream, others.get(stability.lagging()), REPAIRS_MAX);
@@ -264,8 +268,8 @@ public final class FifoMulticast {
     // ---------------------------------------------------------------- sending, as the origin or in its place
 
     private void takeOver(MessageStream stream) {
-        if (!stream.isSending && stream.unstableCount() > 0) {
-            stream.isSending = true;
+        if (!stream.actsAsOrigin && stream.unstableCount() > 0) {
+            stream.actsAsOrigin = true;
             others.values().forEach(other -> forward(stream, stream.lackedBy(other.peer()), other));
             trace(
                     TraceKind.FLUSHED,
@@ -296,11 +300,10 @@ public final class FifoMulticast {
             repeat(stream, from, REPAIRS_MAX);
         }
         if (ack.isReminder()) {
-            // The members that remind take turns in helping those that lag.
             List<NodeRef> lagging = lagging(stream);
             PeerId next = lagging.isEmpty()
                     ? PeerId.UNKNOWN
-                    : lagging.get(Math.floorMod(reminders++, lagging.size())).peer();
+                    : lagging.get(Math.floorMod(host.random(), lagging.size())).peer();
             links.sendUnreliable(from, group, new Message.Stability(view, ack.origin(), stream.stable(), next));
         }
     }
@@ -313,19 +316,19 @@ public final class FifoMulticast {
 
     private void onRound() {
         for (MessageStream stream : streams.values()) {
-            if (stream.unstableCount() > 0 && stream.isSending) {
+            if (stream.unstableCount() > 0 && stream.actsAsOrigin) {
                 announceOrRepeat(stream);
             } else if (stream.unstableCount() > 0) {
                 awaitOrigin(stream);
             }
-            stream.isSending &= stream == own || stream.unstableCount() > 0;
+            stream.actsAsOrigin &= stream == own || stream.unstableCount() > 0;
         }
         if (unstable() > 0) {
             timers.set(Timer.ROUND, ROUND_MS);
         }
     }
 
-    /** A member that lags is sent one message, and the others only once it answers. */
+    /** A member that lags is sent one message, and the remaining messages only once it answers. */
     private void announceOrRepeat(MessageStream stream) {
         long stable = stream.acknowledgedByAll(others.keySet());
         if (stable > stream.stable()) {
@@ -344,7 +347,7 @@ public final class FifoMulticast {
             case WAIT -> {}
             case REMIND -> acknowledge(others.get(stream.id.origin()), stream, true);
             case TAKE_OVER -> {
-                stream.isSending = true;
+                stream.actsAsOrigin = true;
                 announceOrRepeat(stream);
             }
         }

@@ -32,12 +32,10 @@ final class MessageStream {
 
     final Id id;
     final OriginWatch watch = new OriginWatch();
-    /** Whether this member sends the unstable messages to the others. The origin always does. */
-    boolean isSending;
+    /** Whether this member is the origin, or has taken its place. */
+    boolean actsAsOrigin;
     /** Whether the application has been given a message. */
     boolean hasDelivered;
-    /** Whether this member has missed a message after that, which only happens to one that has been evicted. */
-    boolean hasGap;
 
     /** The messages that have arrived in order, but that some member may lack. */
     private final TreeMap<Long, Message.Multicast> unstable = new TreeMap<>();
@@ -101,7 +99,6 @@ final class MessageStream {
         if (upTo <= stable()) {
             return;
         }
-        hasGap |= hasDelivered && upTo > received;
         received = Math.max(received, upTo);
         unstable.headMap(upTo, true).clear();
         heldBack.headMap(upTo, true).clear();
@@ -112,12 +109,12 @@ final class MessageStream {
         }
     }
 
-    // ---------------------------------------------------------------- for a member that is sending
+    // ---------------------------------------------------------------- for the origin, or a member in its place
 
     /** Returns true if the acknowledgement answers a repeated message. */
     boolean onAcknowledged(PeerId member, long upTo) {
         if (!unstable.isEmpty()) {
-            acknowledged.put(member, upTo);
+            acknowledged.put(member, Math.min(upTo, received));
         }
         return asked.remove(member);
     }

@@ -26,7 +26,7 @@ final class OriginWatch {
     }
 
     /** The origin is still waiting for another member, which may take as long as that member's eviction. */
-    void onOriginBusy() {
+    void onOriginWaiting() {
         pauseRounds = Math.min(2 * pauseRounds, PAUSE_ROUNDS_MAX);
         rounds = 0;
     }

@@ -27,7 +27,7 @@ final class MessagePurposes {
             case ELECTION_STALE -> "The token belongs to an older view or epoch.";
             case MULTICAST -> "One message goes to every member, in its sender's order.";
             case MULTICAST_ACK -> "A member confirms the multicasts that it has received from one origin.";
-            case STABILITY -> "All members have these multicasts, so nobody needs to keep them.";
+            case STABILITY -> "The sender says which multicasts all members have, and may name one that lags.";
             case PREPARE -> "The election's winner asks for a promise for its epoch.";
             case PROMISE -> "A voter rejects older epochs from now on, and describes its log.";
             case PROMISE_REFUSED -> "A voter cannot promise this epoch.";

@@ -4,8 +4,7 @@ import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 
 /**
- * Lets members take turns at a job that each of them could do, and that only one needs to (protocol.md section 5). Each
- * turn has twice as many members as the one before, so the last member waits only a few turns.
+ * Lets members take turns at a job that each of them could do, and that only one needs to (protocol.md section 5). Each turn doubles the number of members that have had theirs, so the last member waits only a few turns.
  */
 final class Turns {
     private Turns() {}
@@ -19,6 +18,7 @@ final class Turns {
     static int before(NodeRef self, List<NodeRef> members, int inFirstTurn) {
         long rank =
                 members.stream().takeWhile(member -> !member.sameStart(self)).count();
+        // The number of binary digits is 0 for 0, 1 for 1, 2 for 2 and 3, and so on.
         return Long.SIZE - Long.numberOfLeadingZeros(rank / inFirstTurn);
     }
 }

@@ -101,7 +101,7 @@ public final class Verdicts {
     }
 
     /**
-     * Tells all about a dead member, and passes on what the dead one had not finished telling.
+     * Multicasts a failure notice, unless another member is first, and forwards the dead member's unstable messages.
      *
      * @param takesTurns whether many members monitor the dead one; they then take turns in ring order
      */
