@@ -14,7 +14,10 @@ import org.gavel.protocol.wire.Message;
 
 /** Decides to whom a member of the ring sends heartbeats, whom it monitors, and who its witnesses are. */
 final class RingWatch {
-    /** Without a manager, a member monitors this many living ones on each side, and hears of the others from their neighbours. */
+    /**
+     * Without a manager, a member monitors this many living ones on each side, and hears of the others from their
+     * neighbours.
+     */
     private static final int NEIGHBOURS = 5;
     /** A ring that has had no manager for this many heartbeats may be partitioned, so everybody monitors everybody. */
     private static final int BEATS_OF_AN_ELECTION = 3;

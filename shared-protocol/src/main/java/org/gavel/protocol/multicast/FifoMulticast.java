@@ -196,7 +196,10 @@ public final class FifoMulticast {
         }
     }
 
-    /** Adds an origin. If there are too many, it forgets the one whose last message is oldest, and never delivers a message of that age from an unknown origin again. */
+    /**
+     * Adds an origin. If there are too many, it forgets the one whose last message is oldest, and never delivers a
+     * message of that age from an unknown origin again.
+     */
     private MessageStream open(MessageStream.Id id) {
         if (streams.size() >= ORIGINS_MAX) {
             MessageStream oldest = streams.values().stream()
@@ -209,7 +212,10 @@ public final class FifoMulticast {
         return streams.computeIfAbsent(id, MessageStream::new);
     }
 
-    /** A message from before this member joined is not delivered. It is kept, because another member may need it before it can deliver later ones. */
+    /**
+     * A message from before this member joined is not delivered. It is kept, because another member may need it before
+     * it can deliver later ones.
+     */
     private void deliverInOrder(MessageStream stream) {
         List<Message.Multicast> next = stream.takeInOrder();
         if (next.isEmpty()) {
@@ -244,7 +250,8 @@ public final class FifoMulticast {
     }
 
     /**
-     * Ignores an announcement from a later view. A member that this view still has may lack those messages, and would skip them if this one passed the news on.
+     * Ignores an announcement from a later view. A member that this view still has may lack those messages, and would
+     * skip them if this one passed the news on.
      */
     private void onStability(Message.Stability stability) {
         MessageStream stream = find(stability.view(), stability.origin(), stability.stableUpTo());

@@ -4,7 +4,8 @@ import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 
 /**
- * Lets members take turns at a job that each of them could do, and that only one needs to (protocol.md section 5). Each turn doubles the number of members that have had theirs, so the last member waits only a few turns.
+ * Lets members take turns at a job that each of them could do, and that only one needs to (protocol.md section 5). Each
+ * turn doubles the number of members that have had theirs, so the last member waits only a few turns.
  */
 final class Turns {
     private Turns() {}
