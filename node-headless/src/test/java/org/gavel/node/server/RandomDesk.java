@@ -210,7 +210,7 @@ final class RandomDesk {
         List<String> before = bills();
         evening.tell("import", paddle, name);
         evening.attempt(() -> evening.house.recordAll(
-                evening.ledger().changes().guestList(List.of(new Changes.Listed(paddle, name))), ""))
+                        evening.ledger().changes().guestList(List.of(new Changes.Listed(paddle, name))), ""))
                 .ifPresent(recorded -> evening.entered.add(paddle));
         if (wasErased) {
             assertThat(evening.ledger().bills())
