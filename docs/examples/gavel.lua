@@ -5,6 +5,7 @@ local gavel = Proto("gavel", "Gavel")
 local VERSION = 27
 local MAGIC, SURVEY_MAGIC = 0x6A7E, 0x6A7F
 local PREFIX_BYTES, HEADER_BYTES, FRAME_BYTES, FRAGMENT_BYTES = 20, 92, 13, 12
+local COMPRESSED = 0x80000000 -- This bit of the fields' length says that the entries after them are compressed.
 local FRAGMENT, ANNOUNCE, RESET, ENCRYPTED, REFUSAL = 2, 8, 32, 64, 128
 
 local TYPES = {
@@ -91,8 +92,9 @@ local function json_fields(range, tree)
 end
 
 local function message(frame, parent)
-  if frame:len() < FRAME_BYTES or frame(9, 4):uint() > frame:len() - FRAME_BYTES then return cut_short(parent) end
-  local name, length = TYPES[frame(0, 1):uint()] or "Unknown", frame(9, 4):uint()
+  if frame:len() < FRAME_BYTES then return cut_short(parent) end
+  local name, length = TYPES[frame(0, 1):uint()] or "Unknown", frame(9, 4):uint() % COMPRESSED
+  if length > frame:len() - FRAME_BYTES then return cut_short(parent) end
   local tree = parent:add(field.type, frame(0, 1))
   tree:add(field.group, frame(1, 8))
   if BINARY[name] == nil and length > 0 then return name .. json_fields(frame(FRAME_BYTES, length), tree) end

@@ -22,12 +22,16 @@ public final class Compression {
 
     /** Compresses a text for a reader who has this dictionary, which may be empty. */
     public static byte[] compress(String text, String dictionary) {
+        return compress(text.getBytes(StandardCharsets.UTF_8), dictionary);
+    }
+
+    static byte[] compress(byte[] bytes, String dictionary) {
         Deflater deflater = new Deflater();
         try {
             if (!dictionary.isEmpty()) {
                 deflater.setDictionary(dictionary.getBytes(StandardCharsets.UTF_8));
             }
-            deflater.setInput(text.getBytes(StandardCharsets.UTF_8));
+            deflater.setInput(bytes);
             deflater.finish();
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             byte[] chunk = new byte[CHUNK_BYTES];
@@ -51,6 +55,10 @@ public final class Compression {
      * @throws MalformedException if the bytes are damaged, need another dictionary, or hold more than a message may
      */
     public static String expand(byte[] compressed, String dictionary) throws MalformedException {
+        return new String(expand(compressed, dictionary, MessageCodec.MESSAGE_BYTES_MAX), StandardCharsets.UTF_8);
+    }
+
+    static byte[] expand(byte[] compressed, String dictionary, int bytesMax) throws MalformedException {
         Inflater inflater = new Inflater();
         try {
             inflater.setInput(compressed);
@@ -63,11 +71,11 @@ public final class Compression {
                     inflater.setDictionary(dictionary.getBytes(StandardCharsets.UTF_8));
                 } else if (length == 0 && !inflater.finished()) {
                     throw new MalformedException("a compressed text is incomplete");
-                } else if (out.size() > MessageCodec.MESSAGE_BYTES_MAX) {
+                } else if (out.size() > bytesMax) {
                     throw new MalformedException("a compressed text is longer than a message may be");
                 }
             }
-            return out.toString(StandardCharsets.UTF_8);
+            return out.toByteArray();
         } catch (DataFormatException | IllegalArgumentException e) {
             throw new MalformedException("a compressed text is damaged, or refers to one that was not received", e);
         } finally {

@@ -93,6 +93,11 @@ public final class LogEntry {
         return new LogEntry(Arrays.copyOfRange(from, offset, offset + 4 + length));
     }
 
+    /** Returns true if the entry at {@code offset} is a configuration. Its header must be complete. */
+    static boolean isConfigurationAt(ByteBuffer from, int offset) {
+        return from.get(offset + KIND_AT) == Kind.CONFIG.ordinal();
+    }
+
     /** The group time of the entry that starts at {@code offset} of these bytes, of which at least {@link #HEADER_BYTES} are there; nothing else is looked at. */
     public static long timeMsAt(ByteBuffer from, int offset) {
         return from.getLong(offset + TIME_AT);

@@ -26,12 +26,14 @@ import java.util.Map;
  *   type (1) | group (8) | length of the fields (4) | fields | carried bytes, to the end of the frame
  * </pre>
  * The fields are JSON in UTF-8, or {@link NumberFields numbers} of 8 bytes each. Only a {@link Message.Carrier} has bytes behind them.
+ * The highest bit of the length says that those are compressed ({@link LargeViews}).
  * Not thread-safe: one per host.
  */
 public final class MessageCodec {
     /** The largest frame: the snapshot of a sale with the most lots and bidders and the longest names, which is JSON within JSON. The largest body of a log entry is smaller. */
     public static final int MESSAGE_BYTES_MAX = 5 << 20;
     private static final int PREFIX_BYTES = 1 + 8 + 4;
+    private static final int COMPRESSED = Integer.MIN_VALUE;
     private static final byte[] NOTHING = new byte[0];
     private static final Gson GSON = ScalarJson.gson();
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
@@ -47,12 +49,16 @@ public final class MessageCodec {
      */
     public byte[] encode(long group, Message message) {
         byte[] carried = message instanceof Message.Carrier carrier ? carrier.bytes() : NOTHING;
+        boolean isCompressed = LargeViews.areIn(message);
+        if (isCompressed) {
+            carried = Compression.compress(carried, "");
+        }
         MessageType type = message.type();
         byte[] fields = NumberFields.countOf(type) > 0 ? bytes(NumberFields.of(message)) : json(message);
         byte[] frame = new byte[PREFIX_BYTES + fields.length + carried.length];
         frame[0] = (byte) type.code();
         LONGS.set(frame, 1, group);
-        INTS.set(frame, 9, fields.length);
+        INTS.set(frame, 9, fields.length | (isCompressed ? COMPRESSED : 0));
         System.arraycopy(fields, 0, frame, PREFIX_BYTES, fields.length);
         System.arraycopy(carried, 0, frame, PREFIX_BYTES + fields.length, carried.length);
         return frame;
@@ -71,7 +77,9 @@ public final class MessageCodec {
         if (type == null) {
             throw new MalformedException("unknown message type " + (from[offset] & 255));
         }
-        int fieldsLength = (int) INTS.get(from, offset + 9);
+        int lengthField = (int) INTS.get(from, offset + 9);
+        boolean isCompressed = (lengthField & COMPRESSED) != 0 && Message.Carrier.class.isAssignableFrom(type.record());
+        int fieldsLength = isCompressed ? lengthField & ~COMPRESSED : lengthField;
         boolean asNumbers = NumberFields.countOf(type) > 0;
         if (fieldsLength < 0 || fieldsLength > length - PREFIX_BYTES || asNumbers && fieldsLength % Long.BYTES != 0) {
             throw new MalformedException(type + " claims " + fieldsLength + " bytes of fields in " + length);
@@ -81,7 +89,8 @@ public final class MessageCodec {
         int carried = fields + fieldsLength;
         int end = offset + length;
         if (message instanceof Message.Carrier carrier) {
-            message = carrier.withBytes(Arrays.copyOfRange(from, carried, end));
+            byte[] bytes = Arrays.copyOfRange(from, carried, end);
+            message = carrier.withBytes(isCompressed ? Compression.expand(bytes, "", LargeViews.EXPANDED_BYTES_MAX) : bytes);
         } else if (carried != end) {
             throw new MalformedException(type + " has " + (end - carried) + " extra bytes after its end");
         }

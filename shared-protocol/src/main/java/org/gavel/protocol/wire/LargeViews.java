@@ -1,0 +1,42 @@
+package org.gavel.protocol.wire;
+
+import java.nio.ByteBuffer;
+
+/**
+ * Decides which messages travel compressed: those that carry the view of a large ring. Every member gets each view,
+ * which takes some forty datagrams for a hundred members. Bids never pay for compression.
+ */
+final class LargeViews {
+    /** Longer entries are sent as they are, and a receiver expands no more than this. */
+    static final int EXPANDED_BYTES_MAX = 1 << 20;
+    /** A view of this size has about sixteen members. */
+    private static final int VIEW_BYTES_MIN = 8 << 10;
+
+    private LargeViews() {}
+
+    static boolean areIn(Message message) {
+        return switch (message.type()) {
+            case APPEND, FETCHED, PROMISE, PROMISE_REFUSED -> areAmong(((Message.Carrier) message).bytes());
+            default -> false;
+        };
+    }
+
+    private static boolean areAmong(byte[] entries) {
+        if (entries.length < VIEW_BYTES_MIN || entries.length > EXPANDED_BYTES_MAX) {
+            return false;
+        }
+        ByteBuffer buffer = ByteBuffer.wrap(entries);
+        int at = 0;
+        while (entries.length - at >= VIEW_BYTES_MIN) {
+            int length = buffer.getInt(at);
+            if (length < 0 || length > entries.length - at) {
+                return false;
+            }
+            if (length >= VIEW_BYTES_MIN && LogEntry.isConfigurationAt(buffer, at)) {
+                return true;
+            }
+            at += Integer.BYTES + length;
+        }
+        return false;
+    }
+}

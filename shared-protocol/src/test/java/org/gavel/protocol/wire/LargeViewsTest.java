@@ -1,0 +1,72 @@
+package org.gavel.protocol.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Test;
+
+class LargeViewsTest {
+    private static final int LENGTH_AT = 9;
+    private static final int LARGE = 40_000;
+
+    private final MessageCodec codec = new MessageCodec();
+
+    @Test
+    void shouldCompressALargeViewAfterOtherEntries() throws MalformedException {
+        Message.Append append = append(entry(LogEntry.Kind.COMMAND, 50), entry(LogEntry.Kind.CONFIG, LARGE));
+
+        byte[] frame = codec.encode(1, append);
+
+        assertThat(frame.length).isLessThan(LARGE / 10);
+        assertThat(decode(frame)).usingRecursiveComparison().isEqualTo(append);
+    }
+
+    @Test
+    void shouldLeaveCommandsAndSmallViewsAlone() {
+        Message.Append append = append(entry(LogEntry.Kind.CONFIG, 3_000), entry(LogEntry.Kind.COMMAND, LARGE));
+
+        assertThat(codec.encode(1, append)).endsWith(append.bytes());
+    }
+
+    @Test
+    void shouldLeaveAloneWhatAReceiverWouldNotExpand() throws MalformedException {
+        Message.Append append = append(entry(LogEntry.Kind.CONFIG, LargeViews.EXPANDED_BYTES_MAX));
+
+        assertThat(decode(codec.encode(1, append))).usingRecursiveComparison().isEqualTo(append);
+    }
+
+    @Test
+    void shouldRefuseEntriesThatAreCutShort() {
+        byte[] frame = codec.encode(1, append(entry(LogEntry.Kind.CONFIG, LARGE)));
+
+        assertThatThrownBy(() -> decode(Arrays.copyOf(frame, frame.length - 1))).hasMessageContaining("incomplete");
+    }
+
+    @Test
+    void shouldRefuseEntriesThatExpandBeyondTheLimit() {
+        byte[] frame = codec.encode(1, append(Compression.compress(new byte[LargeViews.EXPANDED_BYTES_MAX + 1], "")));
+        ByteBuffer header = ByteBuffer.wrap(frame);
+        header.putInt(LENGTH_AT, header.getInt(LENGTH_AT) | Integer.MIN_VALUE);
+
+        assertThatThrownBy(() -> decode(frame)).hasMessageContaining("longer");
+    }
+
+    private Message decode(byte[] frame) throws MalformedException {
+        return codec.decode(frame, 0, frame.length).message();
+    }
+
+    private static byte[] entry(LogEntry.Kind kind, int bodyBytes) {
+        return LogEntry.create(0, 1, 1, 0, kind, Uid.NOBODY, 0, 0, 0, new byte[bodyBytes])
+                .bytes();
+    }
+
+    private static Message.Append append(byte[]... entries) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Arrays.stream(entries).forEach(bytes::writeBytes);
+        return new Message.Append(1, 0, 0, 0, entries.length, bytes.toByteArray());
+    }
+}
