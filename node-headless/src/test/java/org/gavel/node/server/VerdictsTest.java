@@ -6,8 +6,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.server.membership.Verdicts;
+import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.heartbeat.DetectorListener;
+import org.gavel.protocol.heartbeat.FailureDetector;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
@@ -32,7 +37,7 @@ class VerdictsTest {
     private final Party d = new Party("d", 0xD);
 
     /** One node with its verdicts, and those that it heard. */
-    private final class Party implements LinkListener {
+    private final class Party implements LinkListener, DetectorListener {
         private final SimulatedHost host;
         private final NodeRef ref;
         private final Verdicts verdicts;
@@ -42,7 +47,8 @@ class VerdictsTest {
             host = network.newHost(name);
             ref = new NodeRef(new Uid(uid), 100, host.address(), name, ProcessIdentity.UNKNOWN);
             LinkLayer links = new LinkLayer(host, ref, "gavel", this);
-            verdicts = new Verdicts(new NodeContext(null, ref, host, links, null, null, refusal -> { }), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
+            FailureDetector detector = new FailureDetector(ref, host, links, this, new HeartbeatSettings(NodeSettings.HEARTBEAT_MS, true));
+            verdicts = new Verdicts(new NodeContext(null, ref, host, links, detector, null, refusal -> { }), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
             host.start(links);
         }
 
@@ -53,6 +59,15 @@ class VerdictsTest {
         void tellOf(Party dead) {
             host.execute(() -> verdicts.tell(new Message.Verdict(dead.ref, FailureCause.UNACKNOWLEDGED, false, List.of()), false));
         }
+
+        @Override
+        public void onBeat() { }
+
+        @Override
+        public void onDead(Death death) { }
+
+        @Override
+        public void onAlive(NodeRef peer) { }
 
         @Override
         public void onMessage(PeerId from, Address address, long group, Message message) {

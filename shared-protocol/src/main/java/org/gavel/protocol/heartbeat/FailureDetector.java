@@ -28,6 +28,8 @@ public final class FailureDetector {
     private static final int CHECKS_PER_HEARTBEAT = 8;
     private static final long CHECK_MS_MIN = 20;
     private static final int PROBES_OF_DEAF_PEER = 3;
+    /** The members of an auction or an event never wait for a turn. */
+    private static final int POLLS_IN_FIRST_TURN = 5;
 
     private final NodeRef self;
     private final Host host;
@@ -225,8 +227,12 @@ public final class FailureDetector {
         }
         prober.probe(peer, suspicion.isWaiting(), isDead ? 0 : suspicion.relayedProbes(host.nowMs()));
         // After a verdict, the manager may still need witnesses for an eviction.
-        if (peer.monitored && (isDead ? !peer.death.crashed() : suspicion.asksWitnesses())) {
-            suspicion.poll.beginRound(table.responsive(witnesses(peer)));
+        if (peer.monitored && (isDead ? !peer.death.crashed() : suspicion.evidence == Evidence.OVERDUE)) {
+            List<NodeRef> witnesses = witnesses(peer);
+            List<NodeRef> responsive = table.responsive(witnesses);
+            if (isDead || suspicion.asksWitnesses(responsive.size(), witnesses.size())) {
+                suspicion.poll.beginRound(responsive);
+            }
         }
         later(
                 peer,
@@ -387,21 +393,29 @@ public final class FailureDetector {
 
     // ---------------------------------------------------------------- witnesses and notices (rules 4 and 6)
 
+    /** The list begins after this node, so that nodes that poll at the same time ask different witnesses. */
     private List<NodeRef> witnesses(Peer peer) {
-        return listener.witnesses(peer.node).stream()
+        return Turns.from(self, listener.witnesses(peer.node)).stream()
                 .filter(node -> !node.sameStart(self)
                         && !node.sameStart(peer.node)
                         && !table.of(node.peer()).isGone())
                 .toList();
     }
 
-    /** Acts as a witness: probes the suspect, and agrees once this node cannot reach it either. */
+    /**
+     * Acts as a witness: probes the suspect, and agrees once this node cannot reach it either. The asker's notice will
+     * name all who have agreed, so most witnesses put off their own polls.
+     */
     public void onQuestion(NodeRef asker, Message.Overdue question) {
         Peer peer = table.findOrAdd(question.suspect());
         if (peer.health.isDead() || peer.suspicion != null && peer.suspicion.isExhausted()) {
             links.sendUnreliable(asker, Links.NODE_GROUP, new Message.Unreachable(question.nonce()));
         } else if (table.isMember(peer)) {
             suspect(peer, question.cause(), Evidence.OVERDUE, Source.QUESTION);
+        }
+        if (peer.monitored && peer.suspicion != null && peer.suspicion.turnsToWait == 0) {
+            peer.suspicion.turnsToWait =
+                    Turns.before(self, table.responsive(listener.witnesses(peer.node)), POLLS_IN_FIRST_TURN);
         }
     }
 
@@ -419,7 +433,7 @@ public final class FailureDetector {
             peer.suspicion.source = Source.NOTICE;
         }
         if (peer.health == Health.SUSPECTED) {
-            notice.witnesses().forEach(witness -> peer.suspicion.poll.onAnswer(witness, true));
+            peer.suspicion.poll.adopt(notice.witnesses());
         }
         suspect(peer, notice.cause(), notice.crashed() ? Evidence.CRASH : Evidence.OVERDUE, Source.NOTICE);
         declareIfAgreed(peer);
@@ -494,7 +508,6 @@ public final class FailureDetector {
         if ((peer.monitored || death.cause() == FailureCause.RESTARTED) && suspicion.source != Source.NOTICE) {
             suspicion.source = Source.NOTICE;
             List<PeerId> agreeing = Stream.concat(Stream.of(self.peer()), suspicion.poll.agreeing().stream())
-                    .limit(Poll.WINDOW)
                     .toList();
             listener.announce(new Message.Verdict(peer.node, death.cause(), crashed, agreeing));
         }

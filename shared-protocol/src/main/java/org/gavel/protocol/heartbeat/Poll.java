@@ -1,6 +1,7 @@
 package org.gavel.protocol.heartbeat;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,6 +42,12 @@ public final class Poll {
         } else if (agreeing.add(member)) {
             askNext(1);
         }
+    }
+
+    /** Records the members that have agreed in somebody else's poll. */
+    void adopt(Collection<PeerId> members) {
+        agreeing.addAll(members);
+        unasked.removeIf(member -> agreeing.contains(member.peer()));
     }
 
     /** Forgets the answers, so that a long poll does not add up a majority that never existed at one time. */

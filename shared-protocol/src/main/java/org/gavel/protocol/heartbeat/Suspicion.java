@@ -43,6 +43,9 @@ final class Suspicion {
     /** Whether the peer has sent anything meanwhile. It is then either deaf or overloaded. */
     boolean sending;
 
+    /** How many turns this node leaves to others before it polls, which is 0 unless another has asked it. */
+    int turnsToWait;
+
     int probesTraced;
     int probesRelayed;
 
@@ -52,6 +55,8 @@ final class Suspicion {
     private long roundMs;
     private long unansweredMs;
     private boolean exhausted;
+    /** How many turns have passed since this node's patience ran out. A turn is half a patience. */
+    private long turnsWaited;
 
     Suspicion(
             FailureCause cause,
@@ -115,6 +120,7 @@ final class Suspicion {
         }
         unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
         exhausted |= unansweredMs >= patienceMs;
+        turnsWaited = Math.max(turnsWaited, 2 * (unansweredMs - patienceMs) / Math.max(1, patienceMs));
     }
 
     /** Most overdue answers are merely late, so the first rounds are not reported. */
@@ -129,11 +135,14 @@ final class Suspicion {
 
     /**
      * The witnesses are asked at the start, so that they probe at the same time, and at the end for their answers. A
-     * witness's suspicion is not passed on at the start, or two nodes would keep raising it in each other.
+     * witness's suspicion is not passed on at the start, or two nodes would keep raising it in each other. Too few
+     * witnesses for a majority are not asked at all.
      */
-    boolean asksWitnesses() {
-        return evidence == Evidence.OVERDUE
-                && (exhausted || source != Source.QUESTION && rounds > 0 && rounds <= QUIET_ROUNDS);
+    boolean asksWitnesses(int responsive, int witnesses) {
+        int roundsToAskAll = Math.max(QUIET_ROUNDS, (responsive + Poll.WINDOW - 1) / Poll.WINDOW);
+        return turnsWaited >= turnsToWait
+                && 2 * (1 + responsive) > 1 + witnesses
+                && (exhausted || source != Source.QUESTION && rounds > 0 && rounds <= roundsToAskAll);
     }
 
     /** Returns how many probes other members should relay in this round, to rule out a single broken link. */

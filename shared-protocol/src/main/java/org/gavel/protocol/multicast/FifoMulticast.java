@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
@@ -22,8 +23,7 @@ import org.gavel.protocol.wire.MessageCodec;
  * Reliable FIFO multicast to the members of a view (protocol.md section 3).
  *
  * <p>The textbook's algorithm has every receiver forward every message, which takes n² datagrams. Here a receiver
- * forwards only if the origin fails, so a message usually takes three datagrams for each member, besides the link's
- * acknowledgement:
+ * forwards only if the origin fails, so a message usually takes three datagrams for each member:
  *
  * <ol>
  *   <li>The origin sends a {@code Multicast} to each member, and repeats it until it is acknowledged.
@@ -59,6 +59,7 @@ public final class FifoMulticast {
     private final NodeRef self;
     private final Host host;
     private final Links links;
+    private final Predicate<NodeRef> isDead;
     private final MulticastDelivery delivery;
     private final MessageCodec codec = new MessageCodec();
     private final Timers<Timer> timers;
@@ -72,11 +73,18 @@ public final class FifoMulticast {
     /** The messages of an origin that is new here are delivered only if they were sent in this view or a later one. */
     private long firstViewToDeliver;
 
-    public FifoMulticast(long group, NodeRef self, Host host, Links links, MulticastDelivery delivery) {
+    /**
+     * Creates a member that is in no view yet.
+     *
+     * @param isDead says whom this member presumes dead; those are sent nothing until they answer again
+     */
+    public FifoMulticast(
+            long group, NodeRef self, Host host, Links links, Predicate<NodeRef> isDead, MulticastDelivery delivery) {
         this.group = group;
         this.self = self;
         this.host = host;
         this.links = links;
+        this.isDead = isDead;
         this.delivery = delivery;
         timers = new Timers<>(host, timer -> onRound());
     }
@@ -95,7 +103,7 @@ public final class FifoMulticast {
         own.offer(message);
         own.takeInOrder();
         host.atEndOfPass(() -> delivery.onDelivered(message, content));
-        others.values().forEach(other -> links.send(other, group, message));
+        others.values().forEach(other -> send(other, message));
         timers.setIfIdle(Timer.ROUND, ROUND_MS);
         return true;
     }
@@ -287,15 +295,21 @@ public final class FifoMulticast {
 
     private void forward(MessageStream stream, Collection<Message.Multicast> messages, NodeRef to) {
         if (!to.peer().equals(stream.id.origin())) {
-            messages.forEach(message -> links.send(to, group, stream.copyOf(message)));
+            messages.forEach(message -> send(to, stream.copyOf(message)));
         }
     }
 
-    /** A reliable link would queue every repetition for a member that is out of reach. */
+    /**
+     * A reliable link would keep the messages for a member that is out of reach, and deliver them when they are stale.
+     */
+    private void send(NodeRef to, Message message) {
+        if (!isDead.test(to)) {
+            links.sendUnreliable(to, group, message);
+        }
+    }
+
     private void repeat(MessageStream stream, NodeRef to, int messagesMax) {
-        stream.lackedBy(to.peer()).stream()
-                .limit(messagesMax)
-                .forEach(message -> links.sendUnreliable(to, group, stream.copyOf(message)));
+        stream.lackedBy(to.peer()).stream().limit(messagesMax).forEach(message -> send(to, stream.copyOf(message)));
     }
 
     private void onAck(NodeRef from, Message.MulticastAck ack) {
@@ -341,7 +355,7 @@ public final class FifoMulticast {
         if (stable > stream.stable()) {
             stream.onStable(stable);
             Message.Stability stability = new Message.Stability(view, stream.id.origin(), stable, PeerId.UNKNOWN);
-            others.values().forEach(other -> links.sendUnreliable(other, group, stability));
+            others.values().forEach(other -> send(other, stability));
         }
         for (NodeRef other : lagging(stream)) {
             stream.onAsked(other.peer());

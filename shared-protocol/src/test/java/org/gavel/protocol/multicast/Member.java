@@ -1,9 +1,11 @@
 package org.gavel.protocol.multicast;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.protocol.host.DatagramReceiver;
@@ -26,6 +28,8 @@ final class Member implements LinkListener, DatagramReceiver {
     final LinkLayer links;
     FifoMulticast multicast;
     final Map<PeerId, List<Long>> got = new LinkedHashMap<>();
+    /** The members that this one presumes dead. */
+    final Set<PeerId> dead = new HashSet<>();
     private long own;
 
     Member(SimulatedHost host, long uid) {
@@ -47,7 +51,7 @@ final class Member implements LinkListener, DatagramReceiver {
     }
 
     private FifoMulticast newMulticast() {
-        return new FifoMulticast(Links.RING_GROUP, ref, host, links,
+        return new FifoMulticast(Links.RING_GROUP, ref, host, links, node -> dead.contains(node.peer()),
                 (origin, message) -> got.computeIfAbsent(origin, key -> new ArrayList<>()).add(((Message.DeliveredUpTo) message).index()));
     }
 

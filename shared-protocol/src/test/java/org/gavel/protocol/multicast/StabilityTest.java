@@ -37,11 +37,10 @@ class StabilityTest {
 
     @ParameterizedTest
     @ValueSource(ints = {10, 100})
-    void shouldCostEachMemberFourDatagrams(int size) {
+    void shouldCostEachMemberThreeDatagrams(int size) {
         List<Member> ring = ring(size);
-        datagramsOfOneMessage(ring); // The first message also opens the links.
 
-        assertThat(datagramsOfOneMessage(ring)).isLessThanOrEqualTo(4L * size);
+        assertThat(datagramsOfOneMessage(ring)).isLessThanOrEqualTo(3L * size);
         assertThat(Member.unstable(ring.toArray(Member[]::new))).isZero();
     }
 
@@ -53,6 +52,19 @@ class StabilityTest {
         ring.get(1).host.powerOff();
 
         assertThat(datagramsOfOneMessage(ring)).isLessThanOrEqualTo(20L * size);
+    }
+
+    @Test
+    void shouldSendAPresumedDeadMemberNothingUntilItAnswersAgain() {
+        List<Member> ring = ring(2);
+        ring.get(0).dead.add(ring.get(1).ref.peer());
+
+        assertThat(datagramsOfOneMessage(ring)).isZero();
+
+        ring.get(0).dead.clear();
+        network.run(2_000);
+        assertThat(ring.get(1).gotFrom(ring.get(0))).containsExactly(1L);
+        assertThat(Member.unstable(ring.toArray(Member[]::new))).isZero();
     }
 
     @Test

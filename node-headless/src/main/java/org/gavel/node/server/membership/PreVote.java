@@ -11,6 +11,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.heartbeat.Poll;
+import org.gavel.protocol.heartbeat.Turns;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;

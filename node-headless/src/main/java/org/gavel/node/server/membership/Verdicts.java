@@ -1,7 +1,5 @@
 package org.gavel.node.server.membership;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.heartbeat.Turns;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -48,7 +47,7 @@ public final class Verdicts {
         this.onVerdict = onVerdict;
         this.watcher = watcher;
         self = context.self().peer();
-        multicast = new FifoMulticast(Links.RING_GROUP, context.self(), context.host(), links, new Heard());
+        multicast = new FifoMulticast(Links.RING_GROUP, context.self(), context.host(), links, context.health()::isDead, new Heard());
         watcher.onSeat();
     }
 
@@ -121,8 +120,7 @@ public final class Verdicts {
     }
 
     private List<NodeRef> livingAfter(NodeRef dead) {
-        List<NodeRef> order = new ArrayList<>(members);
-        Collections.rotate(order, -(int) members.stream().takeWhile(member -> !member.sameStart(dead)).count());
+        List<NodeRef> order = Turns.from(dead, members);
         order.removeIf(context.health()::isDead);
         return order;
     }
