@@ -21,6 +21,9 @@ final class Bootstrap {
     /** This many searching nodes take part in the election. Any others join the ring afterwards. */
     static final int MAX_SEARCHING = 200;
 
+    /** A node that knows this many others does not greet every further one. */
+    private static final int MANY = 8;
+
     private final NodeContext context;
     private final Runnable onNominated;
     private final LcrElection election;
@@ -53,22 +56,29 @@ final class Bootstrap {
         return searching.size() - 1;
     }
 
+    boolean hearsMany() {
+        return others() >= MANY;
+    }
+
     /**
      * Records another node that is searching for a ring.
      *
      * @param electionRunning true if the election has started, in which case the node takes part from now on
-     * @return true if the node was not known before
+     * @return true if the node needs a direct answer, in case broadcasts do not reach it. Among many nodes, that is one
+     *     that says again that it hears few.
      */
-    boolean add(NodeRef node, boolean electionRunning) {
+    boolean add(Message.Hello hello, boolean electionRunning) {
+        NodeRef node = hello.node();
         if (searching.size() >= MAX_SEARCHING) {
             return false;
         }
+        boolean heardMany = hearsMany();
         NodeRef previous = searching.put(node.uid(), node);
         boolean isNew = previous == null || !previous.sameStart(node);
         if (isNew && electionRunning) {
             installRing();
         }
-        return isNew;
+        return heardMany ? !isNew && !hello.hearsMany() : isNew;
     }
 
     void start() {

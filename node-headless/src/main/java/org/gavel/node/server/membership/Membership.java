@@ -150,7 +150,7 @@ public final class Membership {
 
     /** Returns the Hello with which this node makes itself known. */
     public Message.Hello hello(ViewId view) {
-        return new Message.Hello(context.self(), view, listener.boundTo());
+        return new Message.Hello(context.self(), view, listener.boundTo(), founding.hearsMany());
     }
 
     public void start() {
@@ -249,7 +249,7 @@ public final class Membership {
                 noteAwaited(node);
                 waitForInm();
             }
-        } else if (listener.boundTo() != 0 || founding.add(node, phase == Phase.FOUNDING)) {
+        } else if (listener.boundTo() != 0 || founding.add(hello, phase == Phase.FOUNDING)) {
             // Where broadcast is blocked it reached us as a seed: the sender must hear of us, too, or each of us founds a ring of its own.
             context.links().sendUnreliable(node, Links.NODE_GROUP, hello(lastView));
         }
