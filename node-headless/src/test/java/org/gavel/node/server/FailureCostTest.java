@@ -2,130 +2,152 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.host.simulation.Sent;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
-import org.gavel.protocol.wire.DatagramHeader;
-import org.gavel.protocol.wire.MessageType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Counts the datagrams that a failure adds to those of an idle ring, for each member. */
+/** Counts the datagrams that a disturbance adds to those of an idle ring, for each member. */
 @Tag("full")
 class FailureCostTest {
-    private static final List<Integer> SIZES = Stream.of(
-                    System.getProperty("gavel.sizes", "10,30").split(","))
-            .map(Integer::valueOf)
-            .toList();
+    /** Rings of a hundred take a minute, so only {@code mvn -Pfull} runs them. */
+    private static final List<Integer> SIZES =
+            Boolean.getBoolean("gavel.full") ? List.of(10, 30, 100) : List.of(10, 30);
+
     private static final long WINDOW_MS = 20_000;
     private static final long FOR_EVER_MS = 3_600_000;
+    private static final int NODES_OF_SHARED_MACHINE = 4;
     private static final String AUCTION = "lamp-1";
 
-    enum Failure {
+    enum Disturbance {
         MANAGER_KILLED(80),
         MANAGER_UNPLUGGED(120),
+        /** A client is waiting for its answer, so the members suspect it early and need witnesses. */
+        BUSY_MANAGER_UNPLUGGED(120),
         IDLE_NODE_KILLED(80),
-        AUCTIONEER_KILLED(80);
+        AUCTIONEER_KILLED(80),
+        /** The manager is one of the four. */
+        MACHINE_OF_FOUR_UNPLUGGED(200),
+        /** A third of the ring is cut off and evicted. The bound is for each of those nodes. */
+        PARTITION_BEGUN(80),
+        /** They return and join again. The bound is for each of them. */
+        PARTITION_HEALED(20),
+        ALL_STARTED_AT_ONCE(80);
 
         private final int datagramsMax;
 
-        Failure(int datagramsMax) {
+        Disturbance(int datagramsMax) {
             this.datagramsMax = datagramsMax;
+        }
+
+        int datagramsMax(int size) {
+            return datagramsMax * (this == PARTITION_BEGUN || this == PARTITION_HEALED ? size / 3 : 1);
         }
     }
 
     private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
-    /** The datagrams by the type of their first message, for the message of a failure. */
-    private final Map<Integer, Long> sent = new HashMap<>();
-
+    private final DatagramCount sent = new DatagramCount();
+    private final SimulatedCluster.Bidder seller = cluster.bidder("sam");
     private long weight;
 
     @ParameterizedTest
     @MethodSource("cases")
-    void shouldCostEachMemberAFewDatagrams(Failure failure, int size) {
-        start(size, failure);
+    void shouldCostEachMemberAFewDatagrams(Disturbance disturbance, int size) {
+        cluster.net.onSend(any -> weight != 0, datagram -> sent.add(datagram, weight));
+        startNodes(size, disturbance);
+        count(disturbance == Disturbance.ALL_STARTED_AT_ONCE ? 1 : 0);
+        assertThat(cluster.isSettled()).isTrue();
+        if (disturbance == Disturbance.AUCTIONEER_KILLED || disturbance == Disturbance.BUSY_MANAGER_UNPLUGGED) {
+            cluster.await("the start", seller.client.start(StartRequest.of("lamp", FOR_EVER_MS)), WINDOW_MS);
+            cluster.run(WINDOW_MS / 4);
+        }
         count(-1);
-        inject(failure);
-        count(1);
+        if (disturbance != Disturbance.ALL_STARTED_AT_ONCE) {
+            inject(disturbance);
+            count(1);
+        }
 
-        long each = sent.values().stream().mapToLong(Long::longValue).sum() / size;
+        long each = sent.total() / size;
+        Map<String, Long> byType = sent.each(size);
         System.out.println(
-                failure + " in a ring of " + size + ": " + each + " datagrams for each member " + byType(size));
-        assertThat(cluster.alive().stream()
-                        .filter(node ->
-                                node.node.isManager() && !node.node.ring().isPaused()))
-                .hasSize(1);
-        assertThat(each).as("datagrams for each member, %s", byType(size)).isLessThanOrEqualTo(failure.datagramsMax);
+                disturbance + " in a ring of " + size + ": " + each + " datagrams for each member " + byType);
+        if (disturbance == Disturbance.PARTITION_BEGUN) {
+            assertThat(cluster.state().view().size()).isEqualTo(size - size / 3);
+        } else {
+            assertThat(cluster.isSettled())
+                    .as("the living nodes share a view and a manager")
+                    .isTrue();
+        }
+        assertThat(each)
+                .as("datagrams for each member, %s", byType)
+                .isLessThanOrEqualTo(disturbance.datagramsMax(size));
     }
 
     static Stream<Arguments> cases() {
-        return Stream.of(Failure.values()).flatMap(failure -> SIZES.stream().map(size -> Arguments.of(failure, size)));
+        return Stream.of(Disturbance.values())
+                .flatMap(disturbance -> SIZES.stream().map(size -> Arguments.of(disturbance, size)));
     }
 
-    /** The IDs are shuffled, so that LCR has its average cost. */
-    private void start(int size, Failure failure) {
-        List<Long> ids = LongStream.rangeClosed(1, size).boxed().collect(Collectors.toList());
+    /** The IDs are shuffled, so that LCR has its average cost. The last node becomes the manager. */
+    private void startNodes(int size, Disturbance disturbance) {
+        List<Long> ids = LongStream.range(1, size).boxed().collect(Collectors.toList());
         Collections.shuffle(ids, new Random(cluster.net.seed()));
-        ids.forEach(id -> cluster.startNode(id << 55));
-        cluster.settle();
-        cluster.run(WINDOW_MS);
-        if (failure == Failure.AUCTIONEER_KILLED) {
-            cluster.await(
-                    "the start", cluster.bidder("sam").client.start(StartRequest.of("lamp", FOR_EVER_MS)), WINDOW_MS);
-            cluster.run(WINDOW_MS / 4);
+        ids.add((long) size);
+        for (int i = 0; i < size; i++) {
+            if (disturbance == Disturbance.MACHINE_OF_FOUR_UNPLUGGED && i == size - NODES_OF_SHARED_MACHINE) {
+                cluster.onMachine("shared");
+            }
+            cluster.startNode(ids.get(i) << 55);
         }
-        cluster.net.onSend(any -> true, datagram -> sent.merge(typeOf(datagram), weight, Long::sum));
     }
 
     private void count(long newWeight) {
         weight = newWeight;
         cluster.run(WINDOW_MS);
+        weight = 0;
     }
 
-    private void inject(Failure failure) {
-        switch (failure) {
-            case MANAGER_KILLED -> cluster.inm().host.crash();
-            case MANAGER_UNPLUGGED -> cluster.inm().host.powerOff();
-            case IDLE_NODE_KILLED ->
-                cluster.alive().stream()
-                        .filter(node -> node != cluster.inm())
-                        .findFirst()
-                        .orElseThrow()
-                        .host
-                        .crash();
+    private void inject(Disturbance disturbance) {
+        List<SimulatedHost> hosts =
+                cluster.nodes.stream().map(node -> node.host).toList();
+        Running manager = cluster.inm();
+        List<SimulatedHost> others =
+                hosts.stream().filter(host -> host != manager.host).toList();
+        switch (disturbance) {
+            case MANAGER_KILLED -> manager.host.crash();
+            case MANAGER_UNPLUGGED -> manager.host.powerOff();
+            case BUSY_MANAGER_UNPLUGGED -> {
+                manager.host.powerOff();
+                seller.client.list();
+            }
+            case IDLE_NODE_KILLED -> others.get(0).crash();
             case AUCTIONEER_KILLED -> cluster.active(AUCTION).host.crash();
+            case MACHINE_OF_FOUR_UNPLUGGED ->
+                hosts.subList(hosts.size() - NODES_OF_SHARED_MACHINE, hosts.size())
+                        .forEach(SimulatedHost::powerOff);
+            case PARTITION_BEGUN -> cutOff(others.subList(0, hosts.size() / 3), hosts);
+            case PARTITION_HEALED -> {
+                cutOff(others.subList(0, hosts.size() / 3), hosts);
+                count(0);
+                cluster.net.heal();
+            }
+            case ALL_STARTED_AT_ONCE -> throw new IllegalArgumentException("the start is counted before");
         }
     }
 
-    /** Returns 0 for a link's acknowledgement. A fragment is counted under whichever byte it has there. */
-    private static int typeOf(Sent datagram) {
-        int at = DatagramHeader.BYTES + Short.BYTES;
-        return datagram.length() > at ? datagram.datagram()[at] : 0;
-    }
-
-    private Map<String, Long> byType(int size) {
-        Map<String, Long> each = new TreeMap<>();
-        sent.forEach((code, count) -> each.merge(
-                Arrays.stream(MessageType.values())
-                        .filter(type -> type.code() == code)
-                        .map(MessageType::name)
-                        .findFirst()
-                        .orElse("OTHER"),
-                count / size,
-                Long::sum));
-        each.values().removeIf(count -> count == 0);
-        return each;
+    private void cutOff(List<SimulatedHost> minority, List<SimulatedHost> all) {
+        cluster.net.partition(
+                minority, all.stream().filter(host -> !minority.contains(host)).toList());
     }
 }

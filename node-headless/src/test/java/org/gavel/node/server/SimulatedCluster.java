@@ -153,6 +153,12 @@ final class SimulatedCluster {
         return this;
     }
 
+    /** Makes the nodes that start afterwards processes of this machine. */
+    SimulatedCluster onMachine(String name) {
+        machine = name;
+        return this;
+    }
+
     /** What all nodes from now on bring along. */
     SimulatedCluster items(List<Item> catalogue) {
         items = catalogue;
