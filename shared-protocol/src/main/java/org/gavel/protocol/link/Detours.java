@@ -1,7 +1,8 @@
 package org.gavel.protocol.link;
 
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -58,6 +59,8 @@ final class Detours {
         private int missed;
 
         private int searches;
+        /** The round of the search in which each relay was last chosen. */
+        private final Map<Address, Integer> triedIn = BoundedCollections.map(PeerAddresses.PEERS_MAX);
 
         /** How late the peer has answered directly. */
         private final Lateness lateness = new Lateness(LATENESS_HALF_LIFE_MS);
@@ -174,7 +177,7 @@ final class Detours {
         checked.add(path.relay);
         checked.add(suggested);
         if (suggested == null && (path.relay == null || path.missed > 0)) {
-            List<Address> chosen = candidates(peer, path.searches++);
+            List<Address> chosen = candidates(peer, path);
             checked.addAll(chosen);
             if (WIDE_ROUNDS.contains(path.missed)) {
                 usable(peer)
@@ -196,12 +199,14 @@ final class Detours {
         return Math.min(SEARCH_MS_MAX, Math.max(1, missed) * SEARCH_MS);
     }
 
-    /** Returns one relay on each of a few machines. Every other round includes the most promising one. */
-    private List<Address> candidates(Address peer, int round) {
+    /**
+     * Returns one relay on each of a few machines, for the next round of a search. Those that were tried longest ago
+     * come first, so that none is left out when the list of relays changes. Every other round includes the most
+     * promising one.
+     */
+    private List<Address> candidates(Address peer, Path path) {
+        int round = path.searches++;
         List<Address> usable = new ArrayList<>(usable(peer).toList());
-        if (usable.isEmpty()) {
-            return usable;
-        }
         Map<Integer, Address> byMachine = new LinkedHashMap<>();
         if (round % 2 == 0) {
             // Whatever blocks the peer probably blocks the other nodes of its machine too.
@@ -210,9 +215,15 @@ final class Detours {
                     .findFirst()
                     .ifPresent(relay -> byMachine.put(relay.ipv4(), relay));
         }
-        Collections.rotate(usable, round + 1);
+        Map<Integer, Integer> machineTriedIn = new HashMap<>();
+        path.triedIn.forEach((relay, tried) -> machineTriedIn.merge(relay.ipv4(), tried, Math::max));
+        usable.sort(Comparator.<Address>comparingInt(relay -> machineTriedIn.getOrDefault(relay.ipv4(), -1))
+                .thenComparingInt(relay -> path.triedIn.getOrDefault(relay, -1)));
         usable.forEach(relay -> byMachine.putIfAbsent(relay.ipv4(), relay));
-        return byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
+        List<Address> chosen =
+                byMachine.values().stream().limit(MACHINES_PER_ROUND).toList();
+        chosen.forEach(relay -> path.triedIn.put(relay, round));
+        return chosen;
     }
 
     private Stream<Address> usable(Address peer) {
