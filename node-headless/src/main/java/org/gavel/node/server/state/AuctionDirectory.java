@@ -45,7 +45,7 @@ final class AuctionDirectory {
 
     /** Returns why another auction, or another sale of many lots, cannot start. */
     Optional<String> refusal(boolean isSale) {
-        if (byId.values().stream().filter(entry -> !entry.freed() || isBilled(entry)).count() >= limits.billedMax()) {
+        if (byId.size() >= limits.billedMax() && byId.values().stream().filter(entry -> !entry.freed() || isBilled(entry)).count() >= limits.billedMax()) {
             return Optional.of("this cluster has reached its limit of " + limits.billedMax() + " auctions and sales with bills" + REMEDY);
         }
         return isSale && recordsChars() >= limits.recordsCharsMax()
@@ -111,6 +111,9 @@ final class AuctionDirectory {
     }
 
     private void prune() {
+        if (byId.size() <= limits.unbilledMax()) {
+            return;
+        }
         long over = byId.values().stream().filter(this::mayForget).count();
         for (Iterator<DirectoryEntry> all = byId.values().iterator(); over > limits.unbilledMax() && all.hasNext();) {
             DirectoryEntry entry = all.next();
@@ -147,7 +150,8 @@ final class AuctionDirectory {
 
     /** Returns the auctions that this incarnation of a node serves, the oldest first. */
     List<DirectoryEntry> byNode(NodeRef node) {
-        return idsByBusyNode.getOrDefault(node.peer(), List.of()).stream().map(byId::get).toList();
+        List<String> ids = idsByBusyNode.get(node.peer());
+        return ids == null ? List.of() : ids.stream().map(byId::get).toList();
     }
 
     List<DirectoryEntry> all() {

@@ -585,7 +585,12 @@ public final class RingState implements StateMachine {
     /** Returns the auction that gives this incarnation of a node its role: one that it leads, or else its oldest. */
     public Optional<DirectoryEntry> auctionOf(NodeRef node) {
         List<DirectoryEntry> served = directory.byNode(node);
-        return served.stream().filter(e -> e.group().active().equals(node.uid())).findFirst().or(() -> served.stream().findFirst());
+        for (DirectoryEntry entry : served) {
+            if (entry.group().active().equals(node.uid())) {
+                return Optional.of(entry);
+            }
+        }
+        return served.isEmpty() ? Optional.empty() : Optional.of(served.get(0));
     }
 
     /** Does the same for a member of the view. */
