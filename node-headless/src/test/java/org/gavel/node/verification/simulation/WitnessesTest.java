@@ -73,6 +73,7 @@ class WitnessesTest {
         start(9);
         await(world.newClient("sela").start("lamp", 600_000)::isDone);
         await(world.newClient("noor").start("globe", 600_000)::isDone);
+        world.run(1_000); // Once all know that nobody is idle, the highest ID wins, which is an auctioneer.
         world.manager().kill();
         world.run(20_000);
         SimulatedNode manager = world.manager();
