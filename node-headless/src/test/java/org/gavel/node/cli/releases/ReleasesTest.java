@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.cli.releases.Output.Mismatch;
 import org.gavel.node.cli.releases.Step.Detail;
@@ -93,9 +95,11 @@ class ReleasesTest {
     @ParameterizedTest
     @MethodSource("releases")
     void shouldKeepEverySignatureOfTheJavaClient(Path release) throws Exception {
+        Map<String, List<String>> today = new HashMap<>();
+
         assertThat(recorded(release, Declarations.SIGNATURES))
                 .contains("org.gavel.protocol.client.BidResult: boolean accepted()")
-                .filteredOn(signature -> !exists(signature.split(": ")))
+                .filteredOn(signature -> !exists(signature.split(": "), today))
                 .isEmpty();
     }
 
@@ -114,11 +118,17 @@ class ReleasesTest {
                 .containsExactly("lines");
     }
 
-    private static boolean exists(String[] typeAndMember) {
+    private static boolean exists(String[] typeAndMember, Map<String, List<String>> membersByType) {
+        return membersByType
+                .computeIfAbsent(typeAndMember[0], ReleasesTest::membersOf)
+                .contains(typeAndMember[1]);
+    }
+
+    private static List<String> membersOf(String type) {
         try {
-            return Declarations.members(Class.forName(typeAndMember[0])).contains(typeAndMember[1]);
+            return Declarations.members(Class.forName(type));
         } catch (ClassNotFoundException e) {
-            return false;
+            return List.of();
         }
     }
 
