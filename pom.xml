@@ -24,8 +24,9 @@
     <!-- The profiles 'ci', 'full' and 'campaign' change these. -->
     <gavel.full>false</gavel.full>
     <gavel.excludedTags>full | release</gavel.excludedTags>
-    <!-- Short tests end before the optimising JIT compiler pays off. -->
-    <gavel.testJit>-XX:TieredStopAtLevel=1</gavel.testJit>
+    <!-- Short tests end before the optimising JIT compiler pays off. Without it, the code cache would shrink to 48 MB. -->
+    <gavel.testJit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</gavel.testJit>
+    <gavel.testPages/>
     <gavel.forks>2</gavel.forks>
     <gavel.timeouts>enabled</gavel.timeouts>
     <gavel.forkTimeoutSeconds>3600</gavel.forkTimeoutSeconds>
@@ -120,6 +121,14 @@
 
   <profiles>
     <profile>
+      <!-- Simulations are quicker with large pages. Only a JVM for Linux knows this option. -->
+      <id>large-pages</id>
+      <activation><os><name>linux</name></os></activation>
+      <properties>
+        <gavel.testPages>-XX:+UseTransparentHugePages</gavel.testPages>
+      </properties>
+    </profile>
+    <profile>
       <!-- Adds the tests that are tagged "full". -->
       <id>ci</id>
       <properties>
@@ -171,7 +180,7 @@
             <!-- Most classes use one core, or wait. -->
             <forkCount>${gavel.forks}</forkCount>
             <reuseForks>true</reuseForks>
-            <argLine>-Xms512m -XX:+UseSerialGC ${gavel.testJit}</argLine>
+            <argLine>-Xms512m -XX:+UseSerialGC ${gavel.testJit} ${gavel.testPages}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${gavel.excludedTags}</excludedGroups>
             <!-- JUnit's timeout interrupts a test that waits. This one ends a test that loops. -->

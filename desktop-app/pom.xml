@@ -55,6 +55,11 @@
 
   <profiles>
     <profile>
+      <!-- The screens' tests often wait for the window's next update, and a third JVM uses that time. -->
+      <id>ci</id>
+      <properties><gavel.forks>3</gavel.forks></properties>
+    </profile>
+    <profile>
       <!-- Runs this module's tests alone, including most screens. The tag "long" matters only here. -->
       <id>ui</id>
       <properties><gavel.excludedTags>long | release</gavel.excludedTags></properties>
@@ -336,7 +341,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Xms512m -Xmx1g ${gavel.testJit} -XX:+UseSerialGC -Dprism.order=sw -Dtestfx.robot=glass ${gavel.display}</argLine>
+          <argLine>-Xms512m -Xmx1g ${gavel.testJit} ${gavel.testPages} -XX:+UseSerialGC -Dprism.order=sw -Dtestfx.robot=glass ${gavel.display}</argLine>
           <systemPropertyVariables>
             <!-- Where JavaFX unpacks its natives. Two that do so in one folder at the same time take them from each other. -->
             <javafx.cachedir>${project.build.directory}/javafx-${surefire.forkNumber}</javafx.cachedir>
