@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks every state of the tours at two window sizes, with long names and large amounts. {@code -Dgavel.review=FOLDER}
- * saves a screenshot of each, and {@code -Dgavel.faults=KILL,ONE_WAY} limits the labs to these faults.
+ * saves a screenshot of each, and {@code -Dgavel.faults=KILL,ONE_WAY} limits the labs to these faults. Outside a review
+ * and the profile {@code full}, it checks only the smaller window and a sample of the faults.
  */
 @Tag("full")
 @Tag("long")
@@ -34,9 +35,12 @@ class LegibleScreensTest {
     private static final int HEIGHT = 768;
     private static final int LAYOUT_PASSES = 3;
     private static final int STEPS_INTO_ELECTION = 16;
+    private static final boolean IS_SAMPLE =
+            !Boolean.getBoolean("gavel.full") && System.getProperty("gavel.review") == null;
+    private static final String SAMPLE_FAULTS = "KILL,KILL_VOTERS,PARTITION,MAJORITY_LOST";
 
-    private final List<Dimension2D> sizes =
-            Arrays.asList(new Dimension2D(WIDTH, HEIGHT), new Dimension2D(1_920, 1_080));
+    private final List<Dimension2D> sizes = Arrays.asList(new Dimension2D(WIDTH, HEIGHT), new Dimension2D(1_920, 1_080))
+            .subList(0, IS_SAMPLE ? 1 : 2);
     /** Each finding, with the first state that showed it. */
     private final Map<String, String> findings = new LinkedHashMap<>();
 
@@ -117,7 +121,7 @@ class LegibleScreensTest {
     }
 
     private void lab(int nodes) {
-        String chosen = System.getProperty("gavel.faults");
+        String chosen = System.getProperty("gavel.faults", IS_SAMPLE ? SAMPLE_FAULTS : null);
         List<LabTour.Fault> faults = chosen == null
                 ? List.of(LabTour.Fault.values())
                 : Stream.of(chosen.split(",")).map(LabTour.Fault::valueOf).toList();

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * auctioneer crashes while twenty phones buy the last ten tickets, and the power fails afterwards. Every bill and the
  * grand total must equal a ledger that is kept outside.
  */
-@Tag("full")
+@Tag("release")
 class EveningAtTheDeskIT {
     private static final int NODES = 5;
     private static final int WEB_NODES = 3;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Damages, restores and loses the computers of an event on real processes, and then does only what Gavel advises. */
-@Tag("full")
+@Tag("release")
 class EventRecoveryIT {
     private static final String LEDGER = "ledger --event Fair";
 
@@ -74,7 +74,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldListWhatOnlyAGivenUpComputerHasAndLetItRejoin() throws Exception {
         desks.host(3);
         desks.stop(3);
@@ -96,7 +95,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldOfferToContinueWhenTwoOfThreeComputersHaveLogsThatAreCutShort() throws Exception {
         desks.host(3);
         desks.charge(1);
@@ -117,7 +115,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldRefillAComputerWhoseIdentityIsEmpty() throws Exception {
         desks.host(3);
         desks.stop(2);
@@ -131,7 +128,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldSalvageALoneComputerWhoseIdentityIsEmpty() throws Exception {
         desks.host(1);
         desks.charge(1);
@@ -149,7 +145,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldEraseNamesFromTheLogsOfALostIdentity() throws Exception {
         desks.create(3);
         desks.succeed(1, "guests 47 Zenobia --event Fair");
@@ -178,7 +173,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldAskAWipedComputerForTheOneThatIsOff() throws Exception {
         desks.host(3);
         desks.stop(1, 2);
@@ -194,7 +188,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldIgnoreAndNameAComputerOfAnotherVersion() throws Exception {
         desks.host(3);
         desks.stop(3);
@@ -221,7 +214,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldTakeBidsAfterACloneHasComeAndGone() throws Exception {
         desks.host(2);
         desks.stop(2);
@@ -239,7 +231,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldTakeBidsAfterACloneHasRunInPlaceOfItsOriginal() throws Exception {
         desks.host(2);
         desks.stop(2);
@@ -256,7 +247,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldLetAComputerThatDeletedTheEventReplaceItsFormerSelf() throws Exception {
         desks.host(2);
         desks.succeed(2, "event delete Fair --yes");
@@ -271,7 +261,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldWarnThatTheLedgerOfALoneComputerMayLackAPayment() throws Exception {
         desks.host(3);
         desks.charge(1);
@@ -293,7 +282,6 @@ class EventRecoveryIT {
     }
 
     @Test
-    @Tag("release")
     void shouldTellAHalfJoinedComputerThatItWasRemoved() throws Exception {
         desks.host(3);
         desks.stop(3);

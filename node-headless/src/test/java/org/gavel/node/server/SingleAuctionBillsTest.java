@@ -60,7 +60,7 @@ class SingleAuctionBillsTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldKeepBillsAndShortenTheStatusAfterAThousandMoreAuctions() {
         sell("lamp", "Ada", 120_00);
         sell("mirror", "Bo", 80_00);

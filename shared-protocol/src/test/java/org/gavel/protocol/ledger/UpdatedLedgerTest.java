@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Compares a ledger that is kept up to date with one that is computed from scratch. */
 @Tag("full")
 class UpdatedLedgerTest {
-    private static final int SEEDS = Integer.getInteger("gavel.seeds", 60);
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", Boolean.getBoolean("gavel.full") ? 60 : 15);
     private static final List<String> SALES = List.of("live", "silent", "tokyo");
     private static final List<String> CURRENCIES = List.of("€", "eur", "¥", "", "CHF");
     private static final List<String> NAMES = List.of("", "", "Anna", "anna", "Ben");

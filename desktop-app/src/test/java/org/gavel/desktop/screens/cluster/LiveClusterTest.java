@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Real node processes behind the window: what is done to them is seen on the ring. One story, since starting processes is what takes time. */
-@Tag("full")
+@Tag("release")
 @Tag("long")
 class LiveClusterTest {
     private static final int NODES = 6;

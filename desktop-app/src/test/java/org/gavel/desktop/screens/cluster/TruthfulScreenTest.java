@@ -71,7 +71,7 @@ class TruthfulScreenTest {
     }
 
     /** Each of these has exposed another false statement or useless advice. */
-    @Tag("full")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(
             longs = {

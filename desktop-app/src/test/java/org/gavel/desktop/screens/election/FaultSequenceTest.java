@@ -61,11 +61,11 @@ class FaultSequenceTest {
 
     private BidPanelChecks panel;
 
-    /** The quick run plays sequences that each exposed a different false picture. */
+    /** Each sequence of the sample, and 213, has exposed a different false picture. */
     static LongStream seeds() {
         return Boolean.getBoolean("gavel.full")
-                ? LongStream.range(0, 200)
-                : LongStream.of(5, 13, 16, 17, 22, 24, 37, 58, 69, 96, 99, 110, 117, 119, 126, 164, 179, 186, 188, 213);
+                ? LongStream.concat(LongStream.range(0, 200), LongStream.of(213))
+                : LongStream.of(5, 13, 16, 17, 22, 24, 37);
     }
 
     @ParameterizedTest
@@ -85,7 +85,7 @@ class FaultSequenceTest {
 
     /** Seed 104 hides an election from the app, and in 123 the auctioneer also becomes the manager. */
     static LongStream labSeeds() {
-        return Boolean.getBoolean("gavel.full") ? LongStream.range(100, 140) : LongStream.of(104, 113, 122, 123);
+        return Boolean.getBoolean("gavel.full") ? LongStream.range(100, 140) : LongStream.of(104, 123);
     }
 
     @ParameterizedTest

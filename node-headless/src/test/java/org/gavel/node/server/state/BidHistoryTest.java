@@ -276,7 +276,7 @@ class BidHistoryTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldSayHowManyLinesAreGoneAndUndoNoFurther() {
         sale.withBids(1, 2 * BidHistory.LOT_LINES);
         HistoryPage page = sale.firstLot();
@@ -296,7 +296,7 @@ class BidHistoryTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldKeepAHundredThousandLinesOfASale() throws MalformedException {
         SaleOnPaper large = new SaleOnPaper(500, RuleSet.CURRENT).withBids(500, 200_000);
         BidHistory history = large.machine.state().history();

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that strangers with phones can neither fill a sale nor make its result too large for the ring. */
-@Tag("full")
+@Tag("release")
 class FullSaleTest {
     private static final Uid CLERK = new Uid(0xc);
     private static final String NAME = "\"".repeat(Participant.NAME_CHARS_MAX);

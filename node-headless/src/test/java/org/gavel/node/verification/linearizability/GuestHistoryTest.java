@@ -153,7 +153,7 @@ class GuestHistoryTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("release")
     void shouldCheckAnEveningOf800LotsAnd30000Bids() throws Exception {
         playEvening(800, 30_000);
         AuctionVerdict verdict = endAndCheck();

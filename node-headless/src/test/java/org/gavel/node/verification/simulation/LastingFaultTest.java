@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gavel.node.TestProfile;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
@@ -33,9 +34,11 @@ class LastingFaultTest {
         MANAGER
     }
 
+    /** The sample has every fault once, and the roles take turns. */
     static Stream<Arguments> faults() {
-        return Arrays.stream(MachineFault.values())
-                .flatMap(fault -> Arrays.stream(Role.values()).map(role -> Arguments.of(fault, role)));
+        return Arrays.stream(MachineFault.values()).flatMap(fault -> Arrays.stream(Role.values())
+                .filter(role -> TestProfile.isFull() || role.ordinal() == fault.ordinal() % 2)
+                .map(role -> Arguments.of(fault, role)));
     }
 
     @ParameterizedTest

@@ -29,6 +29,7 @@ class EventUpgradeTest {
 
     /** Each run cuts the power after more of the steps in which a node appends or commits an entry. */
     @ParameterizedTest
+    @Tag("release")
     @ValueSource(ints = {1, 3})
     void shouldLoseNothingInAPowerCutAtAnyPoint(int computers) {
         int stride = TestProfile.size(2 * computers * computers, 1);
