@@ -105,6 +105,11 @@ public final class SimulatedHost implements Host, Executor {
         loop.pause(ms);
     }
 
+    /** From now on, each datagram that the process sends or receives keeps it busy for this long. */
+    public void chargeEachDatagram(long micros) {
+        loop.chargeEachDatagram(micros * 1_000);
+    }
+
     /** For so long every datagram from and to this host is dropped. */
     public void isolate(long ms) {
         isolatedUntilNs = network.nowNs() + ms * 1_000_000;
@@ -404,6 +409,7 @@ public final class SimulatedHost implements Host, Executor {
 
     /** Behind the door: on its way to another, or to everybody. */
     void leave(Address to, byte[] datagram, int length) {
+        loop.charge();
         network.transmit(new Sent(this, to == null ? Address.NONE : to, datagram, length, ++datagramsSent));
     }
 
@@ -423,6 +429,7 @@ public final class SimulatedHost implements Host, Executor {
     }
 
     void hear(Address from, byte[] bytes) {
+        loop.charge();
         network.enter(this, () -> door.onDatagram(from, bytes, bytes.length));
     }
 

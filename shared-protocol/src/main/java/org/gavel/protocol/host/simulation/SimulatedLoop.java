@@ -21,6 +21,14 @@ final class SimulatedLoop {
     private long pausedUntilNs;
     private long latenessMs;
 
+    /** The time that a datagram costs a slow process, and the cost of those that it has not paid for yet. */
+    private long datagramNs;
+
+    private long debtNs;
+
+    /** How many datagrams a slow process has yet to read in this iteration, or -1 if it is not reading. */
+    private int unread = -1;
+
     SimulatedLoop(SimulatedNetwork network, SimulatedHost host) {
         this.network = network;
         this.host = host;
@@ -58,7 +66,7 @@ final class SimulatedLoop {
     /** Runs the remaining tasks of this iteration. */
     void endPass() {
         try {
-            for (Runnable task = passTasks.next(); task != null; task = passTasks.next()) {
+            for (Runnable task = unread < 0 ? passTasks.next() : null; task != null; task = passTasks.next()) {
                 network.enter(host, task);
             }
         } finally {
@@ -86,11 +94,19 @@ final class SimulatedLoop {
         if (!host.isAlive() || isPaused()) {
             return;
         }
+        if (datagramNs > 0) {
+            continueSlowly();
+            return;
+        }
         for (SocketBuffer.Waiting next = socketBuffer.poll();
                 next != null;
                 next = isPaused() ? null : socketBuffer.poll()) {
             host.hear(next.from(), next.bytes());
         }
+        runOverdue();
+    }
+
+    private void runOverdue() {
         List<Deadline> due = new ArrayList<>(overdue);
         overdue.clear();
         due.sort(Comparator.comparingLong(DeadlineHeap.Entry::deadlineNs));
@@ -108,6 +124,44 @@ final class SimulatedLoop {
     /** Returns the number of datagrams that were dropped because the buffer was full. */
     long drops() {
         return socketBuffer.drops();
+    }
+
+    // ---------------------------------------------------------------- a slow processor
+
+    void chargeEachDatagram(long ns) {
+        datagramNs = ns;
+    }
+
+    /** Records a datagram that was sent or received. */
+    void charge() {
+        if (datagramNs > 0 && debtNs == 0) {
+            network.after(0, this::pay);
+        }
+        debtNs += datagramNs;
+    }
+
+    private void pay() {
+        pausedUntilNs = Math.max(pausedUntilNs, network.nowNs()) + debtNs;
+        debtNs = 0;
+        network.after(pausedUntilNs - network.nowNs(), this::resume);
+    }
+
+    /**
+     * Reads the datagrams that were waiting when this iteration began, one after another. As in the real loop, the
+     * timers and the iteration's remaining tasks wait for all of them.
+     */
+    private void continueSlowly() {
+        unread = (unread < 0 ? socketBuffer.size() : unread) - 1;
+        if (unread >= 0) {
+            SocketBuffer.Waiting next = socketBuffer.poll();
+            host.hear(next.from(), next.bytes());
+            return;
+        }
+        requestIteration();
+        runOverdue();
+        if (socketBuffer.size() > 0) {
+            network.after(0, this::resume);
+        }
     }
 
     // ---------------------------------------------------------------- deadlines

@@ -33,6 +33,10 @@ final class SocketBuffer {
         return oldest;
     }
 
+    int size() {
+        return waiting.size();
+    }
+
     void clear() {
         waiting.clear();
         bytes = 0;
