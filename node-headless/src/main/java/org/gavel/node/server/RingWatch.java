@@ -10,6 +10,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.wire.Message;
 
 /** Decides to whom a member of the ring sends heartbeats, whom it monitors, and who its witnesses are. */
@@ -19,7 +20,10 @@ final class RingWatch {
      * neighbours.
      */
     private static final int NEIGHBOURS = 5;
-    /** A ring that has had no manager for this many heartbeats may be partitioned, so everybody monitors everybody. */
+    /**
+     * A ring that has had no manager for this many heartbeats may be partitioned, so everybody monitors everybody. The
+     * time of a first election does not count, because the additional heartbeats would slow it down.
+     */
     private static final int BEATS_OF_AN_ELECTION = 3;
 
     private final NodeContext context;
@@ -41,7 +45,11 @@ final class RingWatch {
 
     void beat() {
         NodeRef manager = participant.leader();
-        beatsWithoutManager = manager == null ? Math.min(BEATS_OF_AN_ELECTION, beatsWithoutManager + 1) : 0;
+        if (manager != null) {
+            beatsWithoutManager = 0;
+        } else if (!isMember() || !participant.ring().election().isInFirstAttempt()) {
+            beatsWithoutManager = Math.min(BEATS_OF_AN_ELECTION, beatsWithoutManager + 1);
+        }
         isLogStalled = participant.isManager() && participant.ring().group().committedIndex() < announcedIndex;
         announcedIndex = participant.isManager() ? participant.ring().group().lastIndex() : 0;
         if (participant.isManager()) {
@@ -106,6 +114,18 @@ final class RingWatch {
                                 log.committedIndex(),
                                 0,
                                 List.of()));
+    }
+
+    /** Returns how much longer this node's link waits for a peer. An auction's members and the manager never do. */
+    int waitFactor(NodeRef peer) {
+        int factor = participant.view() == null
+                ? 1
+                : WaitFactor.of(participant.view().size());
+        boolean isUrgent = factor == 1
+                || participant.isManager()
+                || auctions.all().stream().anyMatch(auction -> auction.isMember(peer.peer()))
+                || !participant.view().contains(peer.peer());
+        return isUrgent ? 1 : factor;
     }
 
     /** Returns the group that has a say on a suspect (protocol.md section 5, rule 4). */

@@ -259,6 +259,11 @@ public final class ServerNode {
         }
 
         @Override
+        public int waitFactor(NodeRef peer) {
+            return participant.watch().waitFactor(peer);
+        }
+
+        @Override
         public void onAnswer(PeerId peer) {
             detector.answered(peer);
         }

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.ElectionRecord.Part;
@@ -63,7 +64,7 @@ public final class LcrElection {
         this.listener = listener;
         this.settings = settings;
         this.ring = new ElectionRing(self.uid(), listener);
-        this.hops = new RingHops(group, host, links, settings, this::hopGraceMs,
+        this.hops = new RingHops(group, host, links, settings, this::waitFactor, this::hopGraceMs,
                 (successor, why) -> becomeSkipping(successor, Part.SILENT, why));
         this.recorder = new ElectionRecorder(self.uid(), host, ring, listener);
         this.gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
@@ -132,7 +133,7 @@ public final class LcrElection {
     /** Starts an election after a while, unless a leader serves or another member starts one before. */
     public void awaitLeader() {
         if (!timers.isRunning(Deadline.NO_RESULT) && !timers.isRunning(Deadline.RETRY)) {
-            expectResultIn(settings.takeOverMs());
+            timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs() + backoffMs());
         }
     }
 
@@ -408,13 +409,18 @@ public final class LcrElection {
 
     // ---------------------------------------------------------------- timers
 
+    /** A token's lap and the nominee's round of promises both take longer in a large ring. */
     private void expectResultIn(long ms) {
-        timers.set(Deadline.NO_RESULT, ms + listener.graceMs() + backoffMs());
+        timers.set(Deadline.NO_RESULT, ms + (waitFactor() - 1) * settings.noResultMs() + waitFactor() * listener.graceMs() + backoffMs());
+    }
+
+    private int waitFactor() {
+        return WaitFactor.of(ring.size());
     }
 
     /** A suspected successor has had its extra time already. Waiting for it again would let the other members' elections time out. */
     private long hopGraceMs(NodeRef successor) {
-        return (listener.health().of(successor.peer()) == Health.SUSPECTED ? 0 : listener.graceMs()) + backoffMs() / 4;
+        return (listener.health().of(successor.peer()) == Health.SUSPECTED ? 0 : waitFactor() * listener.graceMs()) + backoffMs() / 4;
     }
 
     private long backoffMs() {

@@ -1,6 +1,7 @@
 package org.gavel.protocol.election;
 
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
@@ -31,6 +32,7 @@ final class RingHops {
     private final long group;
     private final Links links;
     private final ElectionSettings settings;
+    private final IntSupplier waitFactor;
     private final ToLongFunction<NodeRef> graceMs;
     private final BiConsumer<NodeRef, String> onGivenUp;
     private final Timers<Kind> timers;
@@ -41,10 +43,12 @@ final class RingHops {
     private long resends;
     private long repairs;
 
-    RingHops(long group, Host host, Links links, ElectionSettings settings, ToLongFunction<NodeRef> graceMs, BiConsumer<NodeRef, String> onGivenUp) {
+    RingHops(long group, Host host, Links links, ElectionSettings settings, IntSupplier waitFactor, ToLongFunction<NodeRef> graceMs,
+             BiConsumer<NodeRef, String> onGivenUp) {
         this.group = group;
         this.links = links;
         this.settings = settings;
+        this.waitFactor = waitFactor;
         this.graceMs = graceMs;
         this.onGivenUp = onGivenUp;
         lastNumber = host.firstNumber();
@@ -107,11 +111,13 @@ final class RingHops {
     private void send(Kind kind, Hop hop) {
         underWay[kind.ordinal()] = hop;
         links.sendUnreliable(hop.to, group, hop.message);
-        timers.set(kind, resendMs(hop.to));
+        timers.set(kind, resendMs(hop));
     }
 
-    private long resendMs(NodeRef to) {
-        return settings.hopResendMs() + graceMs.applyAsLong(to) / (settings.hopResendsMax() + 1);
+    /** The first resend makes up for a lost datagram. A successor that ignores it too is probably busy, and gets longer in a large ring. */
+    private long resendMs(Hop hop) {
+        int factor = hop.resends == 0 ? 1 : waitFactor.getAsInt();
+        return factor * settings.hopResendMs() + graceMs.applyAsLong(hop.to) / (settings.hopResendsMax() + 1);
     }
 
     private void abandon(Kind kind) {
@@ -129,6 +135,6 @@ final class RingHops {
         hop.resends++;
         resends++;
         links.sendUnreliable(hop.to, group, hop.message);
-        timers.set(kind, resendMs(hop.to));
+        timers.set(kind, resendMs(hop));
     }
 }

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.FailureCause;
@@ -50,7 +51,7 @@ public final class FailureDetector {
         this.listener = listener;
         this.settings = settings;
         table = new PeerTable(host);
-        patience = new Patience(host, links, settings, listener::couldReplace);
+        patience = new Patience(host, links, settings, listener);
         clock = new DetectorClock(host, settings, patience, this::withdrawSuspicions);
         prober = new Prober(self.uid(), host, links, table);
         responder = new ProbeResponder(self.peer(), host, links);
@@ -304,8 +305,13 @@ public final class FailureDetector {
         }
     }
 
-    /** A node that has stalled has heard nobody, so it accuses nobody. */
+    /**
+     * A node that has stalled has heard nobody, so it accuses nobody. In a large ring, a short stall is more likely
+     * work than sleep, and probing everybody would add to it.
+     */
     private void withdrawSuspicions(long stallMs) {
+        boolean mayHaveSlept =
+                stallMs > settings.stallMs() * WaitFactor.of(table.members().size() + 1);
         for (Peer peer : table.rows(row -> !row.health.isDead())) {
             if (acquit(peer)) {
                 trace(
@@ -314,7 +320,9 @@ public final class FailureDetector {
                         "does not suspect " + peer.node + ": the local timer fired " + stallMs + " ms late");
                 listener.onSuspicionChanged(peer.node);
             }
-            prober.probe(peer, false, 0);
+            if (mayHaveSlept) {
+                prober.probe(peer, false, 0);
+            }
         }
     }
 

@@ -1,13 +1,13 @@
 package org.gavel.protocol.heartbeat;
 
 import java.util.Map;
-import java.util.function.Predicate;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Lateness;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 
 /**
  * The adaptive timeout: how long this node waits for a peer's answer (protocol.md section 5, rule 7).
@@ -15,7 +15,8 @@ import org.gavel.protocol.link.Links;
  * <p>At the default heartbeat, it is {@code 2 × rtt + max(500 + min(16 × own, 225), min(5 × own, 1000), 5 × peer)} ms.
  * Here {@code rtt} is the link's round-trip time, {@code own} is how late this node's timers have recently fired, and
  * {@code peer} is how late the peer's probe replies have recently been. Both count up to 1 s. The value {@code own}
- * halves every 10 s, and {@code peer} every two minutes.
+ * halves every 10 s, and {@code peer} every two minutes. Among many witnesses, what {@code own} adds to the 500 ms is
+ * multiplied by their {@link WaitFactor}.
  */
 final class Patience {
     /** The next stall may be this much longer than those that were seen. */
@@ -33,15 +34,15 @@ final class Patience {
     private final Host host;
     private final Links links;
     private final HeartbeatSettings settings;
-    private final Predicate<NodeRef> couldReplace;
+    private final DetectorListener listener;
     private final Lateness own = new Lateness(OWN_HALF_LIFE_MS);
     private final Map<PeerId, Lateness> peers = BoundedCollections.map(PEERS_MAX);
 
-    Patience(Host host, Links links, HeartbeatSettings settings, Predicate<NodeRef> couldReplace) {
+    Patience(Host host, Links links, HeartbeatSettings settings, DetectorListener listener) {
         this.host = host;
         this.links = links;
         this.settings = settings;
-        this.couldReplace = couldReplace;
+        this.listener = listener;
     }
 
     void onTimerLate(long ms) {
@@ -68,9 +69,19 @@ final class Patience {
         Lateness known = peers.get(peer.peer());
         long peerMs = known == null ? 0 : known.at(host.nowMs());
         // A follower has less work than its leader, so it stalls less on an equally slow machine.
-        long creditedMs = couldReplace.test(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
+        long creditedMs = listener.couldReplace(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
 
-        return Math.max(ofBusyNodeMs(ownMs), FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+        return Math.max(stretched(ofBusyNodeMs(ownMs), peer), FACTOR * creditedMs)
+                + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+    }
+
+    /** The probes of all witnesses add up at the peer, so a busy node sends them more slowly if there are many. */
+    private long stretched(long ms, NodeRef peer) {
+        long extraMs = ms - settings.patienceMs();
+        return extraMs == 0
+                ? ms
+                : settings.patienceMs()
+                        + extraMs * WaitFactor.of(listener.witnesses(peer).size());
     }
 
     /** Slightly late timers are the only warning of a busy machine's first long stall, so they weigh more. */

@@ -129,6 +129,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
             return full(link);
         }
         int datagramBytesMax = host.staysHere(link.address()) ? DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX : DatagramCodec.DATAGRAM_BYTES_MAX;
+        link.send.waitFactor = listener.waitFactor(to);
         link.send.add(new Outgoing(group, message, frame, datagramBytesMax), host.nowMs());
         markDirty(link);
         return true;

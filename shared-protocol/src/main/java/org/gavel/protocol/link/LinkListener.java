@@ -23,6 +23,11 @@ public interface LinkListener {
     /** An acknowledgement is overdue by a few round trips. It is reported again with each retransmission. */
     default void onOverdue(PeerId peer) { }
 
+    /** Returns the {@link WaitFactor} for resending to this peer and for calling it overdue. It is asked for with each message. */
+    default int waitFactor(NodeRef peer) {
+        return 1;
+    }
+
     /** Nothing was acknowledged for {@link LinkSettings#unacknowledgedMs}. */
     default void onUnacknowledged(PeerId peer) { }
 

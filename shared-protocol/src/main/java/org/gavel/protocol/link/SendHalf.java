@@ -26,6 +26,8 @@ final class SendHalf {
     final RoundTrip roundTrip;
     /** This direction's link number; 0 while it is closed. */
     long number;
+    /** The {@link WaitFactor} of this link. A busy peer is late only in bursts, which the measured round trips do not foresee. */
+    int waitFactor = 1;
 
     /** Everything not fully acknowledged, in order. */
     private final ArrayDeque<Outgoing> outstanding = new ArrayDeque<>();
@@ -340,12 +342,16 @@ final class SendHalf {
 
     /** When to call {@link #onResendTimer}, or {@link #NEVER}. */
     long resendAtMs() {
-        return inFlight == 0 ? NEVER : resendBaseMs + roundTrip.timerMs();
+        return inFlight == 0 ? NEVER : resendBaseMs + resendTimerMs();
+    }
+
+    private long resendTimerMs() {
+        return waitFactor == 1 ? roundTrip.timerMs() : waitFactor * Math.max(roundTrip.timerMs(), settings.resendInitialMs());
     }
 
     /** When to announce the highest number: only while the resend timer has backed off beyond that. */
     long announceAtMs() {
-        return inFlight == 0 ? NEVER : lastSentMs + settings.announceMs();
+        return inFlight == 0 ? NEVER : lastSentMs + waitFactor * settings.announceMs();
     }
 
     /** When to report that nothing is acknowledged. */
@@ -353,10 +359,10 @@ final class SendHalf {
         return windowMessages == 0 ? NEVER : reportAtMs;
     }
 
-    /** Returns true if nothing was acknowledged for longer than one lost datagram explains on a fast network. */
+    /** Returns true if nothing was acknowledged for longer than one lost datagram explains on a fast network, or than a busy peer does in a large ring. */
     boolean isOverdue(long nowMs) {
         long waitingSinceMs = reportAtMs - settings.unacknowledgedMs();
-        return nowMs - waitingSinceMs >= 2 * settings.resendMinMs();
+        return nowMs - waitingSinceMs >= (waitFactor == 1 ? 2 * settings.resendMinMs() : waitFactor * settings.announceMs());
     }
 
     /** Moves the next report on. */

@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Envelope;
@@ -104,7 +105,7 @@ public final class FifoMulticast {
         own.takeInOrder();
         host.atEndOfPass(() -> delivery.onDelivered(message, content));
         others.values().forEach(other -> send(other, message));
-        timers.setIfIdle(Timer.ROUND, ROUND_MS);
+        timers.setIfIdle(Timer.ROUND, roundMs());
         return true;
     }
 
@@ -229,7 +230,7 @@ public final class FifoMulticast {
         if (next.isEmpty()) {
             return;
         }
-        timers.setIfIdle(Timer.ROUND, ROUND_MS);
+        timers.setIfIdle(Timer.ROUND, roundMs());
         if (stream.actsAsOrigin) {
             others.values().forEach(other -> forward(stream, next, other));
         } else if (!others.containsKey(stream.id.origin())) {
@@ -335,6 +336,11 @@ public final class FifoMulticast {
                 .toList();
     }
 
+    /** In a large ring, everybody's reminders would otherwise overload an origin that is merely busy. */
+    private long roundMs() {
+        return ROUND_MS * WaitFactor.of(others.size() + 1);
+    }
+
     private void onRound() {
         for (MessageStream stream : streams.values()) {
             if (stream.unstableCount() > 0 && stream.actsAsOrigin) {
@@ -345,7 +351,7 @@ public final class FifoMulticast {
             stream.actsAsOrigin &= stream == own || stream.unstableCount() > 0;
         }
         if (unstable() > 0) {
-            timers.set(Timer.ROUND, ROUND_MS);
+            timers.set(Timer.ROUND, roundMs());
         }
     }
 

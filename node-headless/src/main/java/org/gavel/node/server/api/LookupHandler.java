@@ -247,9 +247,16 @@ public final class LookupHandler {
         if (!repeated || manager == null || context.isSelf(manager)) {
             return;
         }
-        context.detector().hint(manager.peer(), FailureCause.CLIENT_WAITING);
-        long slowdown = context.detector().patienceMs(manager)
-                / context.settings().timeouts().patienceMs();
+        // All members hear the lookup. Their probes and forwards would overload a manager that is still taking over.
+        boolean isSettlingIn =
+                current.ring().election().isLeaderSettlingIn(current.view().size());
+        if (!isSettlingIn) {
+            context.detector().hint(manager.peer(), FailureCause.CLIENT_WAITING);
+        }
+        long slowdown = isSettlingIn
+                ? current.view().size()
+                : context.detector().patienceMs(manager)
+                        / context.settings().timeouts().patienceMs();
         if (!context.health().isSuspected(manager)
                 && budget.take(lookup.requestId(), current.view().size(), slowdown, nowMs)) {
             context.links()

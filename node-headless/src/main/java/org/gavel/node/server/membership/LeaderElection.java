@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
@@ -38,6 +39,7 @@ public abstract class LeaderElection {
     private final PreVote preVote;
     private Uid leader = Uid.NOBODY;
     private long lastLedMs;
+    private long ledSinceMs;
     private LastLeader last;
     private boolean wasLeaderQuiet;
     private boolean isLeaderPaused;
@@ -96,6 +98,11 @@ public abstract class LeaderElection {
         return lcr.status();
     }
 
+    /** Returns true if an election is running, and none has timed out since the last leader served. */
+    public final boolean isInFirstAttempt() {
+        return lcr.isRunning() && lcr.failures() == 0;
+    }
+
     /** Returns the leader as far as this node knows, or null. */
     public final NodeRef leader() {
         return leader.equals(context.self().uid()) ? context.self() : member(leader);
@@ -115,6 +122,12 @@ public abstract class LeaderElection {
     public final boolean hasRecentLeader() {
         return context.host().nowMs() - lastLedMs
                 <= context.settings().timeouts().silenceMs();
+    }
+
+    /** Returns true if the leader of this many members is so new that it may still be busy with its take-over. */
+    public final boolean isLeaderSettlingIn(int members) {
+        return context.host().nowMs() - ledSinceMs
+                < (WaitFactor.of(members) - 1) * context.settings().timeouts().takeOverMs();
     }
 
     /** Returns true if the leader's last heartbeat has said that it reaches no quorum. */
@@ -210,6 +223,7 @@ public abstract class LeaderElection {
         isLeaderPaused = false;
         last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
+        ledSinceMs = lastLedMs;
         preVote.cancel();
         lcr.concluded(epoch);
         awaitLeader();

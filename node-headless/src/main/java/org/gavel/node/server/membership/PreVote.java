@@ -16,6 +16,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
@@ -33,7 +34,9 @@ final class PreVote {
     /** The pause between two rounds starts at this fraction of a heartbeat, and doubles up to a whole one. */
     private static final int FIRST_ROUNDS_PER_HEARTBEAT = 16;
 
-    /** This many candidates ask at once. In a larger ring, their token reaches the others before their turns. */
+    /**
+     * This many candidates ask at once, and fewer in a large ring. Their token reaches the others before their turns.
+     */
     private static final int IN_FIRST_TURN = 8;
 
     private final NodeContext context;
@@ -78,13 +81,18 @@ final class PreVote {
     }
 
     private void awaitTurn() {
-        int turns = Turns.before(context.self(), election.livingCandidatesFirst(), IN_FIRST_TURN);
+        int inFirstTurn = Math.max(1, IN_FIRST_TURN / waitFactor());
+        int turns = Turns.before(context.self(), election.livingCandidatesFirst(), inFirstTurn);
         if (turns == 0) {
             beginRound();
         } else if (!passIfGranted()) {
-            long turnMs = context.settings().heartbeatMs() / FIRST_ROUNDS_PER_HEARTBEAT;
+            long turnMs = waitFactor() * context.settings().heartbeatMs() / FIRST_ROUNDS_PER_HEARTBEAT;
             timers.set(Timer.ROUND, turns * (turnMs + context.detector().graceMs()));
         }
+    }
+
+    private int waitFactor() {
+        return WaitFactor.of(voters().size() + 1);
     }
 
     boolean isWaiting() {
@@ -114,7 +122,10 @@ final class PreVote {
         }
         poll.beginRound(voters());
         pauseMs = Math.min(heartbeatMs, Math.max(2 * pauseMs, 1 + heartbeatMs / FIRST_ROUNDS_PER_HEARTBEAT));
-        timers.set(Timer.ROUND, pauseMs + context.detector().graceMs());
+        timers.set(
+                Timer.ROUND,
+                Math.min(heartbeatMs, waitFactor() * pauseMs)
+                        + context.detector().graceMs());
         if (pauseMs > heartbeatMs / 4 && !reportedPause && !election.isLeading() && !group.isQuorumWith(answered)) {
             reportedPause = true;
             group.declineTakeOver("no majority of the voters answers, so no election is started");

@@ -3,14 +3,25 @@ package org.gavel.node.verification.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.gavel.node.TestProfile;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +30,12 @@ import org.junit.jupiter.api.Test;
 class SlowMachinesTest {
     private static final int NODES = 6;
     private static final int WEB_NODES = 4;
+    private static final int CLASS_NODES = 30;
+    private static final int CLASS_AUCTIONS = 4;
+
+    /** ManagerFailoverMeasurement has found 430 to 560 microseconds, with compiling and class loading. */
+    private static final long DATAGRAM_MICROS = 500;
+
     private static final long POLL_MS = 500;
     private static final long OBSERVED_MS = 300_000;
     private static final long PATIENCE_MS = 60_000;
@@ -35,8 +52,12 @@ class SlowMachinesTest {
 
     /** A first stall cannot be told from a freeze, so one seed in a hundred may fail. */
     private static void assertRate(LongConsumer scenario) {
+        assertRate(5, scenario);
+    }
+
+    private static void assertRate(int quickSeeds, LongConsumer scenario) {
         long first = Long.getLong("gavel.seed", 1);
-        long seeds = Long.getLong("gavel.seeds", TestProfile.size(5, 100));
+        long seeds = Long.getLong("gavel.seeds", TestProfile.size(quickSeeds, 100));
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
             try {
@@ -116,6 +137,77 @@ class SlowMachinesTest {
             assertThat(world.active(auctionId).inside().auctionGroup().epoch()).isLessThanOrEqualTo(3);
             assertThat(world.manager().inside().ringGroup().epoch()).isLessThanOrEqualTo(3);
         });
+    }
+
+    /** Thirty nodes share one core evenly, and four auctions are open. */
+    @Test
+    void shouldElectTheHighestIdleIdAtOnceWhenAClassKillsItsManager() {
+        assertRate(3, seed -> {
+            startClass(seed);
+            world.nodes().forEach(node -> node.host().chargeEachDatagram(CLASS_NODES * DATAGRAM_MICROS));
+            world.run(FAILOVER_MS_MAX + random.nextLong(FAILOVER_MS_MAX));
+            assertThat(world.isSettled()).isTrue();
+            SimulatedNode manager = world.manager();
+            SimulatedNode heir = world.nodes().stream()
+                    .filter(node -> node != manager && node.status().auctionId().isEmpty())
+                    .max(Comparator.comparing(SimulatedNode::uid))
+                    .orElseThrow();
+
+            Set<Long> elections = new TreeSet<>();
+            world.traces(event -> {
+                if (event.is(TraceKind.STARTED) && event.group() == Links.RING_GROUP) {
+                    elections.add(event.epoch());
+                }
+            });
+            manager.kill();
+            assertThat(world.runUntil(() -> world.manager() != null, PATIENCE_MS))
+                    .isTrue();
+            SimulatedNode first = world.manager();
+            world.run(FAILOVER_MS_MAX);
+
+            assertThat(first).isSameAs(heir);
+            assertThat(world.isSettled()).isTrue();
+            assertThat(world.manager()).isSameAs(heir);
+            assertThat(elections).as("the epochs of the elections").hasSize(1);
+        });
+    }
+
+    @Test
+    void shouldKeepALargeRingsNewManagerThatIsBusyWhileAClientWaits() {
+        startClass(1);
+        world.manager().kill();
+        assertThat(world.runUntil(() -> world.manager() != null, FAILOVER_MS_MAX))
+                .isTrue();
+        List<String> elections = new ArrayList<>();
+        world.traces(event -> {
+            if (event.is(TraceKind.STARTED)) {
+                elections.add(event.sentence());
+            }
+        });
+
+        world.manager().pause(2_000);
+        CompletableFuture<?> list = world.newClient("mika").client().list();
+
+        assertThat(world.runUntil(list::isDone, ANSWER_MS_MAX)).isTrue();
+        assertThat(list).isCompleted();
+        assertThat(elections).isEmpty();
+    }
+
+    /** The IDs are shuffled, so that LCR has its average cost. */
+    private void startClass(long seed) {
+        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true).withRecentEvents(0));
+        random = new SplittableRandom(seed);
+        List<Long> ids = LongStream.rangeClosed(1, CLASS_NODES).boxed().collect(Collectors.toList());
+        Collections.shuffle(ids, new Random(random.nextLong()));
+        ids.forEach(id -> world.startNode(new Uid(id << 56)));
+        assertThat(world.runUntil(world::isSettled, PATIENCE_MS)).isTrue();
+        SimulatedClient seller = world.newClient("sela");
+        for (Item item : world.settings().items().subList(0, CLASS_AUCTIONS)) {
+            CompletableFuture<StartResult> start = seller.start(item.id(), 10 * OBSERVED_MS);
+            assertThat(world.runUntil(start::isDone, PATIENCE_MS)).isTrue();
+            assertThat(world.active(start.join().auctionId())).isNotNull();
+        }
+        world.run(FAILOVER_MS_MAX);
     }
 
     private boolean isLedByOtherThan(SimulatedNode former) {
