@@ -47,7 +47,7 @@ class ElectionRecorderTest {
             first.election.onMessage(from, message);
         });
         cluster.start(first, 1);
-        cluster.network.runFor(990);
+        cluster.network.runFor(5_990); // An election among a hundred members times out after 6 s.
 
         List<TraceEvent> kept = cluster.network.traces.stream()
                 .filter(event -> event.is(TraceKind.ELECTED_SENT))

@@ -388,9 +388,14 @@ public abstract class LeaderElection {
             }
         }
 
+        /** A large ring's nominee gets its own announcement back behind everybody's promises. */
         @Override
         public void onSkipped(NodeRef successor) {
-            context.detector().hint(successor.peer(), FailureCause.TOKEN_UNACKNOWLEDGED);
+            boolean isBusy = successor.uid().equals(status().leader())
+                    && WaitFactor.of(preVote.voters().size() + 1) > 1;
+            if (!isBusy) {
+                context.detector().hint(successor.peer(), FailureCause.TOKEN_UNACKNOWLEDGED);
+            }
         }
     }
 }
