@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -286,6 +287,13 @@ public final class RingGroup {
     private final class Applied extends NodeGroupListener {
         Applied() {
             super(context);
+        }
+
+        /** A nominee needs longer to read the promises of a large ring. */
+        @Override
+        public long graceMs() {
+            int factor = view() == null ? 1 : WaitFactor.of(view().size());
+            return factor * super.graceMs() + (factor - 1) * context.settings().timeouts().noResultMs();
         }
 
         @Override
