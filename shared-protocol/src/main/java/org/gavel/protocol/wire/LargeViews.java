@@ -14,11 +14,16 @@ final class LargeViews {
 
     private LargeViews() {}
 
-    static boolean areIn(Message message) {
-        return switch (message.type()) {
-            case APPEND, FETCHED, PROMISE, PROMISE_REFUSED -> areAmong(((Message.Carrier) message).bytes());
+    /** Returns true for the types that carry log entries between replicas. No other type is ever expanded. */
+    static boolean mayBeIn(MessageType type) {
+        return switch (type) {
+            case APPEND, FETCHED, PROMISE, PROMISE_REFUSED -> true;
             default -> false;
         };
+    }
+
+    static boolean areIn(Message message) {
+        return mayBeIn(message.type()) && areAmong(((Message.Carrier) message).bytes());
     }
 
     private static boolean areAmong(byte[] entries) {

@@ -78,7 +78,7 @@ public final class MessageCodec {
             throw new MalformedException("unknown message type " + (from[offset] & 255));
         }
         int lengthField = (int) INTS.get(from, offset + 9);
-        boolean isCompressed = (lengthField & COMPRESSED) != 0 && Message.Carrier.class.isAssignableFrom(type.record());
+        boolean isCompressed = (lengthField & COMPRESSED) != 0 && LargeViews.mayBeIn(type);
         int fieldsLength = isCompressed ? lengthField & ~COMPRESSED : lengthField;
         boolean asNumbers = NumberFields.countOf(type) > 0;
         if (fieldsLength < 0 || fieldsLength > length - PREFIX_BYTES || asNumbers && fieldsLength % Long.BYTES != 0) {

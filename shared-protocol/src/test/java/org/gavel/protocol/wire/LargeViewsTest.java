@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.junit.jupiter.api.Test;
 
 class LargeViewsTest {
@@ -49,10 +51,24 @@ class LargeViewsTest {
     @Test
     void shouldRefuseEntriesThatExpandBeyondTheLimit() {
         byte[] frame = codec.encode(1, append(Compression.compress(new byte[LargeViews.EXPANDED_BYTES_MAX + 1], "")));
-        ByteBuffer header = ByteBuffer.wrap(frame);
-        header.putInt(LENGTH_AT, header.getInt(LENGTH_AT) | Integer.MIN_VALUE);
+        markCompressed(frame);
 
         assertThatThrownBy(() -> decode(frame)).hasMessageContaining("longer");
+    }
+
+    /** A member keeps up to a thousand multicasts of a future view, whoever has sent them. */
+    @Test
+    void shouldExpandNoOtherType() {
+        byte[] frame = codec.encode(
+                1, new Message.Multicast(PeerId.UNKNOWN, ViewId.NONE, 1, 0, Compression.compress(new byte[LARGE], "")));
+        markCompressed(frame);
+
+        assertThatThrownBy(() -> decode(frame)).isInstanceOf(MalformedException.class);
+    }
+
+    private static void markCompressed(byte[] frame) {
+        ByteBuffer header = ByteBuffer.wrap(frame);
+        header.putInt(LENGTH_AT, header.getInt(LENGTH_AT) | Integer.MIN_VALUE);
     }
 
     private Message decode(byte[] frame) throws MalformedException {
