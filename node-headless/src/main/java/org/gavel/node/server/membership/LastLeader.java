@@ -2,6 +2,7 @@ package org.gavel.node.server.membership;
 
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.ElectionCause;
@@ -16,6 +17,7 @@ final class LastLeader {
     private Kind kind = Kind.NONE;
     private long lostMs;
     private Finding finding;
+    private MachineId machine;
 
     LastLeader(NodeContext context, Uid uid, long epoch) {
         this.context = context;
@@ -25,6 +27,7 @@ final class LastLeader {
 
     /** Notes that this node gives up the leader, which is null if it is no member. */
     void onLost(NodeRef leader) {
+        machine = leader == null ? null : context.machineOf(leader);
         Death death =
                 leader == null ? null : context.health().death(leader.peer()).orElse(null);
         kind = death == null ? Kind.NOT_LEADING : Kind.FAILED;
@@ -43,5 +46,10 @@ final class LastLeader {
         return uid.isNobody()
                 ? ElectionCause.NONE
                 : new ElectionCause(kind, uid, epoch, context.self().uid(), finding, ageMs, nowMs - lastLedMs);
+    }
+
+    /** Returns true if the member runs on the lost leader's machine, and so may have failed with it. */
+    boolean sharedMachineWith(NodeRef member) {
+        return context.machineOf(member).equals(machine);
     }
 }

@@ -158,8 +158,9 @@ public abstract class LeaderElection {
                 ? List.of()
                 : ballot.members().stream()
                         .filter(member -> !health.isDead(member))
-                        .sorted(Comparator.comparing(
-                                member -> !ballot.isCandidate().test(member)))
+                        .sorted(Comparator.<NodeRef, Boolean>comparing(
+                                        ballot.isCandidate().negate()::test)
+                                .thenComparing(last::sharedMachineWith))
                         .toList();
     }
 
