@@ -123,7 +123,7 @@ final class RingWatch {
                 : WaitFactor.of(participant.view().size());
         boolean isUrgent = factor == 1
                 || participant.isManager()
-                || auctions.all().stream().anyMatch(auction -> auction.isMember(peer.peer()))
+                || auctions.isMember(peer.peer())
                 || !participant.view().contains(peer.peer());
         return isUrgent ? 1 : factor;
     }

@@ -29,7 +29,7 @@ public final class FailureDetector {
     private static final int CHECKS_PER_HEARTBEAT = 8;
     private static final long CHECK_MS_MIN = 20;
     private static final int PROBES_OF_DEAF_PEER = 3;
-    /** The members of an auction or an event never wait for a turn. */
+    /** The members of an auction never wait for a turn. */
     private static final int POLLS_IN_FIRST_TURN = 5;
 
     private final NodeRef self;
@@ -217,7 +217,14 @@ public final class FailureDetector {
     // ---------------------------------------------------------------- rounds of probes (rule 2)
 
     private long untilNextProbeMs(Peer peer) {
-        return peer.lastProbeMs + Suspicion.overdueRoundMs(patience.withPeerMs(peer.node)) - host.nowMs();
+        return peer.lastProbeMs + Suspicion.overdueRoundMs(patienceMs(peer)) - host.nowMs();
+    }
+
+    /** Only an overdue answer makes all witnesses probe the peer. */
+    private long patienceMs(Peer peer) {
+        return peer.suspicion.evidence == Evidence.OVERDUE
+                ? patience.amongWitnessesMs(peer.node)
+                : patience.withPeerMs(peer.node);
     }
 
     private void beginRound(Peer peer) {
@@ -237,7 +244,7 @@ public final class FailureDetector {
         }
         later(
                 peer,
-                suspicion.beginRound(isDead, patience.withPeerMs(peer.node), links.resendTimerMs(peer.node)),
+                suspicion.beginRound(isDead, patienceMs(peer), links.resendTimerMs(peer.node)),
                 lateMs -> endRound(peer, lateMs));
     }
 
@@ -254,7 +261,7 @@ public final class FailureDetector {
     private void endRound(Peer peer, long lateMs) {
         Suspicion suspicion = peer.suspicion;
         peer.firstProbeMs = host.nowMs() - peer.firstProbeAgeMs(host.nowMs());
-        suspicion.endRound(lateMs, patience.withPeerMs(peer.node));
+        suspicion.endRound(lateMs, patienceMs(peer));
         reportUnlessQuiet(peer);
         if (host.hasEnded(peer.node.process())) {
             declareExited(peer);
@@ -422,8 +429,9 @@ public final class FailureDetector {
             suspect(peer, question.cause(), Evidence.OVERDUE, Source.QUESTION);
         }
         if (peer.monitored && peer.suspicion != null && peer.suspicion.turnsToWait == 0) {
-            peer.suspicion.turnsToWait =
-                    Turns.before(self, table.responsive(listener.witnesses(peer.node)), POLLS_IN_FIRST_TURN);
+            // Without a manager, only the suspect's neighbours monitor it, so their turns come first.
+            List<NodeRef> order = table.responsive(Turns.from(peer.node, listener.witnesses(peer.node)));
+            peer.suspicion.turnsToWait = Turns.before(self, order, POLLS_IN_FIRST_TURN);
         }
     }
 

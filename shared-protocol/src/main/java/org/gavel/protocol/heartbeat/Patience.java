@@ -65,14 +65,22 @@ final class Patience {
     }
 
     long withPeerMs(NodeRef peer) {
+        return withPeerMs(peer, ofBusyNodeMs(own.at(host.nowMs())));
+    }
+
+    /** Returns the patience with a peer that its witnesses probe too. */
+    long amongWitnessesMs(NodeRef peer) {
+        return withPeerMs(peer, stretched(ofBusyNodeMs(own.at(host.nowMs())), peer));
+    }
+
+    private long withPeerMs(NodeRef peer, long shortestMs) {
         long ownMs = own.at(host.nowMs());
         Lateness known = peers.get(peer.peer());
         long peerMs = known == null ? 0 : known.at(host.nowMs());
         // A follower has less work than its leader, so it stalls less on an equally slow machine.
         long creditedMs = listener.couldReplace(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
 
-        return Math.max(stretched(ofBusyNodeMs(ownMs), peer), FACTOR * creditedMs)
-                + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+        return Math.max(shortestMs, FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
     }
 
     /** The probes of all witnesses add up at the peer, so a busy node sends them more slowly if there are many. */

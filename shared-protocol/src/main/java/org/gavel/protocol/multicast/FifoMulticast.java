@@ -77,7 +77,7 @@ public final class FifoMulticast {
     /**
      * Creates a member that is in no view yet.
      *
-     * @param isDead says whom this member presumes dead; those are sent nothing until they answer again
+     * @param isDead says whom this member presumes dead; their messages wait until they answer again
      */
     public FifoMulticast(
             long group, NodeRef self, Host host, Links links, Predicate<NodeRef> isDead, MulticastDelivery delivery) {
@@ -300,9 +300,7 @@ public final class FifoMulticast {
         }
     }
 
-    /**
-     * A reliable link would keep the messages for a member that is out of reach, and deliver them when they are stale.
-     */
+    /** A reliable link would go on sending to a member that is out of reach, even after this one has left the view. */
     private void send(NodeRef to, Message message) {
         if (!isDead.test(to)) {
             links.sendUnreliable(to, group, message);

@@ -30,7 +30,7 @@ public sealed interface Message {
     // ---------------------------------------------------------------- discovery (unreliable, broadcast or direct)
 
     /** Broadcast by a starting node until it is admitted. {@code view} is the foundation it was last in, or NONE. {@code boundTo} is the ring whose users' data it stores, or 0.
-     * {@code hearsMany} says that it knows many other searching nodes already, so broadcasts evidently reach it. */
+     * {@code hearsMany} says that it knows many other searching nodes already, and needs no direct answers. */
     record Hello(NodeRef node, ViewId view, long boundTo, boolean hearsMany) implements Message {
         public Hello(NodeRef node, ViewId view, long boundTo) {
             this(node, view, boundTo, false);

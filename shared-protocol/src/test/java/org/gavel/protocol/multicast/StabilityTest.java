@@ -68,6 +68,20 @@ class StabilityTest {
     }
 
     @Test
+    void shouldReachAMemberThatOnlyACrashedOriginPresumedDead() {
+        List<Member> ring = ring(4);
+        ring.get(0).dead.add(ring.get(3).ref.peer());
+        ring.get(0).say();
+        network.run(10);
+        assertThat(ring.get(3).got).isEmpty();
+
+        ring.get(0).host.powerOff();
+        network.run(10_000);
+
+        assertThat(ring.get(3).gotFrom(ring.get(0))).containsExactly(1L);
+    }
+
+    @Test
     void shouldReachAMemberThatTheOriginCannot() {
         List<Member> ring = ring(5);
         network.cut(ring.get(0).host, ring.get(4).host);

@@ -22,16 +22,20 @@ final class ForwardingBudget {
      * usual gets that many times fewer.
      */
     boolean take(long requestId, int members, long slowdown, long nowMs) {
-        long costMs = slowdown * INTERVAL_MS;
-        if (nowMs >= nextMs) {
-            nextMs = nowMs + costMs;
-        } else if (slowdown == 1
-                && !forwarded.contains(requestId)
-                && reserveFullAtMs < nowMs + RESERVE / members * INTERVAL_MS) {
-            reserveFullAtMs = Math.max(nowMs, reserveFullAtMs) + costMs;
-        } else {
+        if (nowMs < nextMs) {
+            return slowdown == 1 && takeFromReserve(requestId, members, nowMs);
+        }
+        nextMs = nowMs + slowdown * INTERVAL_MS;
+        forwarded.add(requestId);
+        return true;
+    }
+
+    /** Returns true if this lookup is a new search for which the reserve has room, and counts it. */
+    boolean takeFromReserve(long requestId, int members, long nowMs) {
+        if (forwarded.contains(requestId) || reserveFullAtMs >= nowMs + RESERVE / members * INTERVAL_MS) {
             return false;
         }
+        reserveFullAtMs = Math.max(nowMs, reserveFullAtMs) + INTERVAL_MS;
         forwarded.add(requestId);
         return true;
     }

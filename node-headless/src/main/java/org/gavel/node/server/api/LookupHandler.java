@@ -248,17 +248,18 @@ public final class LookupHandler {
             return;
         }
         // All members hear the lookup. Their probes and forwards would overload a manager that is still taking over.
-        boolean isSettlingIn =
-                current.ring().election().isLeaderSettlingIn(current.view().size());
+        int members = current.view().size();
+        boolean isSettlingIn = current.ring().election().isLeaderSettlingIn(members);
         if (!isSettlingIn) {
             context.detector().hint(manager.peer(), FailureCause.CLIENT_WAITING);
         }
         long slowdown = isSettlingIn
-                ? current.view().size()
+                ? members
                 : context.detector().patienceMs(manager)
                         / context.settings().timeouts().patienceMs();
         if (!context.health().isSuspected(manager)
-                && budget.take(lookup.requestId(), current.view().size(), slowdown, nowMs)) {
+                && (budget.take(lookup.requestId(), members, slowdown, nowMs)
+                        || isSettlingIn && budget.takeFromReserve(lookup.requestId(), members, nowMs))) {
             context.links()
                     .sendUnreliable(
                             manager,

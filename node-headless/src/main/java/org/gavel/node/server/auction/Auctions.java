@@ -120,7 +120,12 @@ public final class Auctions {
     }
 
     public boolean isMember(PeerId peer) {
-        return groups.values().stream().anyMatch(g -> g.isMember(peer));
+        for (AuctionGroup group : groups.values()) {
+            if (group.isMember(peer)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** True if this node is only a follower: its active speaks for it to the INM. */
