@@ -39,6 +39,10 @@ class ManagerFailoverMeasurement {
     private static final int NODES = Integer.getInteger("gavel.nodes", 30);
     private static final int AUCTIONS = Integer.getInteger("gavel.auctions", 4);
     private static final int KILLS = Integer.getInteger("gavel.kills", 5);
+    /** By default the nodes have Java's own settings, as with the {@code java -jar} of the teacher's guide. */
+    private static final List<String> JVM_FLAGS =
+            Boolean.getBoolean("gavel.smallFootprint") ? JvmFlags.SMALL_FOOTPRINT : List.of();
+
     private static final int SPEED_UP_MIN = 5;
     private static final String CLUSTER = " --bind lan --cluster class";
     private static final long PATIENCE_MS = 300_000;
@@ -148,7 +152,7 @@ class ManagerFailoverMeasurement {
 
         private VirtualLan.Running run(int machine, String line) throws IOException {
             List<String> command = new ArrayList<>(OWN_PROCESSES);
-            command.addAll(program.command(JvmFlags.SMALL_FOOTPRINT, List.of((line + CLUSTER).split(" "))));
+            command.addAll(program.command(JVM_FLAGS, List.of((line + CLUSTER).split(" "))));
             return lan.start(machine, command);
         }
 

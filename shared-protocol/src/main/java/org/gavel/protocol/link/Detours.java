@@ -124,6 +124,15 @@ final class Detours {
         }
     }
 
+    /** Checks the way to a peer that has already had more time for its answer than a check would wait. */
+    void onLongUnanswered(Address peer) {
+        onUnanswered(peer);
+        Path path = paths.get(peer);
+        if (path != null) {
+            checkIfDue(peer, path, null);
+        }
+    }
+
     void onAnswer(Address peer) {
         Path path = paths.isEmpty() ? null : paths.get(peer);
         if (path == null) {

@@ -300,7 +300,9 @@ public final class LinkLayer implements Links, DatagramReceiver {
             link.send.reported(now);
         }
         arm(link);
-        if (overdue) {
+        if (overdue && link.send.waitFactor > 1) {
+            detours.onLongUnanswered(link.address()); // Its resends are too far apart to add up.
+        } else if (overdue) {
             detours.onUnanswered(link.address());
         }
         if (report) {

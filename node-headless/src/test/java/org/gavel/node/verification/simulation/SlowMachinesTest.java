@@ -33,7 +33,7 @@ class SlowMachinesTest {
     private static final int CLASS_NODES = 30;
     private static final int CLASS_AUCTIONS = 4;
 
-    /** ManagerFailoverMeasurement has found 430 to 560 microseconds, with compiling and class loading. */
+    /** Thirty cold JVMs have spent 300 to 560 microseconds on each datagram of a storm, with compiling and class loading. */
     private static final long DATAGRAM_MICROS = 500;
 
     private static final long POLL_MS = 500;
