@@ -213,7 +213,8 @@ final class Failover {
                         ownTimeMs,
                         listener.trust(),
                         0,
-                        List.copyOf(replica.configurations().all())));
+                        List.copyOf(replica.configurations().all()),
+                        null));
     }
 
     /** A second promise replaces the first if its node has lost that log in between, or has been restored. */
@@ -239,7 +240,7 @@ final class Failover {
         }
         replicas.onPromise(promise.logId(), promise.trust());
         try {
-            promises.put(from.uid(), PromisedLog.of(node, promise));
+            promises.put(from.uid(), PromisedLog.of(node, promise, promises.values()));
             refused.remove(from.uid());
             proceedOrFail();
         } catch (MalformedException e) {

@@ -33,7 +33,10 @@ class SlowMachinesTest {
     private static final int CLASS_NODES = 30;
     private static final int CLASS_AUCTIONS = 4;
 
-    /** Thirty cold JVMs have spent 300 to 560 microseconds on each datagram of a storm, with compiling and class loading. */
+    /**
+     * Thirty cold JVMs have spent 300 to 560 microseconds on each datagram of a storm, with compiling and class
+     * loading.
+     */
     private static final long DATAGRAM_MICROS = 500;
 
     private static final long POLL_MS = 500;
