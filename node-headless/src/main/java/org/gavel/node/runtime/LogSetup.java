@@ -12,8 +12,8 @@ import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.status.NopStatusListener;
 import java.io.File;
+import java.time.LocalTime;
 import java.time.ZoneId;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -25,6 +25,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     /** This system property names the lowest level that is logged. The default is WARN. */
     public static final String LEVEL = "gavel.log.level";
 
+    private static final int NANOS_PER_MILLI = 1_000_000;
+    private static final int LEVEL_CHARS = 5;
     private static final Pattern URL = Pattern.compile("(file|jar|https?):");
 
     @Override
@@ -58,14 +60,19 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
     /** Returns the time, level, simple name of the logger and message as one line, followed by any stack trace. */
     static String text(ILoggingEvent event, ZoneId zone) {
         String logger = event.getLoggerName();
-        String line = String.format(
-                Locale.ROOT,
-                "%1$tT.%1$tL %2$-5s %3$s: %4$s%n",
-                event.getInstant().atZone(zone),
-                event.getLevel(),
-                logger.substring(logger.lastIndexOf('.') + 1),
-                event.getFormattedMessage());
+        LocalTime at = LocalTime.ofInstant(event.getInstant(), zone);
+        String time = digits(at.getHour(), 2) + ":" + digits(at.getMinute(), 2) + ":" + digits(at.getSecond(), 2) + "."
+                + digits(at.getNano() / NANOS_PER_MILLI, 3);
+        String level = (event.getLevel() + " ").substring(0, LEVEL_CHARS);
+        String line = time + " " + level + " " + logger.substring(logger.lastIndexOf('.') + 1) + ": "
+                + event.getFormattedMessage() + System.lineSeparator();
         return event.getThrowableProxy() == null ? line : line + ThrowableProxyUtil.asString(event.getThrowableProxy());
+    }
+
+    /** A verbose node logs every step of an election, and {@code String.format} took a sixth of a cold one's time. */
+    private static String digits(int number, int width) {
+        String text = Integer.toString(number);
+        return "0".repeat(width - text.length()) + text;
     }
 
     private static final class StandardError extends AppenderBase<ILoggingEvent> {
