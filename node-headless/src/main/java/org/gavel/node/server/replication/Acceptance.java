@@ -178,7 +178,7 @@ final class Acceptance {
                         trust == Trust.CONFIRMED,
                         earlierEpoch,
                         round,
-                        EntryBytes.ofConfigurations(replica.configurations().all())));
+                        EntryBytes.ofConfigurations(replica.configurations().all(), log)));
     }
 
     /** Sends the next part of the log to the candidate that has this node's promise, which describes that log. */

@@ -3,6 +3,7 @@ package org.gavel.node.server.replication;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -50,9 +51,18 @@ final class EntryBytes {
 
     /** Configurations as config entries. Their checksums chain to nothing: they tell who counts, they are no log. */
     static byte[] ofConfigurations(List<Configuration> configurations) {
+        return ofConfigurations(configurations, Configuration::body);
+    }
+
+    /** Does the same for a log's own configurations. It copies those that are still entries, because a large view takes long to write as JSON. */
+    static byte[] ofConfigurations(List<Configuration> configurations, ReplicaLog log) {
+        return ofConfigurations(configurations, c -> c.index() > log.base() && c.index() <= log.last() ? log.entry(c.index()).body() : c.body());
+    }
+
+    private static byte[] ofConfigurations(List<Configuration> configurations, Function<Configuration, byte[]> body) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (Configuration c : configurations) {
-            joined.writeBytes(LogEntry.create(0, c.epoch(), c.index(), 0, LogEntry.Kind.CONFIG, Uid.NOBODY, 0, 0, 0, c.body()).bytes());
+            joined.writeBytes(LogEntry.create(0, c.epoch(), c.index(), 0, LogEntry.Kind.CONFIG, Uid.NOBODY, 0, 0, 0, body.apply(c)).bytes());
         }
         return joined.toByteArray();
     }
