@@ -59,7 +59,7 @@ test("an undo is no higher bid, and its message outlasts the guest's part in the
   }
 });
 
-test("a guest whose maximum is in force again is told that others may have seen it", () => {
+test("a guest whose maximum is in force again reads that others may have seen it", () => {
   const see = openPage();
   see(47, 5, 90000);
   assert.doesNotMatch(see(23, 3, 17000), /seen/);

@@ -46,7 +46,7 @@ final class KeptLines {
 
     /**
      * Shares the room evenly, so that only those who have sent the most commands lose any. Once they are removed, a
-     * replay is exact again. A replay works the automatic bids out anew, so only each bidder's last one stays.
+     * replay is exact again. A replay works the automatic bids out again, so only each bidder's last one stays.
      */
     static BitSet forReplay(List<HistoryLine> lines, int newest) {
         BitSet kept = needed(lines, newest);

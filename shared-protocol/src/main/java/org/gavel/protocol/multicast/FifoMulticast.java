@@ -300,7 +300,7 @@ public final class FifoMulticast {
         }
     }
 
-    /** A reliable link would go on sending to a member that is out of reach, even after this one has left the view. */
+    /** A reliable link would keep sending to an unreachable member, even after this one has left the view. */
     private void send(NodeRef to, Message message) {
         if (!isDead.test(to)) {
             links.sendUnreliable(to, group, message);

@@ -56,7 +56,7 @@ class LargeViewsTest {
         assertThatThrownBy(() -> decode(frame)).hasMessageContaining("longer");
     }
 
-    /** A member keeps up to a thousand multicasts of a future view, whoever has sent them. */
+    /** A member keeps up to a thousand multicasts of a future view, from any sender. */
     @Test
     void shouldExpandNoOtherType() {
         byte[] frame = codec.encode(

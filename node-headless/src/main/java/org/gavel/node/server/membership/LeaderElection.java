@@ -124,7 +124,7 @@ public abstract class LeaderElection {
                 <= context.settings().timeouts().silenceMs();
     }
 
-    /** Returns true if the leader of this many members is so new that it may still be busy with its take-over. */
+    /** Returns true if the leader of this many members is so new that it may still be busy with the failover. */
     public final boolean isLeaderSettlingIn(int members) {
         return context.host().nowMs() - ledSinceMs
                 < (WaitFactor.of(members) - 1) * context.settings().timeouts().takeOverMs();
