@@ -48,10 +48,9 @@ public final class OutdatedViews {
         boolean isBehind = view.id().isNewerThan(hello.view());
         if (context.policy().monitorsAllMembers()
                 && !(current.isManager() && !current.ring().isPaused())
-                && (isBehind || hello.view().isNone())
                 && view.contains(hello.node().peer())
                 && !context.isSelf(hello.node())) {
-            // A voter that has lost its ring, or does not know this node, sends only Hello, and may be deaf.
+            // A deaf voter may not know this node, or its present port, so that only its Hello arrives.
             context.detector().check(hello.node());
         }
         if (isBehind && !hello.node().uid().equals(context.self().uid())) {

@@ -196,6 +196,27 @@ class ReturningComputerTest {
         assertThat(newcomer.report().orElseThrow().showsConnected(deaf)).isFalse();
     }
 
+    /** The deaf computer sends its heartbeats to the other one's former port, so only its broadcasts arrive. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotCallADeafComputerConnectedWhateverItsView(boolean isNewer) {
+        Evening evening = Evening.on(3, 1);
+        SimulatedComputer returning = evening.desks.get(1);
+        SimulatedComputer deaf = evening.desks.get(2);
+        returning.cutPower();
+        if (isNewer) {
+            evening.join();
+            evening.world.run(3_000);
+        }
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        deaf.impair(MachineFault.DEAF, evening.random);
+
+        List.of(deaf, returning).forEach(SimulatedComputer::switchOn);
+
+        evening.world.run(ProtectionCheck.NOTICE_MS + ProtectionCheck.DEAF_EXTRA_MS);
+        assertThat(returning.report().orElseThrow().showsConnected(deaf)).isFalse();
+    }
+
     /** The manager remembers what the computer once held, and the gap is too large for one message. */
     @Test
     void shouldSendAgainWhatAComputerHasLostInARollbackThatNobodyNoticed() {
