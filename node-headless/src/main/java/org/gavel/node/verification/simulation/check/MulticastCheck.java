@@ -23,7 +23,7 @@ import org.gavel.protocol.wire.Message;
  * a member without a break from that view to the end, and ran when the message was first delivered. A message counts even if it came after its view was over: virtual synchrony is not asked for, agreement is.
  */
 final class MulticastCheck {
-    /** A message first delivered later than so long before the end may still be under way: a member takes a silent origin's place within 6 s, and a pause may last 15 of the quiet 30 s. */
+    /** A message first delivered later than so long before the end may still be under way: a member takes a dead origin's place within about 6 s, and a pause may last 15 of the quiet 30 s. */
     static final long UNDER_WAY_MS = 10_000;
 
     /** Bits of a number that count; before them stands the view with which its sender came. */
