@@ -26,7 +26,8 @@ class CaretakerTest {
         cluster.start(6).settle();
         Bidder olga = cluster.bidder("olga");
         separate(hosts(0, 2, olga), hosts(2, 6));
-        cluster.await("the minority knows that it is one", () -> answering(0, 2).size() == 1 && cluster.nodes.get(1).node.api().health().notice() != null, 40_000);
+        cluster.await("the minority knows that it is one", () -> answering(0, 2).size() == 1
+                && cluster.nodes.subList(0, 2).stream().allMatch(n -> n.node.ring().leader() == null && n.node.context().health().monitored().size() == 5), 40_000);
 
         AuctionList list = cluster.await("list", olga.client.list(), 20_000);
         assertThat(list.notice()).startsWith("read-only: 2 of 6 members reachable; waiting for ");

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,8 +16,15 @@ class StaleDirectoryTest {
         Computers event = new Computers(seed, false);
         World world = event.world;
         String returning = world.active(event.auctionId).machine();
-        List<String> others =
-                event.computers.stream().filter(one -> !one.equals(returning)).toList();
+        // The machine with the highest follower stays, so that this follower becomes the auctioneer.
+        List<String> others = event.computers.stream()
+                .filter(one -> !one.equals(returning))
+                .sorted(Comparator.comparing(one -> event.nodesOn(one).stream()
+                        .filter(node -> node.inside().auctionId() != null)
+                        .map(SimulatedNode::uid)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow()))
+                .toList();
         List<SimulatedNode> off = event.nodesOn(returning);
         List<SimulatedNode> lost = event.nodesOn(others.get(0));
         List<SimulatedNode> replicas =
