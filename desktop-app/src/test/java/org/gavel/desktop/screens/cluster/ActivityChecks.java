@@ -21,9 +21,12 @@ final class ActivityChecks {
     private final Map<String, Long> trueAtMs = new HashMap<>();
 
     private final long startMs;
+    /** The processes of the last observation, because one may be killed and restarted before the next. */
+    private List<SimulatedNode> lastSeen;
 
     ActivityChecks(FaultyCluster cluster) {
         this.cluster = cluster;
+        lastSeen = List.copyOf(cluster.world.nodes());
         startMs = cluster.watched.view().nowMs();
         cluster.world.traces(event -> {
             if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
@@ -40,6 +43,8 @@ final class ActivityChecks {
     }
 
     void observe() {
+        lastSeen.stream().filter(node -> !node.isAlive()).forEach(node -> note(node.name() + " is down"));
+        lastSeen = List.copyOf(cluster.world.nodes());
         for (SimulatedNode node : cluster.world.nodes()) {
             note(node.name()
                     + (cluster.works(node) && !cluster.isHidden(node) ? " responded again" : " stopped responding"));
