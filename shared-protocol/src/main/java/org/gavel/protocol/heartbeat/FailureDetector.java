@@ -163,7 +163,14 @@ public final class FailureDetector {
 
     private void suspect(Peer peer, FailureCause cause, Evidence claimed, Source source) {
         Suspicion running = peer.suspicion;
-        if (peer.health.isDead() || running != null && running.evidence.compareTo(claimed) >= 0) {
+        if (peer.health.isDead()) {
+            return;
+        }
+        if (running != null && running.evidence.compareTo(claimed) >= 0) {
+            if (claimed == Evidence.CRASH) {
+                running.onCrashReported(source);
+                declareIfConfirmed(peer);
+            }
             return;
         }
         boolean exited = claimed != Evidence.OVERDUE
@@ -181,6 +188,9 @@ public final class FailureDetector {
         if (exited) {
             declareExited(peer);
             return;
+        }
+        if (evidence == Evidence.CRASH) {
+            peer.suspicion.onCrashReported(source);
         }
         reportUnlessQuiet(peer);
         long waitMs = running == null && evidence == Evidence.OVERDUE ? untilNextProbeMs(peer) : 0;
@@ -482,6 +492,12 @@ public final class FailureDetector {
                     unanswered(peer));
         }
         return peer.health.isDead();
+    }
+
+    private void declareIfConfirmed(Peer peer) {
+        if (peer.suspicion.isCrashConfirmed()) {
+            declare(peer, Health.PRESUMED_DEAD, true, "; another member has had no answer either");
+        }
     }
 
     private String unanswered(Peer peer) {

@@ -1,6 +1,8 @@
 package org.gavel.protocol.heartbeat;
 
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.FailureCause;
 
@@ -51,6 +53,7 @@ final class Suspicion {
 
     private final HeartbeatSettings settings;
     private final long lastHeardMs;
+    private final Set<Source> crashReporters = EnumSet.noneOf(Source.class);
     private int rounds;
     private long roundMs;
     private long unansweredMs;
@@ -81,7 +84,20 @@ final class Suspicion {
         if (stronger == Evidence.CRASH) {
             cause = newCause;
             unansweredMs = 0;
+            crashReporters.clear();
         }
+    }
+
+    void onCrashReported(Source reporter) {
+        crashReporters.add(reporter);
+    }
+
+    /**
+     * Returns true if another member's verdict confirms this node's own crash hint. That member's round went
+     * unanswered, so this node need not finish its own. A process that is shutting down is left to fall silent.
+     */
+    boolean isCrashConfirmed() {
+        return !saidGoodbye && crashReporters.containsAll(Set.of(Source.THIS_NODE, Source.NOTICE));
     }
 
     static long overdueRoundMs(long patienceMs) {

@@ -39,10 +39,39 @@ class FailureNoticeTest {
     void shouldAnnounceNothingAfterAnotherMembersNotice() {
         suspectACrashedPeer();
 
-        monitor.party.pass(() -> monitor.detector.onNotice(
-                new Message.Verdict(crashed, FailureCause.PORT_UNREACHABLE, true, List.of(pair.peer(3)))));
+        hearOfTheCrash();
 
         awaitVerdict();
+        assertThat(monitor.announced).isEmpty();
+    }
+
+    private void hearOfTheCrash() {
+        monitor.party.pass(() -> monitor.detector.onNotice(
+                new Message.Verdict(crashed, FailureCause.PORT_UNREACHABLE, true, List.of(pair.peer(3)))));
+    }
+
+    @Test
+    void shouldNotFinishALongRoundOnceANoticeConfirmsItsOwnHint() {
+        monitor.party.resendTimerMs(1_000);
+        suspectACrashedPeer();
+
+        hearOfTheCrash();
+
+        assertThat(monitor.told).containsExactly("suspected 2", "dead 2");
+    }
+
+    @Test
+    void shouldNeedAHintOfItsOwnHoweverManyNoticesArrive() {
+        monitor.party.resendTimerMs(1_000);
+        pair.watch(2);
+        pair.member(2).party.crash();
+        hearOfTheCrash();
+        hearOfTheCrash();
+        assertThat(monitor.told).containsExactly("suspected 2");
+
+        pair.hint(2, FailureCause.PORT_UNREACHABLE);
+
+        assertThat(monitor.told).containsExactly("suspected 2", "dead 2");
         assertThat(monitor.announced).isEmpty();
     }
 
