@@ -112,7 +112,9 @@ public final class Verdicts {
         if (turns == 0) {
             sendOrKeep(verdict);
         } else {
-            waiting.put(dead, context.host().schedule(turns * (TURN_MS + context.detector().graceMs() / 2), () -> {
+            // After a crash, the others wait for this notice (rule 5), and their rounds end at different times anyway.
+            long graceMs = verdict.crashed() ? 0 : context.detector().graceMs();
+            waiting.put(dead, context.host().schedule(turns * (TURN_MS + graceMs / 2), () -> {
                 waiting.remove(dead);
                 sendOrKeep(verdict);
             }));
