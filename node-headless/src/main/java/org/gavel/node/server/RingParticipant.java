@@ -193,7 +193,7 @@ final class RingParticipant implements CurrentRing {
         if (session != null) {
             session.ring().onDead(death);
             session.manager().onDead(death.node());
-            watch.monitorPeers();
+            watch.onDead(death);
         }
     }
 

@@ -8,6 +8,7 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.link.WaitFactor;
@@ -142,6 +143,17 @@ final class RingWatch {
                 .distinct()
                 .toList();
         return shared.isEmpty() ? ringNodes() : shared;
+    }
+
+    /**
+     * Adjusts the monitoring to a verdict. When a large ring's manager crashes, that waits for the next heartbeat: its
+     * machine is still up, and opening ten sockets on every member would only delay the election.
+     */
+    void onDead(Death death) {
+        boolean isElecting = participant.leader() == null && beatsWithoutManager == 0;
+        if (!death.crashed() || !isElecting || WaitFactor.of(ringNodes().size()) == 1) {
+            monitorPeers();
+        }
     }
 
     /** Tells the failure detector and the links about the current members and roles. */

@@ -136,6 +136,9 @@ public final class FailureDetector {
     public void hint(PeerId id, FailureCause cause) {
         Peer peer = table.find(id);
         boolean isCrash = cause == FailureCause.PORT_UNREACHABLE;
+        if (isCrash && settings.crashHints()) {
+            responder.onPortClosed(id);
+        }
         if (peer != null && (peer.monitored || peer.suspicion != null) && (!isCrash || settings.crashHints())) {
             suspect(peer, cause, isCrash ? Evidence.CRASH : Evidence.OVERDUE, Source.THIS_NODE);
         }
@@ -449,6 +452,11 @@ public final class FailureDetector {
         for (Peer peer : table.rows(row -> row.suspicion != null && row.nonce == answer.nonce())) {
             peer.suspicion.poll.onAnswer(witness, true);
             declareIfAgreed(peer);
+        }
+        for (Peer peer : table.rows(row -> row.health == Health.SUSPECTED && ~row.nonce == answer.nonce())) {
+            peer.suspicion
+                    .onRelaysHint(witness, host.nowMs() - peer.lastProbeMs, links.roundTripMicros(peer.node) / 1_000)
+                    .ifPresent(leftMs -> later(peer, leftMs, lateMs -> endRound(peer, lateMs)));
         }
     }
 

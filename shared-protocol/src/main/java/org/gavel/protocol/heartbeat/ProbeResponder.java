@@ -3,6 +3,8 @@ package org.gavel.protocol.heartbeat;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -24,6 +26,8 @@ final class ProbeResponder {
     private final Host host;
     private final Links links;
     private final Map<Long, Relay> byNonce = new LinkedHashMap<>();
+    /** The relayed probes that have provoked no crash hint yet, by their nonces, with their targets. */
+    private final Map<Long, PeerId> targets = BoundedCollections.map(RELAYS_MAX);
     private boolean leaving;
 
     ProbeResponder(PeerId self, Host host, Links links) {
@@ -48,12 +52,20 @@ final class ProbeResponder {
         NodeRef target = request.target();
         long nonce = host.random();
         byNonce.put(nonce, new Relay(address, from, request.nonce()));
+        targets.put(nonce, target.peer());
         if (byNonce.size() > RELAYS_MAX) {
             Iterator<Long> oldest = byNonce.keySet().iterator();
             oldest.next();
             oldest.remove();
         }
         links.sendUnreliable(links.current(target).address(), PeerId.UNKNOWN, Links.NODE_GROUP, new Message.Probe(nonce, target.peer()));
+    }
+
+    /** Tells those for whom this node is probing a peer that its port is closed. The complement of their nonce sets that apart from a witness's agreement. */
+    void onPortClosed(PeerId target) {
+        targets.entrySet().stream().filter(probe -> probe.getValue().equals(target)).map(probe -> byNonce.get(probe.getKey())).filter(Objects::nonNull)
+            .forEach(relay -> links.sendUnreliable(relay.asker(), relay.askerId(), Links.NODE_GROUP, new Message.Unreachable(~relay.askersNonce())));
+        targets.values().removeIf(target::equals);
     }
 
     /** True if the reply was for another member. */

@@ -1,9 +1,12 @@
 package org.gavel.protocol.heartbeat;
 
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.FailureCause;
 
 /**
@@ -29,6 +32,7 @@ final class Suspicion {
 
     private static final int ROUNDS_PER_PATIENCE = 8;
     private static final int QUIET_ROUNDS = 2;
+    private static final int RELAYS_AFTER_CRASH = 2;
 
     /** A timer that is later than this may have unread answers behind it. */
     static final long PUNCTUAL_MS = 25;
@@ -54,6 +58,7 @@ final class Suspicion {
     private final HeartbeatSettings settings;
     private final long lastHeardMs;
     private final Set<Source> crashReporters = EnumSet.noneOf(Source.class);
+    private final Set<PeerId> relaysWithHints = new HashSet<>();
     private int rounds;
     private long roundMs;
     private long unansweredMs;
@@ -107,6 +112,7 @@ final class Suspicion {
     /** Begins a round, and returns its length. */
     long beginRound(boolean isDead, long patienceMs, long resendMs) {
         long shortestMs = overdueRoundMs(patienceMs);
+        relaysWithHints.clear();
         if (isDead || exhausted && evidence == Evidence.OVERDUE && unansweredMs >= patienceMs + 2 * shortestMs) {
             roundMs = Math.max(shortestMs, Math.min(2 * roundMs, isDead ? settings.periodMs() : settings.patienceMs()));
         } else {
@@ -117,6 +123,22 @@ final class Suspicion {
             };
         }
         return roundMs;
+    }
+
+    /**
+     * Notes that a relay has found the port closed too. Once all have, their reports show how quick the network is
+     * now, which an idle link's estimate may not. The round then lasts only twice as long as they took.
+     *
+     * @return how much of the round remains, if that has changed
+     */
+    OptionalLong onRelaysHint(PeerId relay, long elapsedMs, long roundTripMs) {
+        long shorterMs = Math.max(CRASH_ROUND_MS_MIN, Math.max(2 * elapsedMs, roundTripMs));
+        boolean isLast = relaysWithHints.add(relay) && relaysWithHints.size() == RELAYS_AFTER_CRASH;
+        if (!isLast || evidence != Evidence.CRASH || saidGoodbye || shorterMs >= roundMs) {
+            return OptionalLong.empty();
+        }
+        roundMs = shorterMs;
+        return OptionalLong.of(shorterMs - elapsedMs);
     }
 
     /** Makes the rounds of a dead peer start short again. */
@@ -164,7 +186,7 @@ final class Suspicion {
     /** Returns how many probes other members should relay in this round, to rule out a single broken link. */
     int relayedProbes(long nowMs) {
         if (evidence == Evidence.CRASH) {
-            return 2;
+            return RELAYS_AFTER_CRASH;
         }
         return nowMs >= aloneAtMs() - settings.aloneMs() && (exhausted || evidence == Evidence.SILENCE) ? 1 : 0;
     }

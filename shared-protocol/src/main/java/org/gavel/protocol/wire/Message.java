@@ -108,7 +108,7 @@ public sealed interface Message {
     /** Asks a witness to probe a peer that is overdue. The sender repeats it until the suspicion is settled. */
     record Overdue(long nonce, NodeRef suspect, FailureCause cause) implements Message { }
 
-    /** Answers {@link Overdue} once the witness's own probes have gone unanswered for long enough. */
+    /** Answers {@link Overdue} once the witness's own probes have gone unanswered for long enough. With the complement of a {@link ProbeRequest}'s nonce, it reports a closed port. */
     record Unreachable(long nonce) implements Message { }
 
     /** Tests one path to a peer, direct or through a relay. The answer returns along the same path. */

@@ -7,6 +7,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks who announces a verdict (protocol.md section 5, rule 6). */
 class FailureNoticeTest {
@@ -73,6 +75,28 @@ class FailureNoticeTest {
 
         assertThat(monitor.told).containsExactly("suspected 2", "dead 2");
         assertThat(monitor.announced).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldEndALongRoundSoonAfterBothRelaysFindThePortClosed(boolean hasCrashed) {
+        DetectorPair four = new DetectorPair(4);
+        four.member(1).party.resendTimerMs(1_000);
+        four.watch(2);
+        // A living peer's replies are slower than the forged hints.
+        four.network.fate((from, to, message) -> List.of(from.uid().value() == 2 ? 30L : 1L));
+        if (hasCrashed) {
+            four.member(2).party.crash();
+        }
+        four.hint(2, FailureCause.PORT_UNREACHABLE);
+        four.network.runFor(2);
+
+        for (DetectorPair.Member relay : List.of(four.member(3), four.member(4))) {
+            relay.party.pass(() -> relay.detector.hint(four.peer(2), FailureCause.PORT_UNREACHABLE));
+        }
+        four.network.runFor(Suspicion.CRASH_ROUND_MS_MIN);
+
+        assertThat(four.member(1).told).containsExactly("suspected 2", hasCrashed ? "dead 2" : "cleared 2");
     }
 
     @Test

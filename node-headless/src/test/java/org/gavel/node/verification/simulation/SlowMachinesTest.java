@@ -149,7 +149,7 @@ class SlowMachinesTest {
             startClass(seed);
             world.nodes().forEach(node -> node.host().chargeEachDatagram(CLASS_NODES * DATAGRAM_MICROS));
             world.run(FAILOVER_MS_MAX + random.nextLong(FAILOVER_MS_MAX));
-            assertThat(world.isSettled()).isTrue();
+            assertThat(world.isSettled()).as("settled before the kill").isTrue();
             SimulatedNode manager = world.manager();
             SimulatedNode heir = world.nodes().stream()
                     .filter(node -> node != manager && node.status().auctionId().isEmpty())
@@ -169,7 +169,9 @@ class SlowMachinesTest {
             world.run(FAILOVER_MS_MAX);
 
             assertThat(first).isSameAs(heir);
-            assertThat(world.isSettled()).isTrue();
+            assertThat(world.isSettled())
+                    .as("settled afterwards")
+                    .isTrue();
             assertThat(world.manager()).isSameAs(heir);
             assertThat(elections).as("the epochs of the elections").hasSize(1);
         });
