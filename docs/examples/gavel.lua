@@ -4,7 +4,7 @@ local gavel = Proto("gavel", "Gavel")
 
 local VERSION = 27
 local MAGIC, SURVEY_MAGIC = 0x6A7E, 0x6A7F
-local PREFIX_BYTES, HEADER_BYTES, FRAME_BYTES, FRAGMENT_BYTES = 20, 92, 13, 12
+local PREFIX_BYTES, HEADER_BYTES, FRAME_BYTES, FRAGMENT_BYTES = 20, 100, 13, 12
 local COMPRESSED = 0x80000000 -- This bit of the fields' length says that the entries after them are compressed.
 local FRAGMENT, ANNOUNCE, RESET, ENCRYPTED, REFUSAL = 2, 8, 32, 64, 128
 
@@ -22,7 +22,7 @@ local TYPES = {
   [64] = "PathCheck", [65] = "Relay", [66] = "Relayed", [67] = "Forgotten", [68] = "FaultSurvey",
   [69] = "FaultSurveyReply", [70] = "PreVote", [71] = "PreVoteReply", [72] = "Doubtful", [73] = "Recover",
   [74] = "LossQuery", [75] = "LossReply", [76] = "KeptDown", [77] = "CrowdReply", [78] = "MulticastAck",
-  [120] = "ProcessCheck",
+  [79] = "TookOver", [120] = "ProcessCheck",
 }
 
 local function decimal(name, label) return ProtoField.uint64("gavel." .. name, label, base.DEC) end
@@ -40,6 +40,7 @@ local HEADER = {
   hex("receiver", "Receiver"), decimal("receiver_incarnation", "Receiver's incarnation"), decimal("link", "Link"),
   decimal("sequence", "Sequence number"), decimal("ack_link", "Acknowledged link"),
   decimal("acked", "Acknowledged up to"), hex("ack_bitmap", "Further acknowledgements"),
+  decimal("logical_time", "Logical time"),
 }
 local field = {
   version = ProtoField.uint8("gavel.version", "Protocol version"),

@@ -84,7 +84,7 @@ class ArchitectureTest {
     void shouldLetTraceEventKnowNothingButIdentityAndItsValues() {
         noClasses().that().haveFullyQualifiedName(TRACE_EVENT).should()
                 .dependOnClassesThat(resideInAnyPackage("org.gavel..").and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "identity")))
-                        .and(DescribedPredicate.not(describe("its values", c -> c.getName().matches(PROTOCOL + "wire.(Finding|FailureCause|ElectionRecord.*)"))))
+                        .and(DescribedPredicate.not(describe("its values", c -> c.getName().matches(PROTOCOL + "wire.(Finding|FailureCause|ElectionRecord.*|Succession)"))))
                         .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT) || c.getName().equals(TRACE_KIND)))))
                 .because("it and its kind are the only classes of monitor that lower layers use").check(CLASSES);
     }

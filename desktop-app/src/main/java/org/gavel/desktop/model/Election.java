@@ -21,14 +21,14 @@ public record Election(ElectionAccount account, String sentence, List<Step> step
 
     /** A longer time between the suspicion and the first token was spent waiting for nodes, as after a power cut. */
     private static final long WAIT_MAX_MS = 5_000;
-    /** A script that ended by a status alone is dated by the status, which follows the events within this time. */
-    private static final long STATUS_LAG_MS = 2_000;
+    /** The leader and its replicas date one record within this time of each other. */
+    private static final long COPY_LAG_MS = 2_000;
 
     /** Returns whether the script describes this election. */
     public boolean isOf(ElectionScript script) {
         return account.group() == script.group()
                 && account.leader().equals(script.leader())
-                && Math.abs(atMs() - script.endedMs()) <= STATUS_LAG_MS;
+                && Math.abs(atMs() - script.endedMs()) <= COPY_LAG_MS;
     }
 
     /** Returns when the new leader began to serve. */

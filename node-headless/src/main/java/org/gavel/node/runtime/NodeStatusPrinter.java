@@ -53,7 +53,7 @@ final class NodeStatusPrinter {
         return changed.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", changed));
     }
 
-    /** Receives this node's trace events, from which the elections are reconstructed. */
+    /** Receives this node's trace events, which hold the records of the elections. */
     void onTraceEvent(TraceEvent event) {
         names.learn(event);
         elections.add(event);
@@ -84,7 +84,7 @@ final class NodeStatusPrinter {
     }
 
     /**
-     * Describes the elections since the last poll as far as this node saw them, in the same words as {@code explain}.
+     * Describes the elections since the last poll, in the same words as {@code explain}.
      */
     List<String> elections(long nowMs) {
         List<ElectionAccount> accounts = elections.take(nowMs);

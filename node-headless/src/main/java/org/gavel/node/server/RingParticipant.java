@@ -15,6 +15,7 @@ import org.gavel.node.server.membership.Verdicts;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
@@ -302,10 +303,11 @@ final class RingParticipant implements CurrentRing {
         }
 
         @Override
-        public void onFound(long logId, long instanceId) {
+        public void onFound(long logId, long instanceId, ElectionResult election) {
             context.doubt().onRefilled(logId);
             Configuration initial = new Configuration(0, 0, List.of(new Acceptor(context.self(), logId)), "");
             openSession(new PersistentState.Ring(instanceId, logId), initial);
+            session.ring().election().onBootstrapped(election);
             session.ring().group().takeOver(1);
         }
 

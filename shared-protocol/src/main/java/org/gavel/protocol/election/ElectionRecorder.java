@@ -13,6 +13,7 @@ import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Message.Trail;
+import org.gavel.protocol.wire.Succession.Effort;
 
 /**
  * Writes one member's share of an election's record into the tokens that it sends. It makes no decisions.
@@ -30,39 +31,54 @@ final class ElectionRecorder {
     private final Host host;
     private final ElectionRing ring;
     private final ElectionListener listener;
+    private final ElectionTally tally;
     private ElectionCause cause;
     private long causeAtMs;
 
     /** The marks with which the highest token, or the announcement, arrived. */
     private String marks = "";
 
+    /** The sum of the tallies with which it arrived. */
+    private Effort effort = Effort.NONE;
+
     ElectionRecorder(Uid self, Host host, ElectionRing ring, ElectionListener listener) {
         this.self = self;
         this.host = host;
         this.ring = ring;
         this.listener = listener;
+        tally = new ElectionTally(host);
+    }
+
+    ElectionTally tally() {
+        return tally;
     }
 
     /** Forgets the previous attempt. */
     void begin() {
         cause = null;
         marks = "";
+        effort = Effort.NONE;
     }
 
     /** Learns the cause of a token, even of one that is discarded. */
     void learn(Trail trail) {
-        merge(trail == null ? null : trail.cause());
+        if (trail != null) {
+            merge(trail.cause());
+            tally.onCause(trail.cause());
+            tally.onAge(trail.ageMs());
+        }
     }
 
     /** Continues the marks of a token. */
     void follow(Trail trail) {
         marks = trail == null ? "" : bounded(trail.marks());
+        effort = trail == null ? Effort.NONE : trail.effort();
     }
 
     /** Takes the finished record as it is. */
     void adopt(Trail trail) {
         begin();
-        learn(trail);
+        merge(trail == null ? null : trail.cause());
         follow(trail);
     }
 
@@ -82,12 +98,12 @@ final class ElectionRecorder {
         StringBuilder all = new StringBuilder(marks);
         all.append(tag(self)).append((isCandidate ? Part.CANDIDATE : Part.RELAY).ordinal());
         ring.passedOver().forEach((uid, part) -> all.append(tag(uid)).append(part.ordinal()));
-        return new Trail(trail().cause(), bounded(all.toString()));
+        return new Trail(trail().cause(), bounded(all.toString()), tally.addedTo(effort, cause.former()), tally.ageMs());
     }
 
     /** Returns the trail as it stands, or null if no record is kept. */
     Trail trail() {
-        return cause == null ? null : new Trail(cause.after(host.nowMs() - causeAtMs), marks);
+        return cause == null ? null : new Trail(cause.after(host.nowMs() - causeAtMs), marks, effort, tally.ageMs());
     }
 
     /** Returns the record, or null if none is kept. */
@@ -102,6 +118,17 @@ final class ElectionRecorder {
             parts.computeIfAbsent(member.uid(), uid -> byTag.get(tag(uid)));
         }
         return cause == null ? null : new ElectionRecord(trail().cause(), parts);
+    }
+
+    /** Returns the nominee's result, or null if no record is kept. Its announcement will pass each member once. */
+    ElectionResult result(Uid caller) {
+        ElectionRecord record = read();
+        if (record == null) {
+            return null;
+        }
+        int lap = record.members(Part.CANDIDATE).size() + record.members(Part.RELAY).size();
+        Effort total = new Effort(effort.messages() + (lap > 1 ? lap : 0), effort.rounds() + 1, effort.isWhole());
+        return new ElectionResult(record, total, caller, tally.ageMs(), host.nowMs());
     }
 
     private static String tag(Uid uid) {

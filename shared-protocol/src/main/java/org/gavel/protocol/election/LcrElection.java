@@ -88,6 +88,7 @@ public final class LcrElection {
         if (!ring.selfIsMember()) {
             becomeIdle();
         } else if (isRunning()) {
+            recorder.tally().onNewView();
             enter(epoch, "view " + view + " was installed in the meantime");
         }
     }
@@ -97,6 +98,7 @@ public final class LcrElection {
         if (!ring.isDead(uid) || !isRunning()) {
             return;
         }
+        recorder.tally().onLost(uid);
         if (uid.equals(leader) || uid.equals(best)) {
             restartAbove(epoch, uid.shortForm() + ", the candidate with the highest ID, died");
         } else if (state == ElectionState.OUTBID && ring.othersAreDead()) {
@@ -156,6 +158,11 @@ public final class LcrElection {
         NodeRef next = ring.successor();
         return new ElectionStatus(state, ring.view(), epoch, ring.selfIsCandidate(), best == null ? Uid.NOBODY : best, leader, trace.forwarded(),
                 trace.discarded(), bestHops, next == null ? Uid.NOBODY : next.uid(), trace.reason());
+    }
+
+    /** Returns what this member's token has brought back, or null if no record is kept. It is for {@link ElectionListener#onNominated}. */
+    public ElectionResult result() {
+        return recorder.result(bestInitiator);
     }
 
     public ElectionCounters counters() {
@@ -318,6 +325,7 @@ public final class LcrElection {
         leader = Uid.NOBODY;
         trace.begin(why);
         recorder.begin();
+        recorder.tally().onAttempt();
         expectResultIn(settings.noResultMs());
     }
 
@@ -339,6 +347,7 @@ public final class LcrElection {
         hops.abandonToken();
         timers.cancel(Deadline.RETRY);
         expectResultIn(settings.takeOverMs());
+        recorder.tally().onNomination();
         trace.nominated(sender, number, recorder);
         sendElected(1, false);
         listener.onNominated(epoch);
@@ -346,6 +355,7 @@ public final class LcrElection {
 
     private void becomeDecided(Uid sender, long number) {
         state = ElectionState.DECIDED;
+        recorder.tally().onNomination();
         timers.cancel(Deadline.RETRY);
         expectResultIn(settings.takeOverMs());
         trace.step(TraceKind.ELECTED, leader, leader.shortForm() + " was elected for epoch " + epoch, sender, number);
@@ -353,6 +363,7 @@ public final class LcrElection {
 
     private void becomeIdle() {
         failures = 0;
+        recorder.tally().end();
         state = ElectionState.IDLE;
         timers.cancelAll();
         hops.abandonToken();
@@ -361,6 +372,7 @@ public final class LcrElection {
     /** The successor does not take the token: the next one gets the best candidate seen. */
     private void becomeSkipping(NodeRef successor, Part part, String why) {
         ring.skip(successor.uid(), part);
+        recorder.tally().onLost(successor.uid());
         hops.abandonTo(successor);
         trace.step(TraceKind.SKIPPED, successor.uid(), "skipped successor " + successor.uid().shortForm() + ": " + why);
         repair();
@@ -382,10 +394,12 @@ public final class LcrElection {
         NodeRef next = ring.successor();
         if (next != null) {
             boolean stands = state != ElectionState.RELAY && self.uid().compareTo(best) <= 0;
+            recorder.tally().onSent();
             Message.Token token = new Message.Token(ring.view(), epoch, best, bestInitiator, bestHops + 1, hops.nextNumber(), recorder.extended(stands));
             String sentence = "sent the token of " + ElectionRing.nameOf(best) + " to " + next.uid().shortForm();
-            hops.sendToken(next, token, repair);
+            // The event comes first, so that the datagram carries its logical time.
             trace.step(repair ? TraceKind.TOKEN_REPAIRED : TraceKind.TOKEN_SENT, best, sentence, next.uid(), token.number());
+            hops.sendToken(next, token, repair);
         } else if (state == ElectionState.PARTICIPANT) {
             host.atEndOfPass(this::nominateIfAlone);
         }
@@ -401,9 +415,10 @@ public final class LcrElection {
     private void sendElected(int hopCount, boolean repair) {
         NodeRef next = ring.successor();
         if (next != null) {
+            recorder.tally().onSent();
             Message.Elected elected = new Message.Elected(ring.view(), epoch, leader, hopCount, hops.nextNumber(), recorder.trail());
-            hops.sendElected(next, elected, repair);
             trace.announced(next.uid(), elected, recorder);
+            hops.sendElected(next, elected, repair);
         }
     }
 

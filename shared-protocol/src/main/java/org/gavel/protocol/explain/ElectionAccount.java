@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.Succession;
+import org.gavel.protocol.wire.Succession.Phases;
 
 /**
  * Describes how one group got its leader.
@@ -13,15 +15,17 @@ import org.gavel.protocol.link.Links;
  * @param log identifies the group's log, because events of two rings may be received at once
  * @param epoch the epoch of the new leader
  * @param leader the new leader
- * @param former the previous leader; NOBODY if there was none or no event mentions it
+ * @param former the previous leader; NOBODY if there was none or no record names it
  * @param formerEpoch the epoch of the previous leader, or 0
  * @param cause what happened to the previous leader
  * @param sinceMs when the previous leader was first suspected, or else when the election began, by the wall clock of
  *     the reporting node
  * @param atMs when the new leader began to serve
+ * @param durationMs the one figure that every reader gives for the change: the sum of its phases, or else the time
+ *     since the first suspicion
  * @param candidates the candidates that the winning token has passed; empty if there was no election
- * @param messages the number of tokens and announcements sent in that period, counting each hop once
- * @param isWhole true if every participant reported its events, so that the counts are exact
+ * @param messages the tokens that the winning one has added up, and one announcement for each member
+ * @param isWhole true if no member was lost during the election, so that the counts are exact
  * @param rounds the number of elections needed; only the last one produced a leader
  * @param lost the number of entries that were known to be committed and that the new leader lacks
  * @param forgotten true if an operator removed replicas from the quorum. Entries that only they held are lost, and
@@ -42,6 +46,8 @@ public record ElectionAccount(
         Cause cause,
         long sinceMs,
         long atMs,
+        long durationMs,
+        Phases phases,
         List<Uid> candidates,
         int messages,
         boolean isWhole,
@@ -113,7 +119,7 @@ public record ElectionAccount(
     /** The time since a node lost contact is not the election's duration, because the leader may have kept serving. */
     private String delay() {
         boolean suspected = reelection != null && reelection.reason() == Reelection.Reason.LOST_CONTACT;
-        return suspected ? "After " + duration(atMs - sinceMs) + ", " : "";
+        return suspected ? "After " + duration(durationMs) + ", " : "";
     }
 
     private String change(Names names) {
@@ -121,9 +127,9 @@ public record ElectionAccount(
         String tookOver = isOfRing() ? "took over as manager" : "took over " + names.auction(group);
         return switch (cause) {
             case FIRST -> "is the first " + role + (isOfRing() && another ? " of another ring" : "");
-            case ITSELF -> "was re-elected " + role + (delay().isEmpty() ? " in " + duration(atMs - sinceMs) : "");
+            case ITSELF -> "was re-elected " + role + (delay().isEmpty() ? " in " + duration(durationMs) : "");
             case UNKNOWN -> tookOver; // No event shows when the previous leader was first suspected.
-            case ENDED, SILENT, YIELDED -> tookOver + " in " + duration(atMs - sinceMs);
+            case ENDED, SILENT, YIELDED -> tookOver + " in " + duration(durationMs);
         };
     }
 
@@ -154,6 +160,23 @@ public record ElectionAccount(
         return name.endsWith(node.shortForm()) ? name : name + " (" + node.shortForm() + ")";
     }
 
+    /** Returns the phases as a sentence, or an empty string if none was measured. */
+    public String phasesSentence() {
+        List<String> known = new ArrayList<>();
+        if (cause.isFailure()) {
+            known.add("the silence " + phase(phases.silenceMs()));
+        }
+        if (!candidates.isEmpty()) {
+            known.add("the election " + phase(phases.electionMs()));
+        }
+        known.add("promises and the log " + phase(phases.recoveryMs()));
+        return phases.equals(Phases.NONE) ? "" : "The phases: " + String.join(", ", known) + ".";
+    }
+
+    private static String phase(long ms) {
+        return ms == Succession.UNKNOWN ? "was not measured" : "took " + duration(ms);
+    }
+
     /** Returns why this candidate won, or an empty string if there was no election. */
     public String why() {
         if (candidates.isEmpty()) {
@@ -182,7 +205,7 @@ public record ElectionAccount(
     }
 
     /** Formats tenths of a second, or milliseconds where a tenth would be too coarse. */
-    private static String duration(long ms) {
+    public static String duration(long ms) {
         return ms < 500 ? Math.max(0, ms) + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
     }
 }

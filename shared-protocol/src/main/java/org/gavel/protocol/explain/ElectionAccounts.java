@@ -10,11 +10,8 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
@@ -24,11 +21,13 @@ import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
+import org.gavel.protocol.wire.Succession;
+import org.gavel.protocol.wire.Succession.Phases;
 
 /**
- * Joins each election's record to the time and the messages that trace events show. Events may arrive in any order and
- * more than once. An account is produced once its leader serves and the events of the last messages have had time to
- * arrive.
+ * Finds each new leader's record in the trace events, and keeps the events that show its election step by step. Events
+ * may arrive in any order and more than once, and one copy of a record is enough.
  */
 public final class ElectionAccounts {
     /** The maximum number of events kept for all elections together. The oldest are dropped first. */
@@ -48,6 +47,13 @@ public final class ElectionAccounts {
 
     private static final Set<TraceKind> VERDICTS = Set.of(TraceKind.SUSPECTED, TraceKind.DEAD, TraceKind.CLEARED);
 
+    private static final Set<TraceKind> WITH_COMMIT_INDEX =
+            Set.of(TraceKind.CANDIDATE, TraceKind.FOLLOWS, TraceKind.SERVING);
+
+    /** The leader's own report has the exact time, unless its clock has jumped since. */
+    private static final Comparator<TraceEvent> BEST_DATED = Comparator.comparing(ElectionAccounts::isMisdated)
+            .thenComparing(event -> !event.is(TraceKind.SERVING));
+
     private final int eventsMax;
     private final long leaderReportWaitMs;
     private final Deque<TraceEvent> events = new ArrayDeque<>();
@@ -61,14 +67,11 @@ public final class ElectionAccounts {
         }
     };
 
-    private final Map<Long, Set<Long>> reported = new HashMap<>();
+    /** The leaders whose accounts have been returned. */
+    private final Map<Leading, Uid> reported = new HashMap<>();
+
     /** No account is due before this time. */
     private long nextMs = Long.MAX_VALUE;
-
-    /**
-     * Identifies one message. The epoch is included because a node that rejoins a ring restarts its message numbers.
-     */
-    private record Hop(MessageKey key, long epoch) {}
 
     private record Leading(long log, long epoch) {}
 
@@ -132,94 +135,77 @@ public final class ElectionAccounts {
 
     /**
      * Returns the accounts not yet returned of all leaders that began to serve at least {@link #SETTLE_MS} before this
-     * time. If only followers report a leader, {@link #LEADER_REPORT_WAIT_MS} applies instead.
+     * time. If only replicas report a leader, {@link #LEADER_REPORT_WAIT_MS} applies instead.
      */
     public List<ElectionAccount> take(long untilMs) {
         if (untilMs < nextMs) {
             return List.of();
         }
-        nextMs = events.stream()
+        List<TraceEvent> reports = events.stream()
+                .filter(event -> event.succession() != null && !reported.containsKey(leading(event)))
+                .sorted(Comparator.comparingLong(ElectionAccounts::servedAtMs))
+                .toList();
+        nextMs = reports.stream()
                 .mapToLong(this::dueMs)
                 .filter(ms -> ms > untilMs)
                 .min()
                 .orElse(Long.MAX_VALUE);
-        List<TraceEvent> due = new ArrayList<>(events.stream()
-                .filter(e -> isServing(e) && dueMs(e) <= untilMs && !isReported(e))
-                .toList());
-        events.stream()
-                .filter(e -> isLed(e) && dueMs(e) <= untilMs && !isReported(e) && sawElection(e))
-                .map(ElectionAccounts::serving)
-                .forEach(due::add);
-        if (due.isEmpty()) {
-            return List.of();
-        }
-        List<TraceEvent> ordered = CausalOrder.of(new ArrayList<>(events));
         List<ElectionAccount> accounts = new ArrayList<>();
-        for (TraceEvent serving : due) {
-            if (reported.computeIfAbsent(serving.facts().log(), log -> new HashSet<>())
-                    .add(serving.epoch())) {
-                accounts.add(account(serving, ordered));
+        for (TraceEvent due : reports) {
+            if (dueMs(due) <= untilMs) {
+                // A predecessor's account comes first, even if it would wait longer for its leader's own report.
+                reports.stream()
+                        .filter(one -> one.facts().log() == due.facts().log() && one.epoch() <= due.epoch())
+                        .sorted(Comparator.comparingLong(TraceEvent::epoch).thenComparing(BEST_DATED))
+                        .forEach(report -> addAccount(report, accounts));
             }
         }
         return accounts;
     }
 
+    private void addAccount(TraceEvent report, List<ElectionAccount> accounts) {
+        if (!reported.containsKey(leading(report))) {
+            accounts.add(account(report));
+            reported.put(leading(report), report.succession().leader());
+        }
+    }
+
     /** Returns the time at which this event makes an account due. Most events never do. */
     private long dueMs(TraceEvent event) {
-        return isServing(event)
-                ? event.atMs() + SETTLE_MS
-                : isLed(event) ? event.atMs() + leaderReportWaitMs : Long.MAX_VALUE;
+        if (event.succession() == null) {
+            return Long.MAX_VALUE;
+        }
+        return event.atMs()
+                + (isMisdated(event) ? event.clockErrorMs() : 0)
+                + (event.is(TraceKind.SERVING) ? SETTLE_MS : leaderReportWaitMs);
     }
 
-    private boolean isReported(TraceEvent serving) {
-        return reported.getOrDefault(serving.facts().log(), Set.of()).contains(serving.epoch());
+    private static boolean isMisdated(TraceEvent event) {
+        return event.clockErrorMs() > SETTLE_MS;
     }
 
-    private static boolean isServing(TraceEvent event) {
-        return event.protocol().equals("replication") && event.is(TraceKind.SERVING) && event.epoch() > 0;
+    private static Leading leading(TraceEvent event) {
+        return new Leading(event.facts().log(), event.epoch());
     }
 
-    private static boolean isLed(TraceEvent event) {
-        return event.protocol().equals("replication") && event.is(TraceKind.LED) && event.epoch() > 0;
-    }
-
-    /**
-     * Returns true if the reporting node took part in the election. A node that joined or restarted later learns of a
-     * leader long after it was elected.
-     */
-    private boolean sawElection(TraceEvent led) {
-        return events.stream()
-                .anyMatch(e -> e.protocol().equals("election")
-                        && e.facts() != null
-                        && e.node().equals(led.node())
-                        && e.epoch() == led.epoch()
-                        && e.facts().log() == led.facts().log());
-    }
-
-    /** Builds the event that the leader itself would have reported. */
-    private static TraceEvent serving(TraceEvent led) {
-        return new TraceEvent(
-                        led.atMs(),
-                        led.subject(),
-                        "replication",
-                        TraceKind.SERVING.word(),
-                        led.group(),
-                        led.subject(),
-                        led.sentence())
-                .with(led.facts().log(), led.epoch(), led.facts().index(), null);
+    /** Returns when the leader began to serve. A replica knows only when the record arrived. */
+    public static long servedAtMs(TraceEvent report) {
+        return report.atMs() - (report.is(TraceKind.SERVING) ? 0 : report.facts().recordedAgoMs());
     }
 
     /**
-     * Returns the retained events of an election in causal order, from the first suspicion of the previous leader until
-     * all nodes know the new one.
+     * Returns the retained events of an election in logical order, from the first suspicion of the previous leader
+     * until all nodes know the new one.
      */
     public List<TraceEvent> events(ElectionAccount account) {
-        return CausalOrder.of(events.stream()
-                .filter(e -> e.atMs() >= account.sinceMs()
-                        && e.atMs() <= account.atMs() + SETTLE_MS
-                        && belongsTo(e, account))
-                .distinct()
-                .toList());
+        Set<TraceEvent> seen = new HashSet<>();
+        List<TraceEvent> own = events.stream()
+                .filter(event -> event.atMs() + event.clockErrorMs() >= account.sinceMs()
+                        && event.atMs() <= account.atMs() + SETTLE_MS
+                        && belongsTo(event, account)
+                        && seen.add(event.at(0, 0)))
+                .toList();
+        return LogicalOrder.ofElection(own, account.sinceMs());
     }
 
     private static boolean belongsTo(TraceEvent event, ElectionAccount account) {
@@ -237,130 +223,102 @@ public final class ElectionAccounts {
                         && event.epoch() <= account.epoch();
     }
 
-    // ---------------------------------------------------------------- Building one account
+    // ---------------------------------------------------------------- Wording one record
 
-    private ElectionAccount account(TraceEvent serving, List<TraceEvent> all) {
-        long epoch = serving.epoch();
-        List<TraceEvent> group = all.stream()
-                .filter(e -> e.group() == serving.group()
-                        && e.facts() != null
-                        && e.facts().log() == serving.facts().log()
-                        && e.epoch() <= epoch)
+    private ElectionAccount account(TraceEvent report) {
+        Succession record = report.succession();
+        long log = report.facts().log();
+        long atMs = servedAtMs(report);
+        // A winner that has been restarted knows its predecessor's epoch only. That epoch's own record has the name.
+        Uid former = record.former().isNobody()
+                ? reported.getOrDefault(new Leading(log, record.formerEpoch()), Uid.NOBODY)
+                : record.former();
+        Nomination nomination = Nomination.in(report);
+        Cause cause = record.adoptedIndex() == 0
+                ? Cause.FIRST
+                : former.equals(record.leader()) ? Cause.ITSELF : nomination.cause();
+        List<TraceEvent> inOrder = events.stream()
+                .sorted(Comparator.comparingLong(TraceEvent::atMs))
                 .toList();
-        TraceEvent before = before(group, epoch);
-        long formerEpoch = before == null ? 0 : before.epoch();
-        Uid former = before == null ? Uid.NOBODY : before.subject();
-        TraceEvent candidate = last(group, e -> e.is(TraceKind.CANDIDATE) && isOf(e, serving));
-        boolean first = candidate == null
-                ? formerEpoch == 0 && epoch == 1
-                : candidate.facts().index() == 0;
-        boolean knowsFormer = first || formerEpoch > 0;
-        // If the previous leader is unknown, earlier attempts may belong to its election.
-        List<TraceEvent> own = group.stream()
-                .filter(e -> knowsFormer ? e.epoch() > formerEpoch : e.epoch() == epoch)
-                .toList();
-        List<TraceEvent> election = own.stream()
-                .filter(e -> e.protocol().equals("election") && e.atMs() <= serving.atMs())
-                .toList();
-        if (first && election.isEmpty() && serving.group() == Links.RING_GROUP) {
-            election = bootstrapEvents(
-                    serving, all); // Nodes that find no ring elect one to bootstrap it, before the group exists.
-        }
-        Nomination nomination = Nomination.of(serving.node(), election).orElse(null);
-        TraceEvent promised = last(own, e -> e.is(TraceKind.PROMISED) && isOf(e, serving));
-        // Each attempt uses the next epoch, so a missing epoch means that its events are lost.
-        long tries = election.stream().mapToLong(TraceEvent::epoch).distinct().count();
-        Optional<Nomination> origin = origin(nomination, election, formerEpoch);
-        ElectionCause recorded = origin.map(Nomination::recorded).orElse(ElectionCause.NONE);
-        Cause ofFormer = former.equals(serving.node())
-                ? Cause.ITSELF
-                : origin.map(Nomination::cause).orElse(Cause.UNKNOWN);
-        Cause cause = first ? Cause.FIRST : ofFormer;
-        long beganMs = election.stream()
-                .filter(e -> first
-                        || e.epoch()
-                                == (nomination == null
-                                        ? epoch
-                                        : nomination.event().epoch()))
-                .mapToLong(TraceEvent::atMs)
-                .reduce((candidate == null ? serving : candidate).atMs(), Math::min);
-        long sinceMs = origin.map(found -> Math.max(before.atMs(), sinceMs(found, own, all)))
-                .orElse(beganMs);
-        Set<Hop> messages = hops(election.stream());
-        messages.removeAll(hops(election.stream().filter(e -> e.atMs() < sinceMs)));
-        election = election.stream().filter(e -> e.atMs() >= sinceMs).toList();
-        int rounds = (int) election.stream()
-                .filter(e -> e.is(TraceKind.NOMINATED) || e.is(TraceKind.ELECTED))
-                .mapToLong(TraceEvent::epoch)
-                .distinct()
-                .count();
-        boolean whole = knowsFormer
-                && cause != Cause.UNKNOWN
-                && (first || tries >= epoch - formerEpoch)
-                && isWhole(
-                        messages,
-                        election,
-                        former,
-                        all.stream()
-                                .filter(e -> e.atMs() >= sinceMs
-                                        && (e.group() == serving.group() || e.group() == Links.NODE_GROUP))
-                                .toList());
+        Finding finding = record.election().cause().finding();
         return new ElectionAccount(
-                serving.group(),
-                serving.facts().log(),
-                epoch,
-                serving.node(),
-                first ? Uid.NOBODY : former,
-                first ? 0 : formerEpoch,
+                report.group(),
+                log,
+                record.epoch(),
+                record.leader(),
+                former,
+                record.formerEpoch(),
                 cause,
-                sinceMs,
-                serving.atMs(),
-                nomination == null ? List.of() : nomination.members(Part.CANDIDATE),
-                messages.size(),
-                whole,
-                rounds,
-                promised == null
+                sinceMs(report),
+                atMs,
+                durationMs(record),
+                record.phases(),
+                nomination.members(Part.CANDIDATE),
+                record.effort().messages(),
+                record.effort().isWhole(),
+                record.effort().rounds(),
+                record.adoptedIndex() == Succession.UNKNOWN
                         ? ElectionAccount.LOST_UNKNOWN
-                        : Math.max(
-                                0,
-                                committedBefore(serving, group)
-                                        - promised.facts().index()),
-                own.stream().anyMatch(e -> e.is(TraceKind.FORGOTTEN)),
-                first
-                        && all.stream()
-                                .anyMatch(e -> e.group() == serving.group()
-                                        && (isServing(e) || isLed(e))
-                                        && e.atMs() < serving.atMs()
-                                        && e.facts().log() != serving.facts().log()),
-                recorded.finding() != null && recorded.finding().cause() == FailureCause.SHUTDOWN,
-                Trigger.of(recorded.finding()).orElse(null),
-                cause == Cause.ITSELF ? reelection(recorded, group, before) : null,
-                HigherIds.of(nomination, knownNodes(all, serving.atMs()), followers(all, serving, formerEpoch))
+                        : Math.max(0, committedBefore(report) - record.adoptedIndex()),
+                record.occasion().isForgetting(),
+                cause == Cause.FIRST && hasSeenAnotherLog(report),
+                finding != null && finding.cause() == FailureCause.SHUTDOWN,
+                Trigger.of(finding).orElse(null),
+                cause == Cause.ITSELF ? Reelection.of(record).orElse(null) : null,
+                HigherIds.of(
+                                record.election().parts().isEmpty() ? null : nomination,
+                                knownNodes(inOrder, atMs),
+                                followers(inOrder, report, record.formerEpoch()))
                         .except((node, reason) -> cause.isFailure() && node.equals(former)));
     }
 
-    /**
-     * Returns the record that says how the previous leader was lost. A later one may name a nominee that never served.
-     */
-    private static Optional<Nomination> origin(Nomination winning, List<TraceEvent> election, long formerEpoch) {
-        return Optional.ofNullable(winning)
-                .flatMap(last -> last.recorded().formerEpoch() == formerEpoch
-                        ? Optional.of(last)
-                        : Nomination.latest(
-                                election, earlier -> earlier.recorded().formerEpoch() == formerEpoch))
-                .filter(found -> formerEpoch > 0 && found.recorded().kind() != ElectionCause.Kind.NONE);
+    /** Returns the sum of the phases. If the silence is unknown, the time counts from the first suspicion. */
+    private static long durationMs(Succession record) {
+        Phases phases = record.phases();
+        boolean lacksSilence = phases.silenceMs() == Succession.UNKNOWN
+                && record.election().cause().kind() == ElectionCause.Kind.FAILED;
+        return lacksSilence || phases.equals(Phases.NONE) ? record.sinceAgoMs() : phases.totalMs();
     }
 
-    /** A record's age lacks the time that its token spent on the network, so events just before it count too. */
-    private static long sinceMs(Nomination origin, List<TraceEvent> own, List<TraceEvent> all) {
-        long recordedMs = origin.event().atMs() - origin.recorded().ageMs();
-        Stream<TraceEvent> verdicts = all.stream()
-                .filter(e -> e.finding() != null
-                        && e.subject().equals(origin.recorded().former()));
-        return Stream.concat(own.stream(), verdicts)
-                .mapToLong(TraceEvent::atMs)
-                .filter(ms -> ms >= recordedMs - SETTLE_MS)
-                .reduce(recordedMs, Math::min);
+    /** A record's ages lack the time that its tokens spent on the network, so events just before it count too. */
+    private long sinceMs(TraceEvent report) {
+        Succession record = report.succession();
+        long recordedMs = report.atMs() - report.facts().recordedAgoMs() - record.sinceAgoMs();
+        return record.phases().equals(Phases.NONE)
+                ? recordedMs
+                : events.stream()
+                        .filter(event -> event.finding() == null
+                                ? event.isOfLeadership()
+                                        && event.facts().log() == report.facts().log()
+                                        && event.epoch() > record.formerEpoch()
+                                : event.subject().equals(record.former()))
+                        .mapToLong(TraceEvent::atMs)
+                        .filter(ms -> ms >= recordedMs - SETTLE_MS)
+                        .reduce(recordedMs, Math::min);
+    }
+
+    private boolean hasSeenAnotherLog(TraceEvent report) {
+        return events.stream()
+                .anyMatch(event -> event.group() == report.group()
+                        && (event.is(TraceKind.SERVING) || event.is(TraceKind.LED))
+                        && event.facts() != null
+                        && event.atMs() < report.atMs()
+                        && event.facts().log() != report.facts().log());
+    }
+
+    /** Returns the highest index that any node knew to be committed under an earlier leader. */
+    private long committedBefore(TraceEvent report) {
+        long log = report.facts().log();
+        Stream<Long> traced = events.stream()
+                .filter(event -> event.isOfLeadership()
+                        && event.facts().log() == log
+                        && event.epoch() < report.epoch()
+                        && WITH_COMMIT_INDEX.contains(event.type()))
+                .map(event -> event.facts().index());
+        Stream<Long> seen = committed.entrySet().stream()
+                .filter(entry -> entry.getKey().log() == log && entry.getKey().epoch() < report.epoch())
+                .map(Map.Entry::getValue);
+        return Stream.concat(traced, seen).mapToLong(Long::longValue).max().orElse(0);
     }
 
     /** Returns the nodes that followed the previous leader, and had neither left nor been declared dead since. */
@@ -391,107 +349,4 @@ public final class ElectionAccounts {
         return nodes;
     }
 
-    /** A leader reports its request for a new epoch under the old one, so that event is selected by its time. */
-    private static Reelection reelection(ElectionCause cause, List<TraceEvent> group, TraceEvent before) {
-        List<TraceEvent> since = group.stream()
-                .filter(e -> e.epoch() > before.epoch() || e.is(TraceKind.FRESH_EPOCH) && e.atMs() > before.atMs())
-                .toList();
-        return Reelection.of(cause, since).orElse(null);
-    }
-
-    /**
-     * Returns the event with which the previous leader began to serve, or null if there was none or it is unknown. A
-     * node that had followers may never have served, because serving requires a committed entry of its own epoch. If
-     * that node's events were lost with it, the previous leader is unknown.
-     */
-    private static TraceEvent before(List<TraceEvent> group, long epoch) {
-        TraceEvent before = newest(group, e -> (isServing(e) || isLed(e)) && e.epoch() < epoch);
-        long known = before == null ? 0 : before.epoch();
-        boolean doubtful = group.stream()
-                .anyMatch(e -> e.is(TraceKind.FOLLOWS)
-                        && e.epoch() > known
-                        && e.epoch() < epoch
-                        && group.stream()
-                                .noneMatch(own -> own.is(TraceKind.CANDIDATE)
-                                        && own.epoch() == e.epoch()
-                                        && own.node().equals(e.subject())));
-        return doubtful ? null : before;
-    }
-
-    /** Returns true if the event comes from the same leader in the same epoch. */
-    private static boolean isOf(TraceEvent event, TraceEvent serving) {
-        return event.epoch() == serving.epoch() && event.node().equals(serving.node());
-    }
-
-    private static List<TraceEvent> bootstrapEvents(TraceEvent serving, List<TraceEvent> all) {
-        return all.stream()
-                .filter(e -> e.group() == Links.NODE_GROUP
-                        && e.protocol().equals("election")
-                        && e.facts() != null
-                        && e.atMs() <= serving.atMs())
-                .toList();
-    }
-
-    /** Returns the highest index that any node knew to be committed under an earlier leader. */
-    private long committedBefore(TraceEvent serving, List<TraceEvent> group) {
-        Stream<Long> reported = group.stream()
-                .filter(e -> e.epoch() < serving.epoch()
-                        && Set.of(TraceKind.CANDIDATE, TraceKind.FOLLOWS, TraceKind.SERVING)
-                                .contains(e.type()))
-                .map(e -> e.facts().index());
-        Stream<Long> seen = committed.entrySet().stream()
-                .filter(e ->
-                        e.getKey().log() == serving.facts().log() && e.getKey().epoch() < serving.epoch())
-                .map(Map.Entry::getValue);
-        return Stream.concat(reported, seen).mapToLong(Long::longValue).max().orElse(0);
-    }
-
-    private static TraceEvent last(List<TraceEvent> events, Predicate<TraceEvent> test) {
-        for (int i = events.size() - 1; i >= 0; i--) {
-            if (test.test(events.get(i))) {
-                return events.get(i);
-            }
-        }
-        return null;
-    }
-
-    /** Returns the first matching event of the highest epoch, or null. */
-    private static TraceEvent newest(List<TraceEvent> events, Predicate<TraceEvent> test) {
-        TraceEvent newest = null;
-        for (TraceEvent event : events) {
-            if (test.test(event) && (newest == null || event.epoch() > newest.epoch())) {
-                newest = event;
-            }
-        }
-        return newest;
-    }
-
-    private static Set<Hop> hops(Stream<TraceEvent> election) {
-        return election.filter(e -> e.message() != 0)
-                .map(e -> new Hop(MessageKey.of(e), e.epoch()))
-                .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    /**
-     * Returns true if every participant has reported its events, apart from the previous leader, which was only sent
-     * to. Any other node that was suspected and reports nothing may have continued the election in another partition.
-     *
-     * @param since the events about the nodes and this group from the start of the election on
-     */
-    private static boolean isWhole(Set<Hop> messages, List<TraceEvent> election, Uid former, List<TraceEvent> since) {
-        Set<Uid> reporters = new HashSet<>();
-        election.forEach(e -> reporters.add(e.node()));
-        long endMs = election.stream().mapToLong(TraceEvent::atMs).max().orElse(0);
-        boolean known = messages.stream()
-                .allMatch(m -> reporters.contains(m.key().sender())
-                        && (reporters.contains(m.key().receiver())
-                                || m.key().receiver().equals(former)));
-        return known
-                && since.stream()
-                        .noneMatch(e -> e.isForgetting()
-                                || e.protocol().equals("heartbeat")
-                                        && e.atMs() <= endMs
-                                        && !e.subject().equals(former)
-                                        && !reporters.contains(e.subject()));
-    }
 }

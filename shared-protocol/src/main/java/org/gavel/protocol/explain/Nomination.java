@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.ElectionRecord.Part;
 /** Reads an election's record from the event in which the nominee, or any other member, has kept it. */
 public record Nomination(TraceEvent event) {
     /** Returns the latest record among the events. The nominee's own copy has the most exact times. */
-    static Optional<Nomination> latest(List<TraceEvent> events, Predicate<Nomination> isWanted) {
+    public static Optional<Nomination> latest(List<TraceEvent> events, Predicate<Nomination> isWanted) {
         return events.stream()
                 .filter(event -> event.facts() != null && event.facts().election() != null)
                 .sorted(Comparator.comparingLong(TraceEvent::epoch).thenComparing(e -> e.is(TraceKind.NOMINATED)))
@@ -23,9 +23,19 @@ public record Nomination(TraceEvent event) {
                 .reduce((first, second) -> second);
     }
 
-    /** Returns the latest nomination of this node. */
+    /** Returns the nomination in a new leader's record. It has no members if no election was held. */
+    public static Nomination in(TraceEvent report) {
+        return new Nomination(report.withRecord(report.succession().election()));
+    }
+
+    /** Returns the nomination in this node's record as the new leader, or else its latest one. */
     public static Optional<Nomination> of(Uid nominee, List<TraceEvent> events) {
-        return latest(events, found -> found.event.subject().equals(nominee));
+        return events.stream()
+                .filter(event -> event.succession() != null && event.subject().equals(nominee))
+                .filter(report -> !report.succession().election().parts().isEmpty())
+                .reduce((first, second) -> second)
+                .map(Nomination::in)
+                .or(() -> latest(events, found -> found.event.subject().equals(nominee)));
     }
 
     public List<Uid> members(Part part) {

@@ -1,12 +1,9 @@
 package org.gavel.protocol.explain;
 
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * Says why a leader was elected again.
@@ -25,24 +22,19 @@ public record Reelection(Reason reason, Uid node, boolean withoutQuorum) {
         CALLED
     }
 
-    /**
-     * Returns the reason that the events hold, if any.
-     *
-     * @param since the group's events since the leader last began to serve
-     */
-    static Optional<Reelection> of(ElectionCause cause, List<TraceEvent> since) {
-        boolean withoutQuorum = since.stream().anyMatch(e -> e.is(TraceKind.TAKE_OVER_FAILED));
+    /** Returns the reason that the record holds, if any. */
+    static Optional<Reelection> of(Succession record) {
+        ElectionCause cause = record.election().cause();
+        Succession.Occasion occasion = record.occasion();
+        Reelection found;
         if (cause.kind() == ElectionCause.Kind.FAILED) {
-            return Optional.of(new Reelection(Reason.LOST_CONTACT, cause.witness(), withoutQuorum));
+            found = new Reelection(Reason.LOST_CONTACT, cause.witness(), occasion.hadNoQuorum());
+        } else if (!occasion.confirmedDead().isNobody()) {
+            found = new Reelection(Reason.CONFIRMED_DEAD, occasion.confirmedDead(), occasion.hadNoQuorum());
+        } else {
+            found = new Reelection(Reason.CALLED, occasion.caller(), occasion.hadNoQuorum());
         }
-        return earliest(since, TraceKind.FRESH_EPOCH)
-                .map(e -> new Reelection(Reason.CONFIRMED_DEAD, e.subject(), withoutQuorum))
-                .or(() -> earliest(since, TraceKind.STARTED)
-                        .map(e -> new Reelection(Reason.CALLED, e.node(), withoutQuorum)));
-    }
-
-    private static Optional<TraceEvent> earliest(List<TraceEvent> events, TraceKind kind) {
-        return events.stream().filter(e -> e.is(kind)).min(Comparator.comparingLong(TraceEvent::atMs));
+        return Optional.of(found).filter(reason -> !reason.node().isNobody());
     }
 
     /** Returns the reason as a sentence, such as "birch lost contact with amber." */

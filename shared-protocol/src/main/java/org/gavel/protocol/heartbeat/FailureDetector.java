@@ -291,6 +291,7 @@ public final class FailureDetector {
         if (peer == null || peer.health == Health.CONFIRMED_DEAD) {
             return;
         }
+        peer.lastMessageMs = host.nowMs();
         if (peer.health == Health.ALIVE) {
             peer.lastHeardMs = host.nowMs();
             peer.everHeard = true;

@@ -29,6 +29,9 @@ final class Peer {
     /** Before the first message, this is when the monitoring began. */
     long lastHeardMs;
 
+    /** When its last message really arrived, whatever this node thought of it then; null before the first. */
+    Long lastMessageMs;
+
     /** Whether the process that {@link #node} names has been running on this machine at every heartbeat. */
     boolean runsHere;
 

@@ -87,6 +87,11 @@ public final class PeerTable implements PeerHealth {
         return -1;
     }
 
+    /** Returns when the peer's last message arrived, by the monotonic clock. */
+    public Optional<Long> lastMessageMs(PeerId peer) {
+        return Optional.ofNullable(find(peer)).map(row -> row.lastMessageMs);
+    }
+
     Peer find(PeerId peer) {
         return rows.get(peer);
     }

@@ -135,7 +135,13 @@ public interface Host {
         return tracing();
     }
 
+    /** Reports an event, to which the host gives the next logical time. */
     void trace(TraceEvent event);
+
+    /** Returns this process's logical clock. The default is for a host that keeps none. */
+    default LamportClock logicalClock() {
+        return new LamportClock();
+    }
 
     /** What the operating system says of a process on this same machine. */
     ProcessState processState(ProcessIdentity process);

@@ -127,6 +127,7 @@ final class Inlet {
             layer.sayWhoIsHere(from, header.sender());
             return;
         }
+        host.logicalClock().onReceived(header.logicalTime());
         Link link = layer.links().find(header.sender());
         if (link != null) {
             if (!from.equals(link.heardAt) && !admits(link, from, header, bytes, length)) {

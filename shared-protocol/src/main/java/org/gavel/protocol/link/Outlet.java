@@ -72,7 +72,7 @@ final class Outlet {
     /** Tells a sender that its link number means nothing here. */
     void reset(Address to, PeerId receiver, long number) {
         Address relay = relayTo(to);
-        new DatagramHeader(DatagramHeader.RESET, cluster, self, receiver, 0, 0, number, 0, 0).write(buffer);
+        new DatagramHeader(DatagramHeader.RESET, cluster, self, receiver, 0, 0, number, 0, 0, host.logicalClock().now()).write(buffer);
         addressee = receiver;
         tally.resets++;
         send(to, relay, DatagramHeader.BYTES);
@@ -123,11 +123,11 @@ final class Outlet {
         addressee = receiver;
         ReceiveHalf receive = link == null ? null : link.receive;
         if (receive == null || receive.number == 0) {
-            new DatagramHeader(flags, cluster, self, receiver, number, sequence, 0, 0, 0).write(buffer);
+            new DatagramHeader(flags, cluster, self, receiver, number, sequence, 0, 0, 0, host.logicalClock().now()).write(buffer);
             return;
         }
         new DatagramHeader(flags | DatagramHeader.ACK, cluster, self, receiver, number, sequence, receive.number, receive.acked(),
-                receive.bitmap()).write(buffer);
+                receive.bitmap(), host.logicalClock().now()).write(buffer);
         if (!receive.answer) {
             receive.acknowledged();
         }

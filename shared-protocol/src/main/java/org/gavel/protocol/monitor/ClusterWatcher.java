@@ -252,9 +252,7 @@ public final class ClusterWatcher {
     }
 
     private void onMemory(PeerId peer, List<TraceEvent> events) {
-        Watched watched = nodes.get(peer);
-        listener.onMemory(
-                watched.node, events.stream().map(watched.clock::toLocalTime).toList());
+        listener.onMemory(nodes.get(peer).node, events);
     }
 
     private void loseSilent(PeerId peer, String why) {
@@ -292,14 +290,9 @@ public final class ClusterWatcher {
             if (message instanceof Message.Status status) {
                 onStatus(watched, status);
             } else if (message instanceof Message.Traces traced) {
-                listener.onTraces(
-                        watched.node,
-                        EventBatches.decode(traced.bytes()).stream()
-                                .map(watched.clock::toLocalTime)
-                                .toList(),
-                        traced.dropped());
+                listener.onTraces(watched.node, decode(watched, traced.bytes(), traced.jumpedMs()), traced.dropped());
             } else if (message instanceof Message.Recalled recalled) {
-                memories.onRecalled(from, recalled);
+                memories.onRecalled(from, recalled, decode(watched, recalled.bytes(), recalled.jumpedMs()));
             } else if (message instanceof Message.Refused refused
                     && refused.code().equals(Message.Refused.TOO_MANY_WATCHERS)) {
                 watched.refusal = refused.sentence();
@@ -319,6 +312,11 @@ public final class ClusterWatcher {
         }
     }
 
+    private List<TraceEvent> decode(Watched watched, byte[] batch, long jumpedMs) throws MalformedException {
+        watched.clock.onJumps(jumpedMs);
+        return watched.clock.toLocalTime(EventBatches.decode(batch), host.wallClockMs());
+    }
+
     private void onStatus(Watched watched, Message.Status message) throws MalformedException {
         try {
             watched.json = Compression.expand(message.bytes(), watched.json);
@@ -332,9 +330,10 @@ public final class ClusterWatcher {
         watched.refusal = null;
         watched.statusMs = host.nowMs();
         boolean first = !watched.clock.isKnown();
-        watched.clock.onStatus(watched.status.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
+        watched.clock.onJumps(message.jumpedMs());
+        watched.clock.onStatus(watched.status.sentAtMs(), host.wallClockMs(), message.isAnswer(), host.staysHere(watched.node.address()));
         listener.onStatus(watched.node, watched.status);
-        if (first && recalls) {
+        if (first && recalls && watched.clock.isKnown()) {
             memories.call(watched.node);
         }
     }

@@ -14,7 +14,7 @@ final class EventBatches {
             "highBid":{"name":"","priceCents":100}}},"kind":"append-received","kind":"held-sent",\
             [{"atMs":1,"node":"","protocol":"replication","kind":"committed","group":1,\
             "subject":"0000000000000000","sentence":"","peer":"0000000000000000","message":0,"peerName":"",\
-            "entry":{"index":""";
+            "logicalTime":1,"clockErrorMs":0},"entry":{"index":""";
 
     private EventBatches() {}
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 
@@ -91,7 +92,18 @@ public final class EventHistory {
                         event.peerName(),
                         event.facts(),
                         event.entry(),
-                        event.finding());
+                        event.finding(),
+                        event.logicalTime(),
+                        event.clockErrorMs());
+    }
+
+    /** Changes the times of all events, because the clock has jumped. */
+    void redate(UnaryOperator<TraceEvent> change) {
+        for (int left = kept.size(); left > 0; left--) {
+            Kept oldest = kept.remove();
+            kept.add(new Kept(oldest.number, change.apply(oldest.event)));
+        }
+        gaps.replaceAll((group, gap) -> change.apply(gap));
     }
 
     /** Returns the number of the newest event. Numbers start at 1. */

@@ -8,7 +8,6 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -28,7 +27,7 @@ final class HistoryFetcher {
 
     private static final int ALL_EVENTS_MAX = 200_000;
 
-    /** Receives the history of one node incarnation, in that node's order and with its timestamps. */
+    /** Receives the history of one node incarnation, in that node's order. */
     interface Listener {
         void onMemory(PeerId node, List<TraceEvent> events);
     }
@@ -90,12 +89,11 @@ final class HistoryFetcher {
         links.send(call.node, Links.NODE_GROUP, new Message.Recall(call.before));
     }
 
-    void onRecalled(PeerId from, Message.Recalled answer) throws MalformedException {
+    void onRecalled(PeerId from, Message.Recalled answer, List<TraceEvent> page) {
         Call call = calls.get(from);
         if (call == null || answer.before() != call.before) {
             return; // This is a duplicate answer to a repeated request.
         }
-        List<TraceEvent> page = EventBatches.decode(answer.bytes());
         call.pages.add(page);
         call.events += page.size();
         eventsHeld += page.size();

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Succession;
 
 /** Statuses and trace events as JSON: uids as 16 hex digits, everything else as the records name it. */
 public final class MonitorJson {
@@ -50,8 +51,23 @@ public final class MonitorJson {
             if (event.facts() != null && event.facts().election() != null && !event.facts().election().isComplete()) {
                 throw new MalformedException("an event with an incomplete record of an election");
             }
+            if (event.succession() != null && !event.succession().isComplete()) {
+                throw new MalformedException("an event with an incomplete record of a new leader");
+            }
         }
         return events;
+    }
+
+    public static String write(Succession succession) {
+        return GSON.toJson(succession);
+    }
+
+    public static Succession readSuccession(String json) throws MalformedException {
+        Succession succession = read(() -> GSON.fromJson(json, Succession.class));
+        if (!succession.isComplete()) {
+            throw new MalformedException("an incomplete record of a new leader");
+        }
+        return succession;
     }
 
     public static String write(GroupReport report) {

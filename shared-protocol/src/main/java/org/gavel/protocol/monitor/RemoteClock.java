@@ -1,55 +1,89 @@
 package org.gavel.protocol.monitor;
 
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Deque;
+import java.util.List;
 
 /**
- * Estimates the offset between a node's wall clock and the local one, which may be hours. Each status carries the time
- * at which it was sent. Of the last few, the one with the shortest delay gives the best estimate.
+ * Knows how far a node's wall clock is behind the local one, which may be hours. A node dates its answer between the
+ * subscription and the answer's arrival, which bounds the offset on both sides (Cristian 1989). Nothing arrives before
+ * it is sent, so every other report is an upper bound.
  */
 final class RemoteClock {
-    private static final int SAMPLES = 5;
-    /** An offset up to this size may be network delay, so the clocks count as equal. */
-    private static final long DELAY_MS_MAX = 200;
+    /** The clocks may drift apart by this much between two answers, and both round to whole milliseconds. */
+    private static final long DRIFT_MS = 1;
 
-    private final Deque<Long> samples = new ArrayDeque<>();
+    private boolean isKnown;
+    private long lowestMs;
+    private long highestMs;
+
+    /** The estimate stays at 0, or wherever it is, until a bound excludes it. */
     private long behindMs;
+
+    /** Whether the node seems to read the very same clock. */
+    private boolean isShared;
+
+    private long jumpedMs;
+
     /** When the oldest unanswered subscription was sent; null if all are answered. */
     private Long askedAtMs;
 
-    /** Records that a subscription was sent at this time of the local wall clock. The node answers it with a status. */
     void onSubscribed(long nowMs) {
         if (askedAtMs == null) {
             askedAtMs = nowMs;
         }
     }
 
+    /** Takes in the sum of the node's jumps. One forwards may have been a sleep, which leaves the offset as it is. */
+    void onJumps(long totalMs) {
+        long jumpMs = totalMs - jumpedMs;
+        jumpedMs = totalMs;
+        if (!isShared) {
+            lowestMs -= jumpMs;
+            highestMs -= Math.min(0, jumpMs);
+            behindMs -= isKnown ? Math.min(0, jumpMs) : 0;
+        }
+    }
+
     /**
-     * A status came. A node with the local IP address usually shares the local clock, but a container or a virtual
-     * machine may not. Its clock counts as the local one if it dates its answer between the subscription and the
-     * arrival, however slow the answer was. Its other statuses are skipped, as their delay is unknown.
+     * Takes in a status.
+     *
+     * @param sameAddress whether the node has this machine's address, as a container with its own clock may too
      */
-    void onStatus(long sentAtMs, long nowMs, boolean sameAddress) {
-        Long askedMs = askedAtMs;
-        askedAtMs = null;
-        if (sameAddress && askedMs == null) {
+    void onStatus(long sentAtMs, long nowMs, boolean isAnswer, boolean sameAddress) {
+        if (!isAnswer || askedAtMs == null) {
+            onDated(sentAtMs, nowMs);
             return;
         }
-        samples.add(sameAddress && askedMs <= sentAtMs && sentAtMs <= nowMs ? 0 : nowMs - sentAtMs);
-        if (samples.size() > SAMPLES) {
-            samples.poll();
+        long newHighestMs = nowMs - sentAtMs;
+        long newLowestMs = Math.min(askedAtMs - sentAtMs, newHighestMs);
+        askedAtMs = null;
+        boolean agrees = isKnown && newLowestMs <= highestMs && lowestMs <= newHighestMs;
+        lowestMs = agrees ? Math.max(lowestMs - DRIFT_MS, newLowestMs) : newLowestMs;
+        highestMs = agrees ? Math.min(highestMs + DRIFT_MS, newHighestMs) : newHighestMs;
+        isKnown = true;
+        isShared = sameAddress && newLowestMs <= 0 && newHighestMs >= 0;
+        behindMs = isShared ? 0 : Math.max(lowestMs, Math.min(behindMs, highestMs));
+    }
+
+    private void onDated(long sentAtMs, long nowMs) {
+        long boundMs = nowMs - sentAtMs;
+        if (boundMs < lowestMs) {
+            lowestMs = boundMs - (highestMs - lowestMs);
         }
-        long least = Collections.min(samples);
-        behindMs = Math.abs(least) <= DELAY_MS_MAX ? 0 : least;
+        highestMs = Math.min(highestMs, boundMs);
+        behindMs = Math.min(behindMs, highestMs);
+        isShared &= behindMs == 0;
     }
 
     boolean isKnown() {
-        return !samples.isEmpty();
+        return isKnown;
     }
 
-    /** Returns the event with its time converted to the local clock. */
-    TraceEvent toLocalTime(TraceEvent event) {
-        return event.at(event.atMs() + behindMs);
+    /** Returns events that have just arrived, dated by the local clock. */
+    List<TraceEvent> toLocalTime(List<TraceEvent> events, long nowMs) {
+        events.forEach(event -> onDated(event.atMs(), nowMs));
+        long errorMs = DRIFT_MS + Math.max(behindMs - lowestMs, highestMs - behindMs);
+        return events.stream()
+                .map(event -> event.at(event.atMs() + behindMs, isShared ? 0 : event.clockErrorMs() + errorMs))
+                .toList();
     }
 }

@@ -10,6 +10,7 @@ import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * One thing that happened inside a node, told for people and for the window.
@@ -27,9 +28,11 @@ import org.gavel.protocol.wire.Finding;
  * @param facts    what the sentence says, for programs that explain; null where nobody needs it
  * @param entry    the log entry that this step of a command concerns; null for other events
  * @param finding  the grounds of a suspicion or a verdict; null for other events
+ * @param logicalTime the node's Lamport clock; 0 where no node has traced the event
+ * @param clockErrorMs by how much {@code atMs} may differ from the reader's clock
  */
 public record TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message,
-                         String peerName, Facts facts, Entry entry, Finding finding) {
+                         String peerName, Facts facts, Entry entry, Finding finding, long logicalTime, long clockErrorMs) {
     /** How the sentence of a heartbeat's verdict ends that is more than silence. */
     public static final String KNOWN_ENDED = " (confirmed dead)";
 
@@ -47,8 +50,16 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param dead    the members that the nominee believed dead; null where {@code relays} is
      * @param election the record that a nomination or an announcement holds; null for other events
      * @param discard why a token was discarded; null for other events
+     * @param succession the new leader's record, in its own event and in those of the replicas that have received it; else null
+     * @param recordedAgoMs how long before this event the node wrote or received that record
      */
-    public record Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead, ElectionRecord election, Discard discard) {
+    public record Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead, ElectionRecord election, Discard discard,
+                        Succession succession, long recordedAgoMs) {
+        /** Creates the facts of an event that is not about a new leader. */
+        public Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead, ElectionRecord election, Discard discard) {
+            this(log, epoch, index, parties, relays, dead, election, discard, null, 0);
+        }
+
         /** Creates facts without a record. */
         public Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead) {
             this(log, epoch, index, parties, relays, dead, null, null);
@@ -85,6 +96,12 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         // A node of an earlier version does not say them.
         peer = peer == null ? Uid.NOBODY : peer;
         peerName = peerName == null ? "" : peerName;
+    }
+
+    /** Creates an event that has no logical time yet. */
+    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
+                      Facts facts, Entry entry, Finding finding) {
+        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, finding, 0, 0);
     }
 
     /** Creates an event that is no suspicion or verdict. */
@@ -149,17 +166,17 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** Returns this event with these facts. */
     public TraceEvent with(Facts newFacts) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, newFacts, entry, finding);
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, newFacts, entry, finding, logicalTime, clockErrorMs);
     }
 
     /** Returns this suspicion or verdict with its grounds. */
     public TraceEvent with(Finding grounds) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, grounds);
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, grounds, logicalTime, clockErrorMs);
     }
 
     /** Returns this event as a step of the command in this entry. */
     public TraceEvent about(Entry concerned) {
-        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, concerned, finding);
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, concerned, finding, logicalTime, clockErrorMs);
     }
 
     /** Returns this event as a step of the command at this index of the log. */
@@ -174,7 +191,28 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** The same by another clock: machines' own may be hours apart. */
     public TraceEvent at(long ms) {
-        return ms == atMs ? this : new TraceEvent(ms, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, finding);
+        return at(ms, clockErrorMs);
+    }
+
+    /** Returns this event at a time that may be wrong by so much. */
+    public TraceEvent at(long ms, long errorMs) {
+        return ms == atMs && errorMs == clockErrorMs ? this
+            : new TraceEvent(ms, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, finding, logicalTime, errorMs);
+    }
+
+    /** Returns this event at this logical time. */
+    public TraceEvent atLogicalTime(long time) {
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, finding, time, clockErrorMs);
+    }
+
+    /** Returns this event with a new leader's record, which the node has had for so long. */
+    public TraceEvent with(Succession succession, long agoMs) {
+        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), facts.relays(), facts.dead(), null, null, succession, agoMs));
+    }
+
+    /** Returns the new leader's record that this event holds, or null. */
+    public Succession succession() {
+        return facts == null ? null : facts.succession();
     }
 
     /**

@@ -54,6 +54,7 @@ public final class Watchers {
     private final Map<PeerId, Runnable> recalls = BoundedCollections.map(WATCHERS_MAX);
     private final List<TraceEvent> events = new ArrayList<>();
     private final EventHistory history = new EventHistory();
+    private final ClockJumps jumps;
     private final BatchTimer nextBatch;
     private final BatchTimer nextRecall;
 
@@ -72,6 +73,7 @@ public final class Watchers {
         this.host = host;
         this.links = links;
         this.onWatched = onWatched;
+        jumps = new ClockJumps(host);
         nextBatch = new BatchTimer(host, this::flush);
         nextRecall = new BatchTimer(host, this::answerOldestRecall);
     }
@@ -152,12 +154,13 @@ public final class Watchers {
 
     private void send(NodeStatus status, Predicate<Subscription> isReceiver) {
         String json = MonitorJson.write(status);
+        long jumpedMs = followClock();
         Map<String, Message> byPrevious = new HashMap<>();
         for (Subscription subscription : subscriptions.values()) {
             if (isReceiver.test(subscription)) {
                 Message message = byPrevious.computeIfAbsent(
                         subscription.status,
-                        previous -> new Message.Status(subscriptions.size(), Compression.compress(json, previous)));
+                        previous -> new Message.Status(subscriptions.size(), previous.isEmpty(), jumpedMs, Compression.compress(json, previous)));
                 if (links.send(subscription.node, Links.NODE_GROUP, message)) {
                     subscription.status = json;
                 }
@@ -169,6 +172,7 @@ public final class Watchers {
 
     /** Remembers an event, and adds it to the next batch if anybody wants events. */
     public void offer(TraceEvent event) {
+        followClock();
         history.add(event);
         if (isOfFailover(event) && pace().isCrowd()) {
             nextBatch.onElectionEvent();
@@ -182,6 +186,16 @@ public final class Watchers {
             // A watcher explains an election 400 ms after it, and needs all its events by then.
             nextBatch.runWithin((isOfFailover(event) ? WatchPace.PROMPT : pace()).gatherMs());
         }
+    }
+
+    /** Dates the kept events by the wall clock as it is now, and returns the sum of its jumps. */
+    private long followClock() {
+        long jumpMs = jumps.check();
+        if (jumpMs != 0) {
+            history.redate(event -> ClockJumps.redated(event, jumpMs));
+            events.replaceAll(event -> ClockJumps.redated(event, jumpMs));
+        }
+        return jumps.totalMs();
     }
 
     private static boolean isOfFailover(TraceEvent event) {
@@ -210,12 +224,13 @@ public final class Watchers {
         if (events.isEmpty()) {
             return;
         }
+        long jumpedMs = followClock();
         byte[] batch = EventBatches.encode(events);
         Map<Long, Message> byDropped = new HashMap<>();
         for (Subscription subscription : subscriptions.values()) {
             if (subscription.traces) {
                 long dropped = subscription.droppedEvents + droppedEvents;
-                Message message = byDropped.computeIfAbsent(dropped, count -> new Message.Traces(count, batch));
+                Message message = byDropped.computeIfAbsent(dropped, count -> new Message.Traces(count, jumpedMs, batch));
                 boolean sent = links.send(subscription.node, Links.NODE_GROUP, message);
                 subscription.droppedEvents = sent ? 0 : dropped + events.size();
             }
@@ -246,9 +261,10 @@ public final class Watchers {
     private void sendPage(NodeRef node, long before) {
         Subscription subscription = subscriptions.get(node.peer());
         long end = subscription != null && subscription.traces ? subscription.firstEvent : Long.MAX_VALUE;
+        long jumpedMs = followClock();
         EventHistory.Piece page = history.before(before == 0 ? end : Math.min(end, before));
         links.send(
-                node, Links.NODE_GROUP, new Message.Recalled(before, page.next(), EventBatches.encode(page.events())));
+                node, Links.NODE_GROUP, new Message.Recalled(before, page.next(), jumpedMs, EventBatches.encode(page.events())));
     }
 
     /** Drops the remembered events that may name a bidder. */

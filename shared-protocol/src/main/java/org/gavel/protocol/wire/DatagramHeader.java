@@ -11,7 +11,8 @@ import org.gavel.protocol.identity.Uid;
  *   20 sender uid (8), incarnation (8) | receiver uid (8), incarnation (8)
  *   52 link number (8) | sequence number (8)                         of this datagram; 0 and 0: unreliable
  *   68 link number (8) | acknowledged up to (8) | bitmap (8)         of the other direction
- *   92 messages, each behind its length (2); or one fragment: message number (4), total length (4), offset (4), bytes
+ *   92 logical time (8)                                              of the sender
+ *  100 messages, each behind its length (2); or one fragment: message number (4), total length (4), offset (4), bytes
  * </pre>
  * The checksum is there because a datagram that was damaged on its way is still believed: UDP's own has 16 bits, is optional, and often
  * computed by the very card that damages. A changed number in an append or a 'held' would be a lost bid. It is no signature.
@@ -25,10 +26,11 @@ import org.gavel.protocol.identity.Uid;
  * @param ackLink    number of the receiver's direction, as far as the sender knows it
  * @param acked      all up to this one arrived
  * @param ackBitmap  bit i: acked + 1 + i arrived as well
+ * @param logicalTime the sender's Lamport clock, which only orders trace events
  */
 public record DatagramHeader(int flags, long cluster, PeerId sender, PeerId receiver, long link, long sequence, long ackLink, long acked,
-                             long ackBitmap) {
-    public static final int BYTES = 92;
+                             long ackBitmap, long logicalTime) {
+    public static final int BYTES = 100;
     /** ackLink, acked and ackBitmap mean something. */
     public static final int ACK = 1;
     /** One fragment instead of messages. */
@@ -46,6 +48,11 @@ public record DatagramHeader(int flags, long cluster, PeerId sender, PeerId rece
     /** In any version: behind the prefix stands a sentence in UTF-8 for people; never answered. */
     public static final int REFUSAL = 128;
 
+    /** Creates the header of a sender that has no logical time. */
+    public DatagramHeader(int flags, long cluster, PeerId sender, PeerId receiver, long link, long sequence, long ackLink, long acked, long ackBitmap) {
+        this(flags, cluster, sender, receiver, link, sequence, ackLink, acked, ackBitmap, 0);
+    }
+
     /** True if it is reliable data. */
     public boolean isData() {
         return sequence > 0 && !has(ANNOUNCE);
@@ -61,7 +68,7 @@ public record DatagramHeader(int flags, long cluster, PeerId sender, PeerId rece
         out.putShort(DatagramCodec.MAGIC).put(DatagramCodec.VERSION).put((byte) flags).putLong(cluster).putLong(0);
         out.putLong(sender.uid().value()).putLong(sender.incarnation());
         out.putLong(receiver.uid().value()).putLong(receiver.incarnation());
-        out.putLong(link).putLong(sequence).putLong(ackLink).putLong(acked).putLong(ackBitmap);
+        out.putLong(link).putLong(sequence).putLong(ackLink).putLong(acked).putLong(ackBitmap).putLong(logicalTime);
     }
 
     /**
@@ -77,7 +84,7 @@ public record DatagramHeader(int flags, long cluster, PeerId sender, PeerId rece
         int flags = in.get(3) & 255;
         in.position(DatagramCodec.PREFIX_BYTES);
         DatagramHeader header = new DatagramHeader(flags, in.getLong(4), peer(in), peer(in), in.getLong(), in.getLong(), in.getLong(),
-                in.getLong(), in.getLong());
+                in.getLong(), in.getLong(), in.getLong());
         if (header.has(SEALED)) {
             throw new MalformedException("an encrypted datagram, but no passphrase is set");
         }

@@ -167,8 +167,8 @@ public sealed interface Message {
         }
     }
 
-    /** The record that a token has collected so far. {@code ElectionRecorder} writes and reads the members' marks. */
-    record Trail(ElectionCause cause, String marks) { }
+    /** The record that a token has collected so far. {@code ElectionRecorder} writes and reads the members' marks. {@code ageMs} is that of the election. */
+    record Trail(ElectionCause cause, String marks, Succession.Effort effort, long ageMs) { }
 
     record TokenAck(long number) implements Message { }
 
@@ -241,6 +241,11 @@ public sealed interface Message {
      */
     record Append(long epoch, long prevIndex, long prevChecksum, long commitIndex, int count, byte[] bytes) implements Carrier {
         @Override public Append withBytes(byte[] b) { return new Append(epoch, prevIndex, prevChecksum, commitIndex, count, b); }
+    }
+
+    /** A new leader's {@link Succession}, as compressed JSON. It goes ahead of the epoch's first entry. */
+    record TookOver(long epoch, byte[] bytes) implements Carrier {
+        @Override public TookOver withBytes(byte[] b) { return new TookOver(epoch, b); }
     }
 
     /** 'Held up to': stored, without holes, and equal to the leader's log of {@code epoch} up to {@code index}. */
@@ -378,14 +383,17 @@ public sealed interface Message {
     /** Renews a watcher's subscription for {@code forMs}; {@code traces}: events too, not only statuses. */
     record Subscribe(long forMs, boolean traces) implements Message { }
 
-    /** The JSON of a {@code NodeStatus}, compressed against the previous one unless it answers {@link Subscribe}. {@code watchers} counts the node's subscriptions. */
-    record Status(int watchers, byte[] bytes) implements Carrier {
-        @Override public Status withBytes(byte[] b) { return new Status(watchers, b); }
+    /**
+     * The JSON of a {@code NodeStatus}, compressed against the previous one unless it answers {@link Subscribe}. {@code watchers} counts the node's subscriptions.
+     * {@code jumpedMs}, here and below, is the sum of the jumps of the node's wall clock.
+     */
+    record Status(int watchers, boolean isAnswer, long jumpedMs, byte[] bytes) implements Carrier {
+        @Override public Status withBytes(byte[] b) { return new Status(watchers, isAnswer, jumpedMs, b); }
     }
 
     /** {@code bytes}: a compressed JSON array of {@code protocol.monitor.TraceEvent}; {@code dropped}: how many were not sent since the last batch. */
-    record Traces(long dropped, byte[] bytes) implements Carrier {
-        @Override public Traces withBytes(byte[] b) { return new Traces(dropped, b); }
+    record Traces(long dropped, long jumpedMs, byte[] bytes) implements Carrier {
+        @Override public Traces withBytes(byte[] b) { return new Traces(dropped, jumpedMs, b); }
     }
 
     /**
@@ -395,8 +403,8 @@ public sealed interface Message {
     record Recall(long before) implements Message { }
 
     /** One piece of it: {@code bytes} as in {@link Traces}, in their order. {@code next}: ask so for the piece before this one; 0: it was the last. */
-    record Recalled(long before, long next, byte[] bytes) implements Carrier {
-        @Override public Recalled withBytes(byte[] b) { return new Recalled(before, next, b); }
+    record Recalled(long before, long next, long jumpedMs, byte[] bytes) implements Carrier {
+        @Override public Recalled withBytes(byte[] b) { return new Recalled(before, next, jumpedMs, b); }
     }
 
     /** Asks one incarnation of a node for an {@link InjectedFault}. {@code fault} is the word of its kind. */

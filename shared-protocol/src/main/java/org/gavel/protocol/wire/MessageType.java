@@ -78,6 +78,7 @@ public enum MessageType {
     KEPT_DOWN(76, Message.KeptDown.class),
     CROWD_REPLY(77, Message.CrowdReply.class),
     MULTICAST_ACK(78, Message.MulticastAck.class),
+    TOOK_OVER(79, Message.TookOver.class),
     PROCESS_CHECK(120, Message.ProcessCheck.class);
 
     private static final MessageType[] BY_CODE = new MessageType[256];

@@ -6,8 +6,9 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 
 /**
- * Encodes the five message types that are sent for every bid or heartbeat. Their fields are all numbers and are sent in
- * binary, in the order of their record's components, except that a heartbeat's members come last.
+ * Encodes the message types that are sent for every bid or heartbeat, to every watcher, or at the height of a failover.
+ * Their fields are all numbers and are sent in binary, in the order of their record's components, except that a
+ * heartbeat's members come last, and that a status packs its first two fields into one number.
  */
 final class NumberFields {
     /** The number of fields that precede a heartbeat's members. */
@@ -20,6 +21,8 @@ final class NumberFields {
     /** Returns the number of fields of this type (the minimum for a heartbeat), or 0 if the type is encoded as JSON. */
     static int countOf(MessageType type) {
         return switch (type) {
+            case TOOK_OVER -> 1;
+            case STATUS, TRACES -> 2;
             case HELD, DELIVERED -> 3;
             case SUBMIT -> 4;
             case APPEND -> 5;
@@ -40,6 +43,15 @@ final class NumberFields {
         }
         if (message instanceof Message.Delivered m) {
             return new long[] {m.firstIndex(), m.count(), m.timeMs()};
+        }
+        if (message instanceof Message.Status m) {
+            return new long[] {2L * m.watchers() + (m.isAnswer() ? 1 : 0), m.jumpedMs()};
+        }
+        if (message instanceof Message.Traces m) {
+            return new long[] {m.dropped(), m.jumpedMs()};
+        }
+        if (message instanceof Message.TookOver m) {
+            return new long[] {m.epoch()};
         }
         return ofHeartbeat((Message.Heartbeat) message);
     }
@@ -72,6 +84,9 @@ final class NumberFields {
             case APPEND -> new Message.Append(n[0], n[1], n[2], n[3], entries(type, n[4]), NOTHING);
             case HELD -> new Message.Held(n[0], n[1], n[2]);
             case DELIVERED -> new Message.Delivered(n[0], entries(type, n[1]), n[2], NOTHING);
+            case STATUS -> new Message.Status(entries(type, n[0] >> 1), (n[0] & 1) != 0, n[1], NOTHING);
+            case TRACES -> new Message.Traces(n[0], n[1], NOTHING);
+            case TOOK_OVER -> new Message.TookOver(n[0], NOTHING);
             default -> heartbeat(n);
         };
     }

@@ -9,15 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.explain.ElectionAccount.Names;
+import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * Follows the elections that happen while the app watches, and keeps a script of each. Statuses and events travel
  * separately, so either may be the first sign of an election. A script exists from that first sign on, which lets the
- * presentation hide a new leader in the very frame that reports it.
+ * presentation hide a new leader in the very frame that reports it. Only the winner's record finishes a script.
  */
 public final class ElectionTracker {
     /** The wait for the events of a node whose status says that it leads, and for an election's next sign of life. */
@@ -39,6 +41,8 @@ public final class ElectionTracker {
 
     private final List<TrackedElection> elections = new ArrayList<>();
     private final Deque<TraceEvent> verdicts = new ArrayDeque<>();
+
+    /** The leaders whose failure would begin an election. */
     private final Map<Long, Uid> leaders = new HashMap<>();
     private Map<Long, Office> offices = Map.of();
     private long lastId;
@@ -48,8 +52,8 @@ public final class ElectionTracker {
         boolean replication = event.protocol().equals("replication") && event.facts() != null;
         if (event.protocol().equals("heartbeat") || event.is(TraceKind.DRAINING)) {
             addVerdict(event, nowMs);
-        } else if (replication && event.is(TraceKind.SERVING)) {
-            addServing(event, nowMs);
+        } else if (event.succession() != null) {
+            addRecord(event, nowMs);
         } else if (replication && event.is(TraceKind.FOLLOWS)) {
             forgetVerdicts(event.subject(), event.atMs());
         } else if (replication && TAKE_OVER.contains(event.type())
@@ -96,21 +100,37 @@ public final class ElectionTracker {
                 : event.subject().equals(election.former());
     }
 
-    private void addServing(TraceEvent event, long nowMs) {
-        Uid before = leaders.getOrDefault(event.group(), event.node());
-        electionOf(event, !before.equals(event.node()), nowMs).ifPresent(election -> {
-            election.add(event, nowMs);
-            if (!election.isFinished()) {
-                election.finish(event);
+    /** Ends an election with its winner's record, which alone says who followed whom. */
+    private void addRecord(TraceEvent report, long nowMs) {
+        long group = report.group();
+        Optional<TrackedElection> over = last(group, true).filter(election -> election.covers(report));
+        if (over.isPresent()) {
+            over.get().addCopy(report, nowMs);
+            return;
+        }
+        Succession record = report.succession();
+        // A winner that has been restarted knows only its predecessor's epoch.
+        Uid former = record.former().isNobody() && record.adoptedIndex() != 0
+                ? leaders.getOrDefault(group, Uid.NOBODY)
+                : record.former();
+        List<TraceEvent> later = List.of();
+        if (last(group, false).isPresent() || !former.isNobody() && !former.equals(record.leader())) {
+            TrackedElection election = running(group, nowMs);
+            boolean wasExpected = election.former().equals(former);
+            later = election.finish(report, former, nowMs);
+            if (!wasExpected) {
+                addVerdictsTo(election, nowMs);
             }
-        });
-        leaders.put(event.group(), event.node());
-        forgetVerdicts(event.node(), event.atMs());
+        }
+        leaders.put(group, record.leader());
+        long atMs = ElectionAccounts.servedAtMs(report);
+        forgetVerdicts(record.leader(), atMs);
         // A leader that stepped down in an earlier term may end this one in another way.
         verdicts.removeIf(old -> old.is(TraceKind.DRAINING)
-                && old.group() == event.group()
-                && old.node().equals(event.node())
-                && old.atMs() < event.atMs());
+                && old.group() == group
+                && old.node().equals(record.leader())
+                && old.atMs() < atMs);
+        later.forEach(event -> add(event, nowMs));
     }
 
     /** The node leads at this time, so what was said about an earlier failure of it explains no later election. */
@@ -144,15 +164,19 @@ public final class ElectionTracker {
                     leaders.getOrDefault(group, Uid.NOBODY),
                     offices.getOrDefault(group, Office.UNKNOWN).living(),
                     nowMs);
-            verdicts.stream()
-                    .filter(event -> isAboutFormer(event, opened) && nowMs - event.atMs() <= VERDICT_AGE_MAX_MS)
-                    .forEach(event -> opened.add(event, nowMs));
+            addVerdictsTo(opened, nowMs);
             if (elections.size() >= ELECTIONS_MAX) {
                 elections.remove(0);
             }
             elections.add(opened);
             return opened;
         });
+    }
+
+    private void addVerdictsTo(TrackedElection election, long nowMs) {
+        verdicts.stream()
+                .filter(event -> isAboutFormer(event, election) && nowMs - event.atMs() <= VERDICT_AGE_MAX_MS)
+                .forEach(event -> election.add(event, nowMs));
     }
 
     /**
@@ -211,7 +235,7 @@ public final class ElectionTracker {
         }
     }
 
-    /** Finishes an election whose last events are missing, and drops one that turned out to be needless. */
+    /** Drops an election whose record does not arrive, or that turned out to be needless. */
     private void settle(TrackedElection election, long nowMs) {
         Office office = offices.getOrDefault(election.group(), Office.UNKNOWN);
         election.nameAuction(office.auctionId());
@@ -220,7 +244,7 @@ public final class ElectionTracker {
         }
         if (office.isHeldBy(election.claimant())) {
             if (nowMs - election.claimedMs() >= PATIENCE_MS) {
-                election.finish(election.claimant(), election.claimedMs());
+                elections.remove(election);
                 leaders.put(election.group(), election.claimant());
             }
         } else if ((office.members().isEmpty() || !office.holder().isNobody())

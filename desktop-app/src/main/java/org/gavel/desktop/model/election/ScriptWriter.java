@@ -14,7 +14,7 @@ import org.gavel.desktop.model.election.Flight.Span;
 import org.gavel.desktop.model.election.Step.Caption;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
-import org.gavel.protocol.explain.CausalOrder;
+import org.gavel.protocol.explain.LogicalOrder;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
@@ -41,7 +41,7 @@ public final class ScriptWriter {
     public ScriptWriter(ElectionEvidence evidence, Names names) {
         this.evidence = evidence;
         captions = new Captions(evidence, names);
-        events = ofWinnersSide(CausalOrder.of(evidence.events().stream()
+        events = ofWinnersSide(LogicalOrder.of(evidence.events().stream()
                 .filter(event -> event.facts() != null)
                 .distinct()
                 .toList()));

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.gavel.protocol.explain.ElectionAccount.Names;
+import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
@@ -16,15 +18,15 @@ final class TrackedElection {
 
     private final long id;
     private final long group;
-    private final Uid former;
     private final Set<Uid> members;
     private final long openedMs;
     private final List<TraceEvent> events = new ArrayList<>();
+    private Uid former;
     private String auctionId = "";
     private Uid claimant = Uid.NOBODY;
     private long claimedMs;
     private Uid leader = Uid.NOBODY;
-    private TraceEvent serving;
+    private TraceEvent report;
     private long endedMs;
     private long activeMs;
     private ElectionScript script;
@@ -76,11 +78,8 @@ final class TrackedElection {
 
     /** Returns whether this event of the same group belongs to this finished election, and not to a later one. */
     boolean covers(TraceEvent event) {
-        return event.atMs() <= endedMs
-                || serving != null
-                        && event.facts() != null
-                        && event.facts().log() == serving.facts().log()
-                        && event.epoch() <= serving.epoch();
+        boolean isOfLog = event.facts() != null && event.facts().log() == report.facts().log();
+        return isOfLog ? event.epoch() <= report.epoch() : event.atMs() <= endedMs;
     }
 
     /** Returns whether nothing has happened except that members have suspected this previous leader. */
@@ -114,15 +113,27 @@ final class TrackedElection {
         return claimedMs;
     }
 
-    void finish(TraceEvent event) {
-        serving = event;
-        finish(event.node(), event.atMs());
+    /** Ends this election with its record, and returns the events that turn out to belong to a later one. */
+    List<TraceEvent> finish(TraceEvent withRecord, Uid predecessor, long nowMs) {
+        report = withRecord;
+        former = predecessor;
+        leader = withRecord.succession().leader();
+        endedMs = ElectionAccounts.servedAtMs(withRecord);
+        Predicate<TraceEvent> isLater = event -> event.facts() != null
+                && event.facts().log() == withRecord.facts().log()
+                && event.epoch() > withRecord.epoch();
+        List<TraceEvent> later = events.stream().filter(isLater).toList();
+        events.removeIf(isLater);
+        add(withRecord, nowMs);
+        return later;
     }
 
-    void finish(Uid winner, long atMs) {
-        leader = winner;
-        endedMs = atMs;
-        script = null;
+    /** Takes in another copy of a record. The leader's own has the exact time. */
+    void addCopy(TraceEvent withRecord, long nowMs) {
+        if (withRecord.is(TraceKind.SERVING) && withRecord.epoch() == report.epoch()) {
+            endedMs = withRecord.atMs();
+            add(withRecord, nowMs);
+        }
     }
 
     ElectionScript script(Names names) {

@@ -26,7 +26,7 @@ record ChartedFailover(Election election, String change, String role, Marker mar
         String office = account.isOfRing() ? "Manager" : "Auctioneer" + auction(account.group(), view);
         String role = account.cause() == Cause.YIELDED ? office + " · handover, no failure" : office;
         String name = leader + (replaced ? " took over" : " elected");
-        long fromMs = isTimed(account) ? account.sinceMs() : account.atMs();
+        long fromMs = isTimed(account) ? account.atMs() - account.durationMs() : account.atMs();
         return new ChartedFailover(election, change, role, new Marker(fromMs, account.atMs(), name, election));
     }
 
@@ -50,7 +50,7 @@ record ChartedFailover(Election election, String change, String role, Marker mar
         return election.account().cause() != Cause.FIRST;
     }
 
-    /** Returns the time from the first suspicion until the new leader served; 0 if it is unknown. */
+    /** Returns the time that the new leader has recorded; 0 if it is unknown. */
     long durationMs() {
         return Math.max(0, marker.toMs() - marker.fromMs());
     }

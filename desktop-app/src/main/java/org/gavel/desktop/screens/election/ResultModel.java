@@ -130,7 +130,7 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
 
     /** Returns the time from the first suspicion to the new leader, if the events show when that was. */
     static Optional<String> duration(Election election) {
-        long ms = Math.max(0, election.atMs() - election.account().sinceMs());
+        long ms = Math.max(0, election.account().durationMs());
         return election.account().cause() == Cause.UNKNOWN
                 ? Optional.empty()
                 : Optional.of(ms < TENTHS_FROM_MS ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0));

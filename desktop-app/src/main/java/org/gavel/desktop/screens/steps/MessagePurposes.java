@@ -33,6 +33,7 @@ final class MessagePurposes {
             case PROMISE_REFUSED -> "A voter cannot promise this epoch.";
             case FETCH -> "The winner asks for the most up-to-date log.";
             case FETCHED -> "A voter sends the entries that the winner lacks.";
+            case TOOK_OVER -> "The new leader records how it was elected, for those who watch.";
             case APPEND -> "The leader sends new entries, and says what is committed.";
             case HELD -> "A replica acknowledges the entries that it has stored.";
             case MISMATCH -> "The replica's log does not fit the leader's entries.";

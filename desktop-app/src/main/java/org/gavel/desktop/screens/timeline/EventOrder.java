@@ -2,16 +2,15 @@ package org.gavel.desktop.screens.timeline;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.protocol.explain.CausalOrder;
+import org.gavel.protocol.explain.LogicalOrder;
 import org.gavel.protocol.monitor.TraceEvent;
 
 /**
- * Keeps events in order of time, whenever they arrive. Machines' clocks differ, so a receipt may be dated before its
- * sending. Such an event takes the time of its cause, as in Lamport's correction of physical clocks.
+ * Keeps events in {@link LogicalOrder}, whenever they arrive. Machines' clocks differ, so an event may be dated before
+ * its cause. It then takes the time of its cause, as in Lamport's correction of physical clocks.
  */
 final class EventOrder {
     /** The most events that are kept. The oldest are dropped. */
@@ -19,9 +18,6 @@ final class EventOrder {
 
     /** Events this much older than a new batch are sorted again. The feed corrects larger clock differences. */
     private static final long SKEW_MS = 1_000;
-    /** {@link CausalOrder} takes a limited number of events, so long runs are sorted in overlapping windows. */
-    private static final int WINDOW = 1_500;
-
     private final List<TimelineEntry> entries = new ArrayList<>();
     private long lastNumber;
 
@@ -47,14 +43,7 @@ final class EventOrder {
     }
 
     private void append(Map<TraceEvent, TimelineEntry> unsorted) {
-        List<TraceEvent> events = new ArrayList<>(unsorted.keySet());
-        events.sort(Comparator.comparingLong(TraceEvent::atMs));
-        int end = 0;
-        for (int from = 0; end < events.size(); from += WINDOW) {
-            end = Math.min(events.size(), from + 2 * WINDOW);
-            List<TraceEvent> window = events.subList(from, end);
-            Collections.copy(window, CausalOrder.of(window));
-        }
+        List<TraceEvent> events = LogicalOrder.of(unsorted.keySet());
         long atMs = entries.isEmpty()
                 ? Long.MIN_VALUE
                 : entries.get(entries.size() - 1).atMs();

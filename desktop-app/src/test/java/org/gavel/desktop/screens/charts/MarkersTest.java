@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceEvent.Entry;
+import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Test;
 
 class MarkersTest {
@@ -37,6 +38,8 @@ class MarkersTest {
                 cause,
                 sinceMs,
                 atMs,
+                atMs - sinceMs,
+                Succession.Phases.NONE,
                 List.of(),
                 5,
                 true,

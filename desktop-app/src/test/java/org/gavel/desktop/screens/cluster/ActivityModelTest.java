@@ -23,6 +23,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -148,6 +149,8 @@ class ActivityModelTest {
                 cause,
                 0,
                 9,
+                9 - 0,
+                Succession.Phases.NONE,
                 candidates,
                 5,
                 true,

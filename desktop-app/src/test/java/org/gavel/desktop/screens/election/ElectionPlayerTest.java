@@ -27,6 +27,7 @@ import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -303,6 +304,8 @@ class ElectionPlayerTest {
                 Cause.ENDED,
                 atMs,
                 atMs,
+                atMs - atMs,
+                Succession.Phases.NONE,
                 List.of(),
                 0,
                 true,

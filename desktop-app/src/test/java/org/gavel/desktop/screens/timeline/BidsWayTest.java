@@ -3,10 +3,8 @@ package org.gavel.desktop.screens.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.gavel.protocol.explain.CausalOrder;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -29,12 +27,12 @@ class BidsWayTest {
         return event(node, "replication", kind, peer, message, "");
     }
 
-    private static final List<TraceEvent> AT_THE_ACTIVE = List.of(event(ACTIVE, "replication", "submit-received", TOVE, 3, "tove"),
-        between(ACTIVE, "append-sent", FOLLOWER, 41), between(ACTIVE, "held-received", FOLLOWER, 42),
-        event(ACTIVE, "replication", "committed", Uid.NOBODY, 0, ""), event(ACTIVE, "multicast", "delivered-sent", TOVE, 44, "tove"),
-        between(ACTIVE, "commit-sent", FOLLOWER, 43));
-    private static final List<TraceEvent> AT_THE_FOLLOWER = List.of(between(FOLLOWER, "append-received", ACTIVE, 41), between(FOLLOWER, "held-sent", ACTIVE, 42),
-        between(FOLLOWER, "committed", ACTIVE, 43));
+    private static final List<TraceEvent> AT_THE_ACTIVE = List.of(event(ACTIVE, "replication", "submit-received", TOVE, 3, "tove").atLogicalTime(1),
+        between(ACTIVE, "append-sent", FOLLOWER, 41).atLogicalTime(2), between(ACTIVE, "held-received", FOLLOWER, 42).atLogicalTime(5),
+        event(ACTIVE, "replication", "committed", Uid.NOBODY, 0, "").atLogicalTime(6), event(ACTIVE, "multicast", "delivered-sent", TOVE, 44, "tove").atLogicalTime(7),
+        between(ACTIVE, "commit-sent", FOLLOWER, 43).atLogicalTime(8));
+    private static final List<TraceEvent> AT_THE_FOLLOWER = List.of(between(FOLLOWER, "append-received", ACTIVE, 41).atLogicalTime(3), between(FOLLOWER, "held-sent", ACTIVE, 42).atLogicalTime(4),
+        between(FOLLOWER, "committed", ACTIVE, 43).atLogicalTime(9));
 
     /** The follower's batch arrives first. */
     private void tellAll() {
@@ -112,15 +110,6 @@ class BidsWayTest {
     void shouldNotCallACommandABidWithoutEvidence() {
         tellAll();
         assertThat(model.diagram().boxes()).extracting(box -> box.episode().title()).containsExactly("Request");
-    }
-
-    @Test
-    void shouldNotWaitForASendingThatNeverComes() {
-        List<TraceEvent> circle = new ArrayList<>(List.of(between(ACTIVE, "append-received", FOLLOWER, 1), between(ACTIVE, "held-sent", FOLLOWER, 2),
-            between(FOLLOWER, "held-received", ACTIVE, 2), between(FOLLOWER, "append-sent", ACTIVE, 1)));
-        assertThat(CausalOrder.of(circle)).hasSize(4);
-        Collections.reverse(circle);
-        assertThat(CausalOrder.of(circle)).hasSize(4);
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
+import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Test;
 
 /** Tests the order, the filters and the limits of the log. */
@@ -79,6 +80,8 @@ class TimelineModelTest {
                 ElectionAccount.Cause.FIRST,
                 10,
                 20,
+                20 - 10,
+                Succession.Phases.NONE,
                 List.of(),
                 0,
                 true,

@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * Formats one election as text or JSON, with or without its trace events.
@@ -27,15 +28,23 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
     List<String> text(ElectionAccount account, List<TraceEvent> events, LocalDate today) {
         List<String> lines = new ArrayList<>();
         lines.add(Tables.plain(Timestamps.text(account.atMs(), zone, today) + "  " + account.sentence(names)));
+        if (!events.isEmpty() && !account.phasesSentence().isEmpty()) {
+            lines.add("  " + account.phasesSentence());
+        }
         for (TraceEvent event : events) {
             lines.add(Tables.plain(String.format(
                     Locale.ROOT,
-                    "  %+8.3f s  %-9s %s",
+                    "  %+8.3f s  L%-6d %-9s %s",
                     (event.atMs() - account.sinceMs()) / 1_000.0,
+                    event.logicalTime(),
                     names.node(event.node()),
                     event.sentence())));
         }
         return lines;
+    }
+
+    private static Long known(long ms) {
+        return ms == Succession.UNKNOWN ? null : ms;
     }
 
     /** Returns the election as JSON. The events are null unless they were requested. */
@@ -46,6 +55,16 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                 account.atMs(),
                 "sinceMs",
                 account.sinceMs(),
+                "durationMs",
+                account.durationMs(),
+                "phases",
+                Json.object(
+                        "silenceMs",
+                        known(account.phases().silenceMs()),
+                        "electionMs",
+                        known(account.phases().electionMs()),
+                        "recoveryMs",
+                        known(account.phases().recoveryMs())),
                 "of",
                 account.isOfRing() ? "ring" : names.auction(account.group()),
                 "group",

@@ -71,7 +71,7 @@ public final class ExplainCommand extends ClientCommand {
     @Option(names = "--last", paramLabel = "N", description = "show only the last N elections")
     Integer last;
 
-    @Option(names = "--events", description = "also show what each node did during the election, in causal order")
+    @Option(names = "--events", description = "also show what each node did during the election, with the real time and the Lamport time (L)")
     boolean events;
 
     @Option(names = "--watch", description = "keep printing new elections until Ctrl-C")
@@ -142,7 +142,7 @@ public final class ExplainCommand extends ClientCommand {
             // Every node has sent its history, so no election has to be held back for late events.
             print(elections(
                     ofCluster(status, cluster.newEvents()),
-                    System.currentTimeMillis() + ElectionAccounts.LEADER_REPORT_WAIT_MS,
+                    Long.MAX_VALUE,
                     selected));
             if (watch) {
                 follow(cluster, house, status, selected);

@@ -24,6 +24,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * One node's membership of one auction (protocol.md section 9). This class builds the parts, routes messages and log
@@ -471,6 +472,11 @@ public final class AuctionGroup {
         @Override
         public PeerHealth health() {
             return roster;
+        }
+
+        @Override
+        public Optional<Succession> complete(Succession draft) {
+            return Optional.of(election.complete(draft));
         }
 
         @Override

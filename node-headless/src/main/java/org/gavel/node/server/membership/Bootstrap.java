@@ -4,8 +4,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.election.ElectionListener;
+import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.LcrElection;
 import org.gavel.protocol.identity.NodeRef;
@@ -25,7 +27,7 @@ final class Bootstrap {
     private static final int MANY = 8;
 
     private final NodeContext context;
-    private final Runnable onNominated;
+    private final Consumer<ElectionResult> onNominated;
     private final LcrElection election;
     private final Map<Uid, NodeRef> searching = new TreeMap<>();
 
@@ -34,7 +36,7 @@ final class Bootstrap {
      *
      * @param onNominated runs when this node wins
      */
-    Bootstrap(NodeContext context, Runnable onNominated) {
+    Bootstrap(NodeContext context, Consumer<ElectionResult> onNominated) {
         this.context = context;
         this.onNominated = onNominated;
         election = new LcrElection(
@@ -101,7 +103,7 @@ final class Bootstrap {
     private final class Result implements ElectionListener {
         @Override
         public void onNominated(long epoch) {
-            onNominated.run();
+            onNominated.accept(election.result());
         }
 
         @Override

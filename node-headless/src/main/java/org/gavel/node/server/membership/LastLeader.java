@@ -1,5 +1,6 @@
 package org.gavel.node.server.membership;
 
+import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.identity.MachineId;
@@ -19,6 +20,9 @@ final class LastLeader {
     private Finding finding;
     private MachineId machine;
 
+    /** When its last message had arrived by the time at which it was given up, or null. */
+    private Long lastMessageMs;
+
     LastLeader(NodeContext context, Uid uid, long epoch) {
         this.context = context;
         this.uid = uid;
@@ -30,9 +34,29 @@ final class LastLeader {
         machine = leader == null ? null : context.machineOf(leader);
         Death death =
                 leader == null ? null : context.health().death(leader.peer()).orElse(null);
+        noteLastMessage(leader);
         kind = death == null ? Kind.NOT_LEADING : Kind.FAILED;
         lostMs = death == null ? context.host().nowMs() : death.suspectedMs();
         finding = death == null ? null : new Finding(death.cause(), death.crashed(), death.exited());
+    }
+
+    /** Notes when the silence began. A restarted leader sends again, so only the first call counts. */
+    void noteLastMessage(NodeRef leader) {
+        if (lastMessageMs == null && leader != null) {
+            lastMessageMs = context.health().lastMessageMs(leader.peer()).orElse(null);
+        }
+    }
+
+    Optional<Long> lastMessageMs() {
+        return Optional.ofNullable(lastMessageMs);
+    }
+
+    Uid uid() {
+        return uid;
+    }
+
+    long epoch() {
+        return epoch;
     }
 
     void onSteppingDown() {

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionListener;
+import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
@@ -20,6 +21,7 @@ import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * Knows who leads a replicated group, and elects a leader whenever it has none (protocol.md section 6). A pre-vote
@@ -37,6 +39,7 @@ public abstract class LeaderElection {
     private final Runnable onLeaderLost;
     private final LcrElection lcr;
     private final PreVote preVote;
+    private final SuccessionWriter succession;
     private Uid leader = Uid.NOBODY;
     private long lastLedMs;
     private long ledSinceMs;
@@ -61,6 +64,7 @@ public abstract class LeaderElection {
         this.health = health;
         this.onLeaderLost = onLeaderLost;
         last = new LastLeader(context, Uid.NOBODY, 0);
+        succession = new SuccessionWriter(context);
         office = number == Links.RING_GROUP ? "manager" : "auctioneer";
         lcr = new LcrElection(
                 number,
@@ -220,6 +224,8 @@ public abstract class LeaderElection {
 
     /** Ends the election. A new leader may inherit a view without itself, and counts only once it is a member. */
     public void onLeader(long epoch, Uid uid) {
+        last.noteLastMessage(leader());
+        succession.onLeader(last, last.cause(lastLedMs));
         leader = uid;
         isLeaderPaused = false;
         last = new LastLeader(context, uid, epoch);
@@ -228,6 +234,17 @@ public abstract class LeaderElection {
         preVote.cancel();
         lcr.concluded(epoch);
         awaitLeader();
+    }
+
+    /** Notes the election in which this node was chosen to create the group. */
+    public final void onBootstrapped(ElectionResult result) {
+        succession.onNominated(result);
+    }
+
+    /** Adds the election to the record of the failover that this node has just won. */
+    public final Succession complete(Succession draft) {
+        last.noteLastMessage(leader());
+        return succession.complete(draft, last);
     }
 
     /** Handles the end of this node's own epoch, or of its attempt at one. */
@@ -339,6 +356,7 @@ public abstract class LeaderElection {
     private final class Nominations implements ElectionListener {
         @Override
         public void onNominated(long epoch) {
+            succession.onNominated(lcr.result());
             // A race between two elections leaves a gap of one, and a failover may begin a new generation.
             long highest = group.highestEpoch();
             boolean isFarBehind = epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
@@ -379,6 +397,7 @@ public abstract class LeaderElection {
         public void beforeRetry(Runnable retry) {
             if (group.isServing() || !lcr.isRunning() && leader() != null) {
                 stop();
+                succession.onLeader(last, last.cause(lastLedMs));
                 last = new LastLeader(context, leader, group.epoch()); // It has kept its office.
 
             } else if (lcr.isRunning() || !preVote.isWaiting()) {

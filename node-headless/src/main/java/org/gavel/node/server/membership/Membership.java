@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.discovery.BroadcastSchedule;
+import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
@@ -53,7 +54,7 @@ public final class Membership {
         void onJoining(long logId, long foundation);
 
         /** Found a ring: nobody has one. */
-        void onFound(long logId, long foundation);
+        void onFound(long logId, long foundation, ElectionResult election);
 
         /** Drop the ring group: this node is nobody's member any more. */
         void onReset(String reason);
@@ -439,11 +440,11 @@ public final class Membership {
         }
     }
 
-    private void found() {
+    private void found(ElectionResult election) {
         if (phase == Phase.FOUNDING) {
             founding.stop();
             logId = context.randomId();
-            listener.onFound(logId, context.randomId());
+            listener.onFound(logId, context.randomId(), election);
         }
     }
 }

@@ -25,6 +25,7 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.Succession;
 
 /**
  * The ring as one of its members sees it (protocol.md sections 6 and 8): the replicated group of all members, its state (views, catalogue,
@@ -304,6 +305,11 @@ public final class RingGroup {
         @Override
         public PeerHealth health() {
             return context.health();
+        }
+
+        @Override
+        public Optional<Succession> complete(Succession draft) {
+            return Optional.of(election.complete(draft));
         }
 
         @Override

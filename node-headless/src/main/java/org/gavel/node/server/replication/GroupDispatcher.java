@@ -91,6 +91,7 @@ final class GroupDispatcher {
             case PROMISE_REFUSED -> onPromiseRefused(from, (Message.PromiseRefused) message);
             case FETCH -> roles.acceptance().onFetch(from, (Message.Fetch) message);
             case FETCHED -> onFetched(from, (Message.Fetched) message);
+            case TOOK_OVER -> roles.successions().onRecord(from.uid(), (Message.TookOver) message);
             case APPEND -> onAppend(from, (Message.Append) message);
             case SNAPSHOT_PIECE -> onSnapshotPiece(from, (Message.SnapshotPiece) message);
             case HELD -> onHeld(from, (Message.Held) message);

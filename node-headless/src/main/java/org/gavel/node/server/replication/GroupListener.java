@@ -1,9 +1,11 @@
 package org.gavel.node.server.replication;
 
+import java.util.Optional;
 import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.Succession;
 import org.gavel.protocol.wire.Trust;
 
 /**
@@ -52,6 +54,11 @@ public interface GroupListener {
 
     /** A doubtful replica has stored everything that its group has committed, and is trusted from now on. */
     default void onRefilled() {}
+
+    /** Adds the election to the record of a failover that this node has won. A group without elections keeps none. */
+    default Optional<Succession> complete(Succession draft) {
+        return Optional.empty();
+    }
 
     /** This node has won a failover, and should continue the group's clock from that time. */
     default void onGroupTime(long epoch, long timeMs) {}

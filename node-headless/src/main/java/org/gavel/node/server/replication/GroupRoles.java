@@ -1,6 +1,7 @@
 package org.gavel.node.server.replication;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
@@ -36,6 +37,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     private final Refill refill;
     private final Acceptance acceptance;
     private final CommandIntake intake;
+    private final Successions successions;
     private final Timers<TimerKey> timers;
 
     private GroupStatus.Role role = GroupStatus.Role.FOLLOWER;
@@ -72,6 +74,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         replicas = new ReplicaTable(self, replica, listener);
         reachability = new Reachability(replica.configurations(), replicas, listener);
         intake = new CommandIntake(replica, settings);
+        successions = new Successions(group, self.uid(), host, links);
         refill = new Refill(replica, listener, host);
         acceptance = new Acceptance(replica, links, host, listener, settings, this, refill);
     }
@@ -139,6 +142,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         }
         followedEpoch = epoch;
         followedLeader = leader;
+        successions.onLeader(epoch, leader.uid());
         replicas.onLeader();
         acceptance.onLeaderChanged();
         trace(TraceKind.FOLLOWS, leader.uid(), "follows the leader of epoch " + epoch, epoch, null);
@@ -198,6 +202,11 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     /** An epoch's quorum never changes, so counting other acceptors takes a new one. */
     void startNewEpoch(TraceKind kind, Uid subject, String reason) {
         trace(kind, subject, reason);
+        if (kind == TraceKind.FORGOTTEN) {
+            successions.onForgetting();
+        } else {
+            successions.onConfirmedDead(subject);
+        }
         takeOver(highestEpoch + 1);
     }
 
@@ -212,6 +221,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         failover = attempt;
         refill.onNewEpoch(epoch, self.peer());
         trace(TraceKind.CANDIDATE, Uid.NOBODY, "asks for promises for epoch " + epoch, epoch, null);
+        successions.onCandidate();
         startFailoverTimer();
         replica.promise(epoch, self.peer(), () -> {
             if (failover == attempt) {
@@ -242,6 +252,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     void continueAlone(long epoch, String payload) {
         stepDown(epoch);
         acceptance.onLeaderChanged();
+        successions.onNewGeneration(epoch, replica.log().lastEpoch());
         replica.beginGeneration(epoch, List.of(new Acceptor(self, replica.logId())), payload);
         takeOver(epoch + 1);
     }
@@ -264,6 +275,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     public void onFailed(String reason) {
         long epoch = failover.epoch();
         leaveRole();
+        successions.onNoQuorum();
         trace(TraceKind.TAKE_OVER_FAILED, Uid.NOBODY, reason, epoch, null);
         listener.onTakeOverFailed(epoch, reason);
     }
@@ -283,7 +295,9 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
                         + replica.lastIndex(),
                 won.epoch(),
                 won.promisers());
+        Optional<Message> record = successions.onWon(won.epoch(), replica.log(), listener);
         leadership.start();
+        record.ifPresent(message -> replicas.progress().forEach(peer -> links.send(peer.node, message)));
         scheduleSend();
     }
 
@@ -292,7 +306,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         role = GroupStatus.Role.SERVING;
         replicas.onLeader();
         intake.open(current.epoch());
-        trace(TraceKind.SERVING, self.uid(), "serves as leader of epoch " + current.epoch(), current.epoch(), null);
+        successions.onServing(current.epoch(), replica.committedIndex());
         listener.onServing(current.epoch());
         if (leadership == current && !current.pauseReason().isEmpty()) {
             listener.onPaused(true, current.pauseReason()); // The listener takes a new leader to have a quorum.
@@ -346,8 +360,11 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     }
 
     private void onApplied(LogEntry entry, LazyOutcome outcome) {
+        if (entry.epoch() != ownEpoch()) {
+            successions.onApplied(entry, followedLeader == null ? 0 : followedEpoch);
+        }
         if (ownEpoch() == 0) {
-            links.trace().committed(entry, links.logNumber(), followedEpoch, leader());
+            links.trace().committed(entry, links.logNumber());
         }
         if (entry.kind() == LogEntry.Kind.CONFIG) {
             replicas.onConfigurationCommitted();
@@ -430,6 +447,10 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
 
     Reachability reachability() {
         return reachability;
+    }
+
+    Successions successions() {
+        return successions;
     }
 
     Acceptance acceptance() {

@@ -44,9 +44,6 @@ final class MessageTrace {
     /** As a follower: which message last told of commits, and whose it was. */
     private long commitNumber;
     private Uid commitFrom = Uid.NOBODY;
-    /** The epoch whose leader was last told of as serving. */
-    private long toldLed;
-
     MessageTrace(long group, Uid self, Host host) {
         this.group = group;
         this.self = self;
@@ -177,13 +174,8 @@ final class MessageTrace {
         }
     }
 
-    /** A follower applies an entry that its leader told it is committed. With the first one of its own a leader serves: should it end, others can tell of it. */
-    void committed(LogEntry entry, long logNumber, long followedEpoch, Uid leader) {
-        if (entry.epoch() == followedEpoch && toldLed != followedEpoch && host.tracing()) {
-            toldLed = followedEpoch;
-            host.trace(new TraceEvent(host.wallClockMs(), self, "replication", TraceKind.LED.word(), group, leader, "learns that " + leader.shortForm() + " is the leader of epoch " + followedEpoch)
-                .with(logNumber, followedEpoch, entry.index(), null));
-        }
+    /** A follower applies an entry that its leader told it is committed. */
+    void committed(LogEntry entry, long logNumber) {
         if (host.tracingMessages() && Sampling.tells(log, entry.index())) {
             host.trace(new TraceEvent(host.wallClockMs(), self, "replication", TraceKind.COMMITTED.word(), group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
                 commitNumber).with(logNumber, epoch, entry.index(), null));

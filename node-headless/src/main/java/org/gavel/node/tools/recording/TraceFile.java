@@ -9,7 +9,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.SavedText;
@@ -96,7 +98,7 @@ public final class TraceFile {
             if (moments.isEmpty()) {
                 throw new MalformedException(cluster == null ? "it is empty" : "it contains no events");
             }
-            return new Recording(cluster, moments);
+            return new Recording(cluster, completed(moments));
         } catch (FileSystemException e) {
             throw e;
         } catch (IOException e) {
@@ -107,6 +109,17 @@ public final class TraceFile {
                             + "; to create a recording, use 'Export, Trace as JSON lines' in the desktop app",
                     e);
         }
+    }
+
+    /** Completes a recording of a version whose nodes had no logical clock. */
+    private static List<Moment> completed(List<Moment> moments) {
+        List<TraceEvent> events =
+                moments.stream().map(Moment::event).filter(Objects::nonNull).toList();
+        if (events.stream().allMatch(event -> event.logicalTime() == 0)) {
+            Iterator<TraceEvent> inferred = InferredElections.complete(events).iterator();
+            moments.replaceAll(moment -> moment.event() == null ? moment : Moment.of(moment.atMs(), inferred.next()));
+        }
+        return moments;
     }
 
     /** Parses a recording that this process has just produced. */

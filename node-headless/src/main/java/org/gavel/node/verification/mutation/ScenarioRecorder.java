@@ -128,7 +128,8 @@ final class ScenarioRecorder {
         long group = node.inside().auctionNumber();
         onTrace(new TraceEvent(
                         monitorHost.wallClockMs(), node.uid(), "auction", kind.word(), group, Uid.NOBODY, sentence)
-                .with(group, epoch, index, null));
+                .with(group, epoch, index, null)
+                .atLogicalTime(node.host().logicalClock().now()));
     }
 
     private void onTrace(TraceEvent event) {

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +43,8 @@ class ElectionLinesTest {
             Cause.ENDED,
             AT_MS - 1_500,
             AT_MS,
+            AT_MS - AT_MS - 1_500,
+            Succession.Phases.NONE,
             List.of(FJORD, new Uid(3_000)),
             6,
             true,

@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.LamportClock;
 import org.gavel.protocol.host.SetAsideLog;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
@@ -30,6 +31,7 @@ public final class SimulatedHost implements Host, Executor {
     private static final int NUMBERS_BITS = 32;
     private static final long WALL_CLOCK_ORIGIN_MS = 1_800_000_000_000L;
 
+    private final LamportClock logicalClock = new LamportClock();
     private final SimulatedNetwork network;
     private final String name;
     private final int place;
@@ -341,12 +343,18 @@ public final class SimulatedHost implements Host, Executor {
     }
 
     @Override
+    public LamportClock logicalClock() {
+        return logicalClock;
+    }
+
+    @Override
     public void trace(TraceEvent event) {
         if (alive) {
+            TraceEvent stamped = event.atLogicalTime(logicalClock.tick());
             if (traceSink != null) {
-                traceSink.accept(event);
+                traceSink.accept(stamped);
             }
-            network.recorder().traced(this, network.nowNs(), event);
+            network.recorder().traced(this, network.nowNs(), stamped);
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.host.LamportClock;
 import org.gavel.protocol.host.MemoryStore;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Address;
@@ -30,6 +31,7 @@ import org.gavel.protocol.wire.ClusterListing;
 public final class UdpHost implements Host, Executor, AutoCloseable {
     private static final long TRACE_SEND_FAILURES_EVERY_NS = 1_000_000_000L;
 
+    private final LamportClock logicalClock = new LamportClock();
     private final UdpHostSettings settings;
     private final HostLoop loop;
     private final Sockets sockets;
@@ -326,9 +328,14 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
     }
 
     @Override
+    public LamportClock logicalClock() {
+        return logicalClock;
+    }
+
+    @Override
     public void trace(TraceEvent event) {
         if (traceSink != null) {
-            traceSink.accept(event);
+            traceSink.accept(event.atLogicalTime(logicalClock.tick()));
         }
     }
 

@@ -1,7 +1,8 @@
-package org.gavel.protocol.explain;
+package org.gavel.node.tools.recording;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,26 +11,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 
-/**
- * Puts events in the order of their clocks, and no receipt before its sending: on one machine a bid's whole way takes less than the ms that clocks tell.
- */
-public final class CausalOrder {
-    /** With more at once their clocks must do. */
-    static final int EVENTS_MAX = 4_000;
+/** Orders events that have no logical time: by their wall clocks, but with no receipt before its sending. */
+final class CausalOrder {
+    /** Message numbers repeat after a restart, so a long recording is ordered in overlapping windows. */
+    private static final int WINDOW = 1_500;
 
-    private CausalOrder() { }
+    private CausalOrder() {}
 
-    /** @param events each node's own in its own order */
-    public static List<TraceEvent> of(List<TraceEvent> events) {
-        List<TraceEvent> byClock = new ArrayList<>(events);
-        byClock.sort(Comparator.comparingLong(TraceEvent::atMs));
-        return events.size() > EVENTS_MAX ? byClock : causal(byClock);
+    /** Orders events among which each node's are in its own order. */
+    static List<TraceEvent> of(List<TraceEvent> events) {
+        List<TraceEvent> ordered = new ArrayList<>(events);
+        ordered.sort(Comparator.comparingLong(TraceEvent::atMs));
+        int end = 0;
+        for (int from = 0; end < ordered.size(); from += WINDOW) {
+            end = Math.min(ordered.size(), from + 2 * WINDOW);
+            List<TraceEvent> window = ordered.subList(from, end);
+            Collections.copy(window, withSendingsFirst(window));
+        }
+        return ordered;
     }
 
-    private static List<TraceEvent> causal(List<TraceEvent> byClock) {
+    private static List<TraceEvent> withSendingsFirst(List<TraceEvent> byClock) {
         Set<MessageKey> unsent = new HashSet<>();
         Map<Uid, Deque<Integer>> queues = new HashMap<>();
         TreeMap<Integer, Uid> heads = new TreeMap<>();
@@ -46,7 +52,10 @@ public final class CausalOrder {
         }
         List<TraceEvent> ordered = new ArrayList<>(byClock.size());
         while (!heads.isEmpty()) {
-            int next = heads.keySet().stream().filter(i -> !waits(byClock.get(i), unsent)).findFirst().orElse(heads.firstKey());
+            int next = heads.keySet().stream()
+                    .filter(i -> !byClock.get(i).isReceipt() || !unsent.contains(MessageKey.of(byClock.get(i))))
+                    .findFirst()
+                    .orElse(heads.firstKey());
             TraceEvent event = byClock.get(next);
             ordered.add(event);
             if (event.isSending()) {
@@ -59,9 +68,5 @@ public final class CausalOrder {
             }
         }
         return ordered;
-    }
-
-    private static boolean waits(TraceEvent event, Set<MessageKey> unsent) {
-        return event.isReceipt() && unsent.contains(MessageKey.of(event));
     }
 }

@@ -1,11 +1,14 @@
-package org.gavel.protocol.explain;
+package org.gavel.node.tools.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -17,8 +20,8 @@ import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 import org.junit.jupiter.api.Test;
 
-/** Tests accounts of scripted elections. ElectionExplanationTest in the node module checks whole clusters. */
-class ElectionAccountsTest {
+/** Tests that the elections of old recordings, which have no winner's record, are still told as they were. */
+class InferredElectionsTest {
     private static final long LAMP = 77;
     private static final Finding CRASH = new Finding(FailureCause.PORT_UNREACHABLE, true, true);
     private static final Finding SILENCE = new Finding(FailureCause.HEARTBEATS_MISSED, false, false);
@@ -28,7 +31,8 @@ class ElectionAccountsTest {
     private static final Uid CEDAR = new Uid(0x5000L << 48);
     private static final Map<Uid, String> NAMES = Map.of(AMBER, "amber", FJORD, "fjord", CEDAR, "cedar");
 
-    private final ElectionAccounts accounts = new ElectionAccounts();
+    private final List<TraceEvent> recording = new ArrayList<>();
+    private int told;
     private long nowMs = 1_000;
     private long group = LAMP;
     private long epoch = 1;
@@ -43,7 +47,7 @@ class ElectionAccountsTest {
         TraceEvent event = new TraceEvent(nowMs++, node, protocol, kind, group, subject, kind, peer, number);
         Map<Uid, Part> parts = new HashMap<>(others);
         Arrays.stream(parties).forEach(party -> parts.put(party, Part.CANDIDATE));
-        accounts.add(event.with(group == Links.RING_GROUP ? ring : group, epoch, index, null)
+        recording.add(event.with(group == Links.RING_GROUP ? ring : group, epoch, index, null)
                 .withRecord(parties.length == 0 ? null : new ElectionRecord(cause.after(event.atMs()), parts)));
     }
 
@@ -62,15 +66,25 @@ class ElectionAccountsTest {
 
     private void verdict(Uid witness, Uid on, Finding finding) {
         cause = new ElectionCause(Kind.FAILED, on, 1, witness, finding, -nowMs, 0);
-        accounts.add(new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead").with(finding));
+        recording.add(new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead").with(finding));
     }
 
     private void stepsDown(Uid leader) {
         cause = new ElectionCause(Kind.STEPPED_DOWN, leader, 1, leader, null, -nowMs, 0);
     }
 
+    /** Returns the accounts that no earlier call has returned. */
+    private List<ElectionAccount> newAccounts() {
+        ElectionAccounts accounts = new ElectionAccounts();
+        InferredElections.complete(recording).forEach(accounts::add);
+        List<ElectionAccount> all = accounts.take(Long.MAX_VALUE);
+        List<ElectionAccount> fresh = all.subList(told, all.size());
+        told = all.size();
+        return fresh;
+    }
+
     private List<String> sentences() {
-        return accounts.take(nowMs + ElectionAccounts.SETTLE_MS).stream()
+        return newAccounts().stream()
                 .map(account -> account.sentence(new ElectionAccount.Names() {
                     @Override
                     public String node(Uid uid) {
@@ -94,6 +108,26 @@ class ElectionAccountsTest {
         hop(CEDAR, FJORD, CEDAR, "token-swallowed");
         hop(FJORD, CEDAR, FJORD, "token-passed");
         hop(CEDAR, FJORD, FJORD, "nominated", FJORD, CEDAR);
+    }
+
+    @Test
+    void shouldGiveAReceiptALaterTimeThanItsSending() {
+        happens(FJORD, "election", "token-passed", CEDAR, CEDAR, 1, 0);
+        happens(CEDAR, "election", "token-sent", CEDAR, FJORD, 1, 0);
+
+        assertThat(InferredElections.complete(recording))
+                .extracting(event -> event.atMs() + " L" + event.logicalTime())
+                .containsExactly("1001 L2", "1001 L1");
+    }
+
+    @Test
+    void shouldNotWaitForASendingThatNeverComes() {
+        happens(FJORD, "election", "token-passed", CEDAR, CEDAR, 1, 0);
+        happens(FJORD, "election", "token-sent", CEDAR, CEDAR, 2, 0);
+        happens(CEDAR, "election", "token-passed", CEDAR, FJORD, 2, 0);
+        happens(CEDAR, "election", "token-sent", CEDAR, FJORD, 1, 0);
+
+        assertThat(CausalOrder.of(recording)).containsExactlyInAnyOrderElementsOf(recording);
     }
 
     @Test
@@ -294,7 +328,8 @@ class ElectionAccountsTest {
         epoch = 2;
         happens(FJORD, "election", "token-swallowed", CEDAR, CEDAR, 4, 0);
         hop(FJORD, CEDAR, FJORD, "token-passed");
-        accounts.clear();
+        recording.clear();
+        told = 0;
         happens(FJORD, "election", "token-swallowed", CEDAR, CEDAR, 4, 0);
         leads(FJORD, 12);
 
@@ -346,8 +381,8 @@ class ElectionAccountsTest {
     @Test
     void shouldIgnoreASuspicionThatWasClearedLongBefore() {
         amberLeadsFirst();
-        accounts.add(new TraceEvent(nowMs, CEDAR, "heartbeat", "suspected", Links.NODE_GROUP, AMBER, "suspects amber"));
-        accounts.add(
+        recording.add(new TraceEvent(nowMs, CEDAR, "heartbeat", "suspected", Links.NODE_GROUP, AMBER, "suspects amber"));
+        recording.add(
                 new TraceEvent(nowMs + 200, CEDAR, "heartbeat", "cleared", Links.NODE_GROUP, AMBER, "amber was heard"));
         nowMs += 600_000;
         epoch = 2;
@@ -445,7 +480,7 @@ class ElectionAccountsTest {
         happens(CEDAR, "election", "elected", FJORD, FJORD, 1, 0, FJORD, CEDAR);
         happens(CEDAR, "replication", "led", FJORD, Uid.NOBODY, 0, 13);
 
-        assertThat(accounts.take(nowMs + ElectionAccounts.LEADER_REPORT_WAIT_MS))
+        assertThat(newAccounts())
                 .extracting(ElectionAccount::rounds)
                 .containsExactly(1);
     }

@@ -1,0 +1,285 @@
+package org.gavel.desktop.model.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.StoryTruth.Traced;
+import org.gavel.node.TestProfile;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.node.verification.simulation.WorldSettings;
+import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionAccounts;
+import org.gavel.protocol.explain.LogicalOrder;
+import org.gavel.protocol.explain.MessageKey;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.Succession;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Lets leaders fail in quick succession among skewed and jumping clocks. The nodes' own lines, an app, an app that gets
+ * half of the events late, and an {@code explain} that comes afterwards must all tell what the simulator saw.
+ * {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs other seeds.
+ */
+@Tag("full")
+class OneStoryTest {
+    private static final String LAMP = "lamp-1";
+    private static final int NODES = 7;
+    private static final int FAULTS = 3;
+    private static final int CROWD = 10;
+    private static final long TICK_MS = 250;
+    private static final long HOUR_MS = 3_600_000;
+    private static final long[] SKEWS_MS = {0, 3, -150, 150, 900, -HOUR_MS, HOUR_MS};
+
+    /** Ages lack the time that tokens spend on the network. */
+    private static final long NETWORK_MS = 25;
+
+    private final Map<Uid, ElectionAccounts> ownLines = new HashMap<>();
+    private final List<StoryReader> apps = new ArrayList<>();
+    private final Map<List<Long>, List<Object>> stories = new HashMap<>();
+    private final Map<Long, List<Long>> epochs = new HashMap<>();
+    private World world;
+    private StoryTruth truth;
+    private Random random;
+
+    /** The step of the next winner at which it fails too, or null. */
+    private TraceKind secondFault;
+
+    static LongStream seeds() {
+        long first = Long.getLong("gavel.seed", 1);
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(8, 60)));
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void shouldGiveEveryReaderTheSameTrueStory(long seed) {
+        start(seed);
+        boolean jumpsFar = seed % 2 == 0;
+        for (int i = 0; i < FAULTS; i++) {
+            world.in(random.nextLong(12_000), () -> jump(jumpsFar));
+            secondFault = random.nextBoolean() ? null : random.nextBoolean() ? TraceKind.PROMISED : TraceKind.SERVING;
+            fail(random.nextBoolean() ? world.manager() : world.active(LAMP));
+            run(30_000);
+        }
+        secondFault = null;
+        StoryReader late = reader("late", null);
+        run(20_000);
+        noteLog(world.manager().inside().foundation(), world.manager().inside().ringGroup());
+        SimulatedNode auctioneer = world.active(LAMP);
+        noteLog(auctioneer.inside().auctionNumber(), auctioneer.inside().auctionGroup());
+
+        checkLogicalTimes();
+        ownLines.values().forEach(own -> own.take(Long.MAX_VALUE).forEach(this::check));
+        apps.forEach(this::check);
+        explain(late).forEach(this::check);
+        if (!jumpsFar) {
+            apps.forEach(app -> checkOrder(LogicalOrder.of(app.events())));
+        }
+        assertThat(apps.get(0).elections().all())
+                .as("the elections that the first app knows")
+                .hasSize(epochs.values().stream().mapToInt(List::size).sum());
+    }
+
+    // ---------------------------------------------------------------- the run
+
+    private void start(long seed) {
+        random = new Random(seed * 0x9E3779B97F4A7C15L);
+        world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
+        truth = new StoryTruth(world);
+        world.traceMessages();
+        world.traces(this::onEvent);
+        for (int i = 0; i < NODES; i++) {
+            world.startNode(new Uid(random.nextLong() | 1), "pc-" + i).host().jumpWallClock(skewMs());
+        }
+        apps.add(reader("app", null));
+        apps.add(reader("unlucky", new Random(seed)));
+        for (int i = 0; seed % 5 == 0 && i < CROWD; i++) {
+            reader("student-" + i, null);
+        }
+        run(10_000);
+        SimulatedClient seller = world.newClient("sam");
+        seller.host().execute(() -> seller.start("lamp", HOUR_MS));
+        run(8_000);
+    }
+
+    private StoryReader reader(String machine, Random mishaps) {
+        return new StoryReader(world, machine, skewMs(), mishaps);
+    }
+
+    private long skewMs() {
+        return SKEWS_MS[random.nextInt(SKEWS_MS.length)];
+    }
+
+    private void jump(boolean far) {
+        List<SimulatedNode> nodes = world.livingNodes();
+        long ms = far ? HOUR_MS : 50 + random.nextLong(500);
+        nodes.get(random.nextInt(nodes.size())).host().jumpWallClock(random.nextBoolean() ? ms : -ms);
+    }
+
+    private void onEvent(TraceEvent event) {
+        ownLines.computeIfAbsent(event.node(), node -> ElectionAccounts.ofOneNode())
+                .add(event);
+        if (secondFault != null && event.is(secondFault)) {
+            secondFault = null;
+            world.in(random.nextLong(3), () -> truth.living(event.node()).ifPresent(this::fail));
+        }
+    }
+
+    private void fail(SimulatedNode node) {
+        switch (random.nextInt(3)) {
+            case 0 -> node.pause(10_000);
+            case 1 -> node.isolate(10_000);
+            default -> {
+                node.kill();
+                world.in(9_000, () -> world.restart(node, false, true));
+            }
+        }
+    }
+
+    private void run(long ms) {
+        for (long done = 0; done < ms; done += TICK_MS) {
+            world.run(TICK_MS);
+            apps.forEach(StoryReader::tick);
+        }
+    }
+
+    private void noteLog(long log, ReplicatedGroup leader) {
+        epochs.put(log, StoryTruth.epochs(leader));
+    }
+
+    // ---------------------------------------------------------------- the readers
+
+    private void check(StoryReader app) {
+        app.elections().all().stream().map(Election::account).forEach(this::check);
+        explain(app).forEach(this::check);
+        for (ElectionScript script : app.scripts()) {
+            TraceEvent report = script.nomination() == null ? null : script.nomination().event();
+            if (report != null && epochs.containsKey(report.facts().log()) && !script.former().isNobody()) {
+                assertThat(script.former())
+                        .as("the card of epoch %d", report.epoch())
+                        .isEqualTo(winner(report.facts().log(), formerEpoch(report.facts().log(), report.epoch())));
+            }
+        }
+    }
+
+    /** Reads the events as {@code explain --events} does. */
+    private List<ElectionAccount> explain(StoryReader reader) {
+        ElectionAccounts accounts = new ElectionAccounts();
+        List<ElectionAccount> told = new ArrayList<>();
+        accounts.addAll(reader.events(), told::add);
+        told.addAll(accounts.take(Long.MAX_VALUE));
+        for (ElectionAccount account : told) {
+            List<TraceEvent> listed = accounts.events(account);
+            assertThat(listed).extracting(TraceEvent::atMs).isSorted();
+            checkOrder(listed);
+        }
+        return told;
+    }
+
+    // ---------------------------------------------------------------- the truth
+
+    private void check(ElectionAccount told) {
+        if (!epochs.containsKey(told.log())) {
+            return; // Nodes that start together may bootstrap a second ring, which they soon abandon.
+        }
+        assertThat(epochs.get(told.log())).as("%s", told).contains(told.epoch());
+        long formerEpoch = formerEpoch(told.log(), told.epoch());
+        assertThat(List.of(told.leader(), told.formerEpoch(), told.former()))
+                .as("%s", told)
+                .containsExactly(winner(told.log(), told.epoch()), formerEpoch, winner(told.log(), formerEpoch));
+        List<Object> story = List.of(told.cause(), told.messages(), told.isWhole(), told.phases(), told.durationMs());
+        List<Object> earlier = stories.putIfAbsent(List.of(told.log(), told.epoch()), story);
+        if (earlier != null) {
+            assertThat(story).as("%s", told).isEqualTo(earlier);
+        } else if (formerEpoch > 0 && !told.candidates().isEmpty()) {
+            checkFigures(told);
+        }
+    }
+
+    private void checkFigures(ElectionAccount told) {
+        Traced won = truth.step(told.log(), told.epoch(), TraceKind.PROMISED).orElseThrow();
+        Traced nominated = truth.all(told.log(), event -> event.is(TraceKind.NOMINATED))
+                .filter(one -> one.event().node().equals(told.leader()) && one.place() < won.place())
+                .reduce((first, second) -> second)
+                .orElseThrow();
+        long messages = truth.messages(told.log(), told.formerEpoch(), nominated);
+        assertThat((long) told.messages()).as("%s", told).isBetween(told.isWhole() ? messages : 1, messages);
+
+        Succession.Phases phases = told.phases();
+        assertThat(phases.recoveryMs()).as("%s", told).isEqualTo(won.atMs() - nominated.atMs());
+        long beganMs = nominated.atMs() - phases.electionMs();
+        List<Long> startsMs = truth.all(
+                        told.log(),
+                        event -> event.protocol().equals("election")
+                                && event.epoch() > told.formerEpoch()
+                                && event.epoch() <= told.epoch())
+                .map(Traced::atMs)
+                .toList();
+        assertThat(told.isWhole() ? startsMs.subList(0, 1) : startsMs)
+                .as("%s began at %d", told, beganMs)
+                .anyMatch(ms -> beganMs >= ms - 1 && beganMs <= ms + NETWORK_MS);
+        if (phases.silenceMs() > 0) {
+            long heardMs = beganMs - phases.silenceMs();
+            assertThat(truth.hasSent(told.former(), told.leader(), heardMs - NETWORK_MS, heardMs))
+                    .as("%s last heard its predecessor at %d", told, heardMs)
+                    .isTrue();
+        }
+    }
+
+    private long formerEpoch(long log, long epoch) {
+        return epochs.get(log).stream().filter(one -> one < epoch).reduce(0L, Math::max);
+    }
+
+    private Uid winner(long log, long epoch) {
+        return truth.step(log, epoch, TraceKind.PROMISED)
+                .map(won -> won.event().node())
+                .orElse(Uid.NOBODY);
+    }
+
+    /** Checks Lamport's condition on every traced message. */
+    private void checkLogicalTimes() {
+        Map<MessageKey, Long> sent = new HashMap<>();
+        for (Traced one : truth.all()) {
+            TraceEvent event = one.event();
+            if (event.isSending()) {
+                sent.putIfAbsent(MessageKey.of(event), event.logicalTime());
+            } else if (event.isReceipt()) {
+                assertThat(event.logicalTime())
+                        .as("%s", event)
+                        .isGreaterThan(sent.getOrDefault(MessageKey.of(event), 0L));
+            }
+        }
+    }
+
+    /** A cause has really happened earlier, and has a lower logical time. No such event may be listed later. */
+    private void checkOrder(List<TraceEvent> listed) {
+        // Of the events listed so far, this keeps those that no other exceeds in both respects.
+        TreeMap<Integer, TraceEvent> latest = new TreeMap<>();
+        for (TraceEvent event : listed) {
+            Optional<Traced> original = truth.original(event);
+            if (original.isPresent()) {
+                int place = original.get().place();
+                Map.Entry<Integer, TraceEvent> after = latest.higherEntry(place);
+                if (after != null && after.getValue().logicalTime() > event.logicalTime()) {
+                    throw new AssertionError(after.getValue() + " is listed before " + event);
+                }
+                latest.headMap(place).values().removeIf(before -> before.logicalTime() <= event.logicalTime());
+                latest.put(place, event);
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package org.gavel.desktop.model.election;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.gavel.desktop.feed.FeedBuffer;
+import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ElectionsView;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.WatchListener;
+
+/** A watcher on a machine of its own, which feeds the app's model and keeps all events for {@code explain}. */
+final class StoryReader implements WatchListener {
+    private static final long DELAY_MS_MAX = 2_500;
+
+    private final SimulatedHost host;
+    private final FeedBuffer buffer = new FeedBuffer();
+    private final ClusterModel model = new ClusterModel();
+    private final List<TraceEvent> events = new ArrayList<>();
+    private final Map<Long, ElectionScript> scripts = new HashMap<>();
+
+    /** Loses half of the events and delays the rest, or is null. */
+    private final Random mishaps;
+
+    private ElectionsView elections = ElectionsView.NONE;
+
+    StoryReader(World world, String machine, long skewMs, Random mishaps) {
+        this.mishaps = mishaps;
+        host = world.network().newHost("window", machine);
+        host.jumpWallClock(skewMs);
+        ClusterWatcher watcher = new ClusterWatcher(
+                host,
+                (self, listener) -> {
+                    LinkLayer links = new LinkLayer(host, self, world.settings().cluster(), listener);
+                    host.start(links);
+                    return links;
+                },
+                this,
+                true);
+        host.execute(() -> {
+            watcher.recall();
+            watcher.start();
+        });
+    }
+
+    void tick() {
+        elections = model.absorb(buffer.take(host.wallClockMs())).elections();
+        elections.scripts().stream()
+                .filter(ElectionScript::isFinished)
+                .forEach(script -> scripts.put(script.id(), script));
+    }
+
+    ElectionsView elections() {
+        return elections;
+    }
+
+    /** Returns the finished scripts that the app has had at any time. */
+    List<ElectionScript> scripts() {
+        return List.copyOf(scripts.values());
+    }
+
+    List<TraceEvent> events() {
+        return events;
+    }
+
+    @Override
+    public void onStatus(NodeRef node, NodeStatus status) {
+        buffer.status(status, host.wallClockMs());
+    }
+
+    @Override
+    public void onTraces(NodeRef node, List<TraceEvent> batch, long dropped) {
+        if (mishaps == null) {
+            deliver(batch);
+        } else {
+            List<TraceEvent> half =
+                    batch.stream().filter(event -> mishaps.nextBoolean()).toList();
+            host.schedule(mishaps.nextLong(DELAY_MS_MAX), () -> deliver(half));
+        }
+    }
+
+    private void deliver(List<TraceEvent> batch) {
+        events.addAll(batch);
+        buffer.events(batch, 0);
+    }
+
+    @Override
+    public void onMemory(NodeRef node, List<TraceEvent> history) {
+        events.addAll(history);
+        buffer.remember(history);
+    }
+
+    @Override
+    public void onLost(NodeRef node, String why) {
+        buffer.lost(node.uid().toString(), node.incarnation(), why, host.wallClockMs());
+    }
+}

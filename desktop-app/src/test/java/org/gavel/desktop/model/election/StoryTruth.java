@@ -1,0 +1,153 @@
+package org.gavel.desktop.model.election;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.simulation.Sent;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.DatagramCodec;
+import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.Envelope;
+import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.MessageCodec;
+
+/** What the simulator has seen of the elections: the datagrams, the logs, and each event at its true time. */
+final class StoryTruth {
+    /** An event as its node has traced it, with the simulator's time and its place among all events. */
+    record Traced(TraceEvent event, long atMs, int place) {}
+
+    /** One hop of a token or an announcement, however often it was sent. */
+    private record Hop(long log, long epoch, Uid from, Uid candidate, boolean isToken, long number) {}
+
+    private record Identity(Uid node, long logicalTime, String sentence) {
+        static Identity of(TraceEvent event) {
+            return new Identity(event.node(), event.logicalTime(), event.sentence());
+        }
+    }
+
+    private final World world;
+    private final MessageCodec codec = new MessageCodec();
+    private final List<Traced> traced = new ArrayList<>();
+    private final Map<Identity, Traced> byIdentity = new HashMap<>();
+    private final Set<Identity> ambiguous = new HashSet<>();
+    private final Map<Hop, Long> hops = new HashMap<>();
+    private final Map<List<Uid>, TreeSet<Long>> messageTimes = new HashMap<>();
+
+    StoryTruth(World world) {
+        this.world = world;
+        world.network().onSend(sent -> world.nodeOn(sent.from()) != null, this::onSend);
+        world.traces(event -> {
+            Traced one = new Traced(event, world.nowMs(), traced.size());
+            traced.add(one);
+            if (byIdentity.put(Identity.of(event), one) != null) {
+                ambiguous.add(Identity.of(event));
+            }
+        });
+    }
+
+    private void onSend(Sent sent) {
+        try {
+            DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
+            Uid from = header.sender().uid();
+            world.nodes().stream()
+                    .filter(node -> sent.to().equals(node.host().address())
+                            || header.receiver().uid().isNobody())
+                    .forEach(node -> messageTimes
+                            .computeIfAbsent(List.of(from, node.uid()), pair -> new TreeSet<>())
+                            .add(world.nowMs()));
+            if (!header.has(DatagramHeader.FRAGMENT)) {
+                codec.decodeAll(sent.datagram(), sent.length()).forEach(envelope -> note(from, envelope));
+            }
+        } catch (MalformedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private void note(Uid from, Envelope envelope) {
+        if (envelope.message() instanceof Message.Token token) {
+            hops.putIfAbsent(
+                    new Hop(envelope.group(), token.epoch(), from, token.candidate(), true, token.number()),
+                    world.nowMs());
+        } else if (envelope.message() instanceof Message.Elected elected) {
+            hops.putIfAbsent(
+                    new Hop(envelope.group(), elected.epoch(), from, elected.leader(), false, elected.number()),
+                    world.nowMs());
+        }
+    }
+
+    /** Returns the epochs that have entries in the committed log of this leader. */
+    static List<Long> epochs(ReplicatedGroup log) {
+        Set<Long> epochs = new TreeSet<>();
+        for (long index = log.firstIndex(); index <= log.committedIndex(); index++) {
+            epochs.add(log.entry(index).epoch());
+        }
+        return List.copyOf(epochs);
+    }
+
+    /** Returns the step of the winner of this epoch that has this kind. */
+    Optional<Traced> step(long log, long epoch, TraceKind kind) {
+        return all(log, event -> event.epoch() == epoch && event.is(kind)).findFirst();
+    }
+
+    Stream<Traced> all(long log, Predicate<TraceEvent> isWanted) {
+        return traced.stream()
+                .filter(one -> one.event().facts() != null
+                        && one.event().facts().log() == log
+                        && isWanted.test(one.event()));
+    }
+
+    List<Traced> all() {
+        return traced;
+    }
+
+    /** Returns the original of an event, unless a restarted node has traced its like again. */
+    Optional<Traced> original(TraceEvent event) {
+        return Optional.of(Identity.of(event))
+                .filter(identity -> !ambiguous.contains(identity))
+                .map(byIdentity::get);
+    }
+
+    /** Counts the hops of all attempts up to this nomination, and one announcement for each sender of its token. */
+    long messages(long log, long formerEpoch, Traced nominated) {
+        long epoch = nominated.event().epoch();
+        List<Hop> own = hops.keySet().stream()
+                .filter(hop -> hop.log() == log && hop.epoch() > formerEpoch && hop.epoch() <= epoch)
+                .filter(hop -> hops.get(hop) <= nominated.atMs() && (hop.isToken() || hop.epoch() < epoch))
+                .toList();
+        long lap = own.stream()
+                .filter(hop ->
+                        hop.epoch() == epoch && hop.candidate().equals(nominated.event().node()))
+                .map(Hop::from)
+                .distinct()
+                .count();
+        return own.size() + (lap > 1 ? lap : 0);
+    }
+
+    /** Returns whether one node has sent the other a datagram in this period. */
+    boolean hasSent(Uid from, Uid to, long fromMs, long toMs) {
+        return !messageTimes
+                .getOrDefault(List.of(from, to), new TreeSet<>())
+                .subSet(fromMs, true, toMs, true)
+                .isEmpty();
+    }
+
+    /** Returns the node's process that runs now, if any. */
+    Optional<SimulatedNode> living(Uid uid) {
+        return world.livingNodes().stream()
+                .filter(node -> node.uid().equals(uid))
+                .findAny();
+    }
+}

@@ -1,0 +1,88 @@
+package org.gavel.protocol.election;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.ElectionCause;
+import org.gavel.protocol.wire.Succession.Effort;
+
+/** What one member has spent on electing the next leader, over all attempts. Tokens add these tallies up. */
+final class ElectionTally {
+    private final Host host;
+
+    /** The members that this one has lost during the election. What they have sent reaches no sum. */
+    private final Set<Uid> lost = new HashSet<>();
+
+    private boolean isRunning;
+    private boolean isWhole;
+    private long beganMs;
+    private int sent;
+    private int rounds;
+
+    ElectionTally(Host host) {
+        this.host = host;
+    }
+
+    /** Begins an attempt, which continues the tally of the earlier ones. */
+    void onAttempt() {
+        if (!isRunning) {
+            restart(true);
+        }
+    }
+
+    /** Ends the tally, because the group has a leader. */
+    void end() {
+        isRunning = false;
+    }
+
+    /** Drops what this member spent while the others still had their leader, as it may behind a partition. */
+    void onCause(ElectionCause cause) {
+        if (cause.kind() == ElectionCause.Kind.FAILED && host.nowMs() - beganMs > cause.ledAgoMs()) {
+            restart(false);
+        }
+    }
+
+    private void restart(boolean startsWhole) {
+        isRunning = true;
+        isWhole = startsWhole;
+        beganMs = host.nowMs();
+        sent = 0;
+        rounds = 0;
+        lost.clear();
+    }
+
+    /** Learns that another member began the election so long ago. */
+    void onAge(long ageMs) {
+        beganMs = Math.min(beganMs, host.nowMs() - ageMs);
+    }
+
+    long ageMs() {
+        return host.nowMs() - beganMs;
+    }
+
+    void onSent() {
+        sent++;
+    }
+
+    void onNomination() {
+        rounds++;
+    }
+
+    void onLost(Uid member) {
+        lost.add(member);
+    }
+
+    /** Notes that the members have changed. */
+    void onNewView() {
+        isWhole = false;
+    }
+
+    /** Adds this tally to a token's. The loss of the former leader is the election's cause, and spoils no count. */
+    Effort addedTo(Effort others, Uid former) {
+        return new Effort(
+                others.messages() + sent,
+                Math.max(others.rounds(), rounds),
+                others.isWhole() && isWhole && Set.of(former).containsAll(lost));
+    }
+}

@@ -1,0 +1,86 @@
+package org.gavel.protocol.wire;
+
+import java.util.Map;
+import java.util.stream.LongStream;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * How a leader took office, as it recorded that itself once it had the promises and the log (protocol.md section 6).
+ * Every reader words this one record, and no decision reads it.
+ *
+ * @param former the leader of the adopted log's last entry; NOBODY if the log is empty, or the winner never knew it
+ * @param formerEpoch the epoch of that entry, or 0
+ * @param adoptedIndex where the adopted log ends, or {@link #UNKNOWN}
+ * @param election the cause, and the members' parts, of which there are none if no election was held
+ * @param sinceAgoMs how long before this record the predecessor was first suspected, or else the change began
+ */
+public record Succession(
+        long epoch,
+        Uid leader,
+        Uid former,
+        long formerEpoch,
+        long adoptedIndex,
+        ElectionRecord election,
+        Effort effort,
+        Phases phases,
+        long sinceAgoMs,
+        Occasion occasion) {
+    /** Stands for a figure that nobody has measured. */
+    public static final long UNKNOWN = -1;
+
+    public static final ElectionRecord NO_ELECTION = new ElectionRecord(ElectionCause.NONE, Map.of());
+
+    /**
+     * What the election has cost.
+     *
+     * @param messages the tokens and announcements of all attempts, each hop counted once
+     * @param rounds the attempts that have nominated somebody
+     * @param isWhole false if a member was lost meanwhile, so that its messages may be missing
+     */
+    public record Effort(int messages, int rounds, boolean isWhole) {
+        public static final Effort NONE = new Effort(0, 0, true);
+    }
+
+    /**
+     * How long each phase took by monotonic clocks, or {@link #UNKNOWN}.
+     *
+     * @param silenceMs from the winner's last message from its failed predecessor until the election began
+     * @param electionMs from then until the winner's token returned
+     * @param recoveryMs from then until the winner had a quorum of promises and the most up-to-date log
+     */
+    public record Phases(long silenceMs, long electionMs, long recoveryMs) {
+        public static final Phases NONE = new Phases(UNKNOWN, UNKNOWN, UNKNOWN);
+
+        /** Returns the sum of the phases that are known. */
+        public long totalMs() {
+            return LongStream.of(silenceMs, electionMs, recoveryMs)
+                    .filter(ms -> ms != UNKNOWN)
+                    .sum();
+        }
+    }
+
+    /**
+     * What else led to the new epoch.
+     *
+     * @param caller the member that began the election, or NOBODY
+     * @param confirmedDead the node that the new quorum leaves out because it is confirmed dead, or NOBODY
+     * @param isForgetting true if an operator has removed replicas from the quorum
+     * @param hadNoQuorum true if the winner has asked for promises in vain before
+     */
+    public record Occasion(Uid caller, Uid confirmedDead, boolean isForgetting, boolean hadNoQuorum) {
+        public static final Occasion NONE = new Occasion(Uid.NOBODY, Uid.NOBODY, false, false);
+    }
+
+    /** Returns false if the JSON from which this record was read lacks a field. */
+    public boolean isComplete() {
+        return leader != null
+                && former != null
+                && election != null
+                && election.isComplete()
+                && effort != null
+                && phases != null
+                && occasion != null
+                && occasion.caller() != null
+                && occasion.confirmedDead() != null;
+    }
+}
