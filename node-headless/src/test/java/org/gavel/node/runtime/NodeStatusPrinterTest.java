@@ -15,6 +15,7 @@ import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
+import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Test;
 
 /** Checks the status lines that a user sees after starting nodes in four terminals. */
@@ -81,21 +82,23 @@ class NodeStatusPrinterTest {
                 Uid.NOBODY,
                 0,
                 "amber"));
-        news.onTraceEvent(
-                new TraceEvent(1_010, dune, "election", "nominated", Links.RING_GROUP, dune, "nominated", amber, 4)
-                        .with(9, 2, 0, List.of(dune))
-                        .withRecord(new ElectionRecord(
-                                new ElectionCause(
-                                        ElectionCause.Kind.FAILED,
-                                        amber,
-                                        1,
-                                        dune,
-                                        new Finding(FailureCause.PORT_UNREACHABLE, true, true),
-                                        10,
-                                        510),
-                                Map.of(dune, ElectionRecord.Part.CANDIDATE))));
+        Finding crash = new Finding(FailureCause.PORT_UNREACHABLE, true, true);
+        Succession record = new Succession(
+                2,
+                dune,
+                amber,
+                1,
+                7,
+                new ElectionRecord(
+                        new ElectionCause(ElectionCause.Kind.FAILED, amber, 1, dune, crash, 10, 510),
+                        Map.of(dune, ElectionRecord.Part.CANDIDATE)),
+                new Succession.Effort(1, 1, false),
+                new Succession.Phases(70, 20, 10),
+                40,
+                Succession.Occasion.NONE);
         news.onTraceEvent(new TraceEvent(1_100, dune, "replication", "serving", Links.RING_GROUP, dune, "serves")
-                .with(9, 2, 8, null));
+                .with(9, 2, 8, null)
+                .with(record, 0));
         assertThat(news.elections(1_200)).as("tokens may still go round").isEmpty();
         lines.addAll(news.elections(2_000));
         stands(FOUR, List.of(), 0, "dune", Duty.IDLE, "");

@@ -41,12 +41,18 @@ public final class ClusterWatcher {
     /** For this long, a lost node is ignored when others name it, because they may not have noticed the loss. */
     private static final long LOST_MS = 4_000;
 
+    /** A link holds no more messages than this ahead of an answer. */
+    private static final int UNDATED_MAX = 1_024;
+
     private static final class Watched {
         private final RemoteClock clock = new RemoteClock();
         /**
          * Its address when it was found. Crash hints may still concern this one after it has restarted on another port.
          */
         private final Address foundAt;
+
+        /** Batches that were sent for an earlier subscription, and wait until the node's clock is known. */
+        private final List<Message.Traces> undated = new ArrayList<>();
 
         private NodeRef node;
         private long heardMs;
@@ -225,8 +231,7 @@ public final class ClusterWatcher {
     private void subscribe(Watched watched) {
         watched.subscribedMs = host.nowMs();
         watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
-        watched.clock.onSubscribed(host.wallClockMs());
-        links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(watched.pace.leaseMs(), traces));
+        links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(watched.pace.leaseMs(), traces, host.wallClockMs()));
     }
 
     private void found(NodeRef node) {
@@ -290,7 +295,8 @@ public final class ClusterWatcher {
             if (message instanceof Message.Status status) {
                 onStatus(watched, status);
             } else if (message instanceof Message.Traces traced) {
-                listener.onTraces(watched.node, decode(watched, traced.bytes(), traced.jumpedMs()), traced.dropped());
+                watched.undated.add(traced);
+                deliverDated(watched);
             } else if (message instanceof Message.Recalled recalled) {
                 memories.onRecalled(from, recalled, decode(watched, recalled.bytes(), recalled.jumpedMs()));
             } else if (message instanceof Message.Refused refused
@@ -309,6 +315,13 @@ public final class ClusterWatcher {
                         from.uid(),
                         e.getMessage()));
             }
+        }
+    }
+
+    private void deliverDated(Watched watched) throws MalformedException {
+        while (!watched.undated.isEmpty() && (watched.clock.isKnown() || watched.undated.size() > UNDATED_MAX)) {
+            Message.Traces batch = watched.undated.remove(0);
+            listener.onTraces(watched.node, decode(watched, batch.bytes(), batch.jumpedMs()), batch.dropped());
         }
     }
 
@@ -331,11 +344,12 @@ public final class ClusterWatcher {
         watched.statusMs = host.nowMs();
         boolean first = !watched.clock.isKnown();
         watched.clock.onJumps(message.jumpedMs());
-        watched.clock.onStatus(watched.status.sentAtMs(), host.wallClockMs(), message.isAnswer(), host.staysHere(watched.node.address()));
+        watched.clock.onStatus(message.askedAtMs(), watched.status.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
         listener.onStatus(watched.node, watched.status);
         if (first && recalls && watched.clock.isKnown()) {
             memories.call(watched.node);
         }
+        deliverDated(watched);
     }
 
     private final class Incoming implements LinkListener {

@@ -23,15 +23,6 @@ final class RemoteClock {
 
     private long jumpedMs;
 
-    /** When the oldest unanswered subscription was sent; null if all are answered. */
-    private Long askedAtMs;
-
-    void onSubscribed(long nowMs) {
-        if (askedAtMs == null) {
-            askedAtMs = nowMs;
-        }
-    }
-
     /** Takes in the sum of the node's jumps. One forwards may have been a sleep, which leaves the offset as it is. */
     void onJumps(long totalMs) {
         long jumpMs = totalMs - jumpedMs;
@@ -46,16 +37,16 @@ final class RemoteClock {
     /**
      * Takes in a status.
      *
+     * @param askedAtMs the time of the subscription that it answers, or 0
      * @param sameAddress whether the node has this machine's address, as a container with its own clock may too
      */
-    void onStatus(long sentAtMs, long nowMs, boolean isAnswer, boolean sameAddress) {
-        if (!isAnswer || askedAtMs == null) {
+    void onStatus(long askedAtMs, long sentAtMs, long nowMs, boolean sameAddress) {
+        if (askedAtMs == 0) {
             onDated(sentAtMs, nowMs);
             return;
         }
         long newHighestMs = nowMs - sentAtMs;
         long newLowestMs = Math.min(askedAtMs - sentAtMs, newHighestMs);
-        askedAtMs = null;
         boolean agrees = isKnown && newLowestMs <= highestMs && lowestMs <= newHighestMs;
         lowestMs = agrees ? Math.max(lowestMs - DRIFT_MS, newLowestMs) : newLowestMs;
         highestMs = agrees ? Math.min(highestMs + DRIFT_MS, newHighestMs) : newHighestMs;

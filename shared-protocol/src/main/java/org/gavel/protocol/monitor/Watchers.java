@@ -36,6 +36,7 @@ public final class Watchers {
     private static final class Subscription {
         private NodeRef node;
         private long untilMs;
+        private long askedAtMs;
         private boolean traces;
 
         /** The number of the first event that it gets as it occurs. */
@@ -101,6 +102,7 @@ public final class Watchers {
             subscription.firstEvent = history.last() + 1 - events.size() - droppedEvents;
         }
         subscription.node = node;
+        subscription.askedAtMs = request.atMs();
         subscription.untilMs = host.nowMs() + Math.min(request.forMs(), LEASE_MS_MAX);
         subscription.traces = request.traces();
         subscription.status = "";
@@ -155,12 +157,15 @@ public final class Watchers {
     private void send(NodeStatus status, Predicate<Subscription> isReceiver) {
         String json = MonitorJson.write(status);
         long jumpedMs = followClock();
-        Map<String, Message> byPrevious = new HashMap<>();
+        Map<String, Message.Status> byPrevious = new HashMap<>();
         for (Subscription subscription : subscriptions.values()) {
             if (isReceiver.test(subscription)) {
-                Message message = byPrevious.computeIfAbsent(
+                Message.Status shared = byPrevious.computeIfAbsent(
                         subscription.status,
-                        previous -> new Message.Status(subscriptions.size(), previous.isEmpty(), jumpedMs, Compression.compress(json, previous)));
+                        old -> new Message.Status(subscriptions.size(), jumpedMs, 0, Compression.compress(json, old)));
+                Message message = subscription.status.isEmpty()
+                        ? new Message.Status(shared.watchers(), jumpedMs, subscription.askedAtMs, shared.bytes())
+                        : shared;
                 if (links.send(subscription.node, Links.NODE_GROUP, message)) {
                     subscription.status = json;
                 }

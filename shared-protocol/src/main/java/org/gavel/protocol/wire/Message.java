@@ -380,15 +380,19 @@ public sealed interface Message {
 
     // ---------------------------------------------------------------- monitor and faults
 
-    /** Renews a watcher's subscription for {@code forMs}; {@code traces}: events too, not only statuses. */
-    record Subscribe(long forMs, boolean traces) implements Message { }
+    /** Renews a watcher's subscription for {@code forMs}; {@code traces}: events too, not only statuses. {@code atMs} is the watcher's wall clock. */
+    record Subscribe(long forMs, boolean traces, long atMs) implements Message {
+        public Subscribe(long forMs, boolean traces) {
+            this(forMs, traces, 0);
+        }
+    }
 
     /**
      * The JSON of a {@code NodeStatus}, compressed against the previous one unless it answers {@link Subscribe}. {@code watchers} counts the node's subscriptions.
-     * {@code jumpedMs}, here and below, is the sum of the jumps of the node's wall clock.
+     * An answer repeats the subscription's time, and any other status has 0 there. {@code jumpedMs}, here and below, is the sum of the jumps of the node's wall clock.
      */
-    record Status(int watchers, boolean isAnswer, long jumpedMs, byte[] bytes) implements Carrier {
-        @Override public Status withBytes(byte[] b) { return new Status(watchers, isAnswer, jumpedMs, b); }
+    record Status(int watchers, long jumpedMs, long askedAtMs, byte[] bytes) implements Carrier {
+        @Override public Status withBytes(byte[] b) { return new Status(watchers, jumpedMs, askedAtMs, b); }
     }
 
     /** {@code bytes}: a compressed JSON array of {@code protocol.monitor.TraceEvent}; {@code dropped}: how many were not sent since the last batch. */

@@ -8,7 +8,7 @@ import org.gavel.protocol.identity.ViewId;
 /**
  * Encodes the message types that are sent for every bid or heartbeat, to every watcher, or at the height of a failover.
  * Their fields are all numbers and are sent in binary, in the order of their record's components, except that a
- * heartbeat's members come last, and that a status packs its first two fields into one number.
+ * heartbeat's members come last, and that those for watchers leave out zeros at their end.
  */
 final class NumberFields {
     /** The number of fields that precede a heartbeat's members. */
@@ -18,11 +18,10 @@ final class NumberFields {
 
     private NumberFields() {}
 
-    /** Returns the number of fields of this type (the minimum for a heartbeat), or 0 if the type is encoded as JSON. */
+    /** Returns the number of fields of this type (the minimum where that varies), or 0 if the type is encoded as JSON. */
     static int countOf(MessageType type) {
         return switch (type) {
-            case TOOK_OVER -> 1;
-            case STATUS, TRACES -> 2;
+            case TOOK_OVER, STATUS, TRACES -> 1;
             case HELD, DELIVERED -> 3;
             case SUBMIT -> 4;
             case APPEND -> 5;
@@ -45,15 +44,36 @@ final class NumberFields {
             return new long[] {m.firstIndex(), m.count(), m.timeMs()};
         }
         if (message instanceof Message.Status m) {
-            return new long[] {2L * m.watchers() + (m.isAnswer() ? 1 : 0), m.jumpedMs()};
+            return withoutTrailingZeros(m.watchers(), m.jumpedMs(), m.askedAtMs());
         }
         if (message instanceof Message.Traces m) {
-            return new long[] {m.dropped(), m.jumpedMs()};
+            return withoutTrailingZeros(m.dropped(), m.jumpedMs());
         }
         if (message instanceof Message.TookOver m) {
             return new long[] {m.epoch()};
         }
         return ofHeartbeat((Message.Heartbeat) message);
+    }
+
+    private static long[] withoutTrailingZeros(long... numbers) {
+        int count = numbers.length;
+        while (count > 1 && numbers[count - 1] == 0) {
+            count--;
+        }
+        return Arrays.copyOf(numbers, count);
+    }
+
+    private static int countMax(MessageType type) {
+        return switch (type) {
+            case HEARTBEAT -> Integer.MAX_VALUE;
+            case STATUS -> 3;
+            case TRACES -> 2;
+            default -> countOf(type);
+        };
+    }
+
+    private static long orZero(long[] numbers, int index) {
+        return index < numbers.length ? numbers[index] : 0;
     }
 
     private static long[] ofHeartbeat(Message.Heartbeat m) {
@@ -76,7 +96,7 @@ final class NumberFields {
 
     /** Builds a message from its numbers. A message that carries a payload is returned with an empty one. */
     static Message message(MessageType type, long[] n) throws MalformedException {
-        if (n.length < countOf(type) || type != MessageType.HEARTBEAT && n.length > countOf(type)) {
+        if (n.length < countOf(type) || n.length > countMax(type)) {
             throw new MalformedException(type + " has " + n.length + " numbers, not " + countOf(type));
         }
         return switch (type) {
@@ -84,8 +104,8 @@ final class NumberFields {
             case APPEND -> new Message.Append(n[0], n[1], n[2], n[3], entries(type, n[4]), NOTHING);
             case HELD -> new Message.Held(n[0], n[1], n[2]);
             case DELIVERED -> new Message.Delivered(n[0], entries(type, n[1]), n[2], NOTHING);
-            case STATUS -> new Message.Status(entries(type, n[0] >> 1), (n[0] & 1) != 0, n[1], NOTHING);
-            case TRACES -> new Message.Traces(n[0], n[1], NOTHING);
+            case STATUS -> new Message.Status(entries(type, n[0]), orZero(n, 1), orZero(n, 2), NOTHING);
+            case TRACES -> new Message.Traces(n[0], orZero(n, 1), NOTHING);
             case TOOK_OVER -> new Message.TookOver(n[0], NOTHING);
             default -> heartbeat(n);
         };

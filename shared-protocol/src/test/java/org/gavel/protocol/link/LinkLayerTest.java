@@ -68,7 +68,7 @@ class LinkLayerTest {
 
         assertThat(b.numbersFrom(a)).containsExactly(1L);
         assertThat(((Message.Submit) b.got.get(0).message()).bytes()).isEqualTo(((Message.Submit) large(1, 1 << 20)).bytes());
-        assertThat(a.links.counters().data()).isBetween(1_005L, 1_015L);
+        assertThat(a.links.counters().data()).isBetween(1_013L, 1_023L);
         assertThat(b.links.counters().sent()).isBetween(20L, 110L);
         assertThat(a.links.counters().resent()).isZero();
     }

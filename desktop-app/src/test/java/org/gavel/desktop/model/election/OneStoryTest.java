@@ -13,7 +13,6 @@ import java.util.stream.LongStream;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.StoryTruth.Traced;
 import org.gavel.node.TestProfile;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -78,9 +77,8 @@ class OneStoryTest {
         secondFault = null;
         StoryReader late = reader("late", null);
         run(20_000);
-        noteLog(world.manager().inside().foundation(), world.manager().inside().ringGroup());
-        SimulatedNode auctioneer = world.active(LAMP);
-        noteLog(auctioneer.inside().auctionNumber(), auctioneer.inside().auctionGroup());
+        List.of(world.manager().foundation(), world.active(LAMP).inside().auctionNumber())
+                .forEach(log -> epochs.put(log, truth.epochs(log)));
 
         checkLogicalTimes();
         ownLines.values().forEach(own -> own.take(Long.MAX_VALUE).forEach(this::check));
@@ -155,10 +153,6 @@ class OneStoryTest {
             world.run(TICK_MS);
             apps.forEach(StoryReader::tick);
         }
-    }
-
-    private void noteLog(long log, ReplicatedGroup leader) {
-        epochs.put(log, StoryTruth.epochs(leader));
     }
 
     // ---------------------------------------------------------------- the readers

@@ -45,10 +45,16 @@ final class StoryTruth {
     private final Set<Identity> ambiguous = new HashSet<>();
     private final Map<Hop, Long> hops = new HashMap<>();
     private final Map<List<Uid>, TreeSet<Long>> messageTimes = new HashMap<>();
+    private final Map<Long, Set<Long>> epochs = new HashMap<>();
+    private final Map<Long, Long> readUpTo = new HashMap<>();
 
     StoryTruth(World world) {
         this.world = world;
         world.network().onSend(sent -> world.nodeOn(sent.from()) != null, this::onSend);
+        world.afterStepOfNode(node -> {
+            readLog(node.inside().foundation(), node.inside().ringGroup());
+            readLog(node.inside().auctionNumber(), node.inside().auctionGroup());
+        });
         world.traces(event -> {
             Traced one = new Traced(event, world.nowMs(), traced.size());
             traced.add(one);
@@ -88,13 +94,20 @@ final class StoryTruth {
         }
     }
 
-    /** Returns the epochs that have entries in the committed log of this leader. */
-    static List<Long> epochs(ReplicatedGroup log) {
-        Set<Long> epochs = new TreeSet<>();
-        for (long index = log.firstIndex(); index <= log.committedIndex(); index++) {
-            epochs.add(log.entry(index).epoch());
+    private void readLog(long log, ReplicatedGroup replica) {
+        if (replica != null) {
+            long index = Math.max(replica.firstIndex(), readUpTo.getOrDefault(log, 0L) + 1);
+            for (; index <= replica.committedIndex(); index++) {
+                epochs.computeIfAbsent(log, any -> new TreeSet<>())
+                        .add(replica.entry(index).epoch());
+                readUpTo.put(log, index);
+            }
         }
-        return List.copyOf(epochs);
+    }
+
+    /** Returns the epochs that have committed entries. */
+    List<Long> epochs(long log) {
+        return List.copyOf(epochs.get(log));
     }
 
     /** Returns the step of the winner of this epoch that has this kind. */

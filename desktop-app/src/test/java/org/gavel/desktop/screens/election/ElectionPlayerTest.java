@@ -304,7 +304,7 @@ class ElectionPlayerTest {
                 Cause.ENDED,
                 atMs,
                 atMs,
-                atMs - atMs,
+                0,
                 Succession.Phases.NONE,
                 List.of(),
                 0,

@@ -55,16 +55,6 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                 account.atMs(),
                 "sinceMs",
                 account.sinceMs(),
-                "durationMs",
-                account.durationMs(),
-                "phases",
-                Json.object(
-                        "silenceMs",
-                        known(account.phases().silenceMs()),
-                        "electionMs",
-                        known(account.phases().electionMs()),
-                        "recoveryMs",
-                        known(account.phases().recoveryMs())),
                 "of",
                 account.isOfRing() ? "ring" : names.auction(account.group()),
                 "group",
@@ -101,6 +91,16 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                 account.lost() == ElectionAccount.LOST_UNKNOWN ? null : account.lost(),
                 "sentence",
                 account.sentence(names),
+                "durationMs",
+                account.durationMs(),
+                "phases",
+                Json.object(
+                        "silenceMs",
+                        known(account.phases().silenceMs()),
+                        "electionMs",
+                        known(account.phases().electionMs()),
+                        "recoveryMs",
+                        known(account.phases().recoveryMs())),
                 "events",
                 events == null ? null : JsonParser.parseString(MonitorJson.write(events))));
     }

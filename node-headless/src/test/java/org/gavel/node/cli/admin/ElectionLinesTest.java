@@ -43,8 +43,8 @@ class ElectionLinesTest {
             Cause.ENDED,
             AT_MS - 1_500,
             AT_MS,
-            AT_MS - AT_MS - 1_500,
-            Succession.Phases.NONE,
+            1_500,
+            new Succession.Phases(1_431, 21, 48),
             List.of(FJORD, new Uid(3_000)),
             6,
             true,
@@ -79,7 +79,8 @@ class ElectionLinesTest {
         assertThat(lines.text(account, List.of(dead), DAY))
                 .containsExactly(
                         "08:00:01  amber crashed. fjord (0fa0) took over lamp-1 in 1.5 s (highest ID of 2 candidates, 6 messages). No bids lost.",
-                        "    +0.000 s  fjord     amber(1388) is dead");
+                        "  The phases: the silence took 1.4 s, the election took 21 ms, promises and the log took 48 ms.",
+                        "    +0.000 s  L0      fjord     amber(1388) is dead");
         assertThat(lines.text(account, List.of(), DAY.plusDays(1)))
                 .as("of another day")
                 .singleElement()
@@ -137,6 +138,8 @@ class ElectionLinesTest {
                         "rounds",
                         "lost",
                         "sentence",
+                        "durationMs",
+                        "phases",
                         "events");
         assertThat(json.get("leader").getAsString()).isEqualTo("0000000000000fa0");
         assertThat(json.get("of").getAsString()).isEqualTo("lamp-1");

@@ -125,7 +125,7 @@ final class Traffic {
             new Message.PreVote(7, view, 1, 7), new Message.PreVoteReply(7, true, 0, 7),
             new Message.Fetched(2, 4, true, entry), new Message.Fenced(1, 2), new Message.ElectionStale(view, 2), new Message.Mismatch(2, 4, 5), new Message.PromiseRefused(1, 2, entry),
             new Message.CopyReport("lamp-1", "{}", 7_000, "mika", 1, 60_000, ""), new Message.KeptDown(node, 60_000), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
-            new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true), new Message.Status(1, true, 0, Compression.compress("{}")), new Message.Traces(0, 0, Compression.compress("[]")),
+            new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true), new Message.Status(1, 5, 0, Compression.compress("{}")), new Message.Traces(0, 0, Compression.compress("[]")),
             new Message.TookOver(3, Compression.compress("{}", "")),
             new Message.CrowdReply(7, Compression.compress("{}")), new Message.Recall(500), new Message.Recalled(500, 400, 0, Compression.compress("[]")), new Message.WordWanted(7, "signed, please", entry), new Message.Word(7, 64, entry),
             new Message.FaultSurvey(7), new Message.FaultSurveyReply(7, node, true, List.of(InjectedFault.HEAL), List.of(node.address())),

@@ -30,8 +30,6 @@ import org.junit.jupiter.api.Test;
 class ElectionExplanationTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(10, 40));
 
-    /** The longest delay of the simulated network. */
-    private static final long DELAY_MS_MAX = 300;
 
     private record LogEpoch(long log, long epoch) {}
 
@@ -44,6 +42,8 @@ class ElectionExplanationTest {
         private final List<TraceEvent> events = new ArrayList<>();
         /** The leader of each log and epoch. */
         private final Map<LogEpoch, Uid> serving = new LinkedHashMap<>();
+        /** These include a winner that never served. Its entries may still be committed by the next. */
+        private final Map<LogEpoch, Uid> winners = new LinkedHashMap<>();
 
         Observed(World world) {
             this.world = world;
@@ -73,6 +73,9 @@ class ElectionExplanationTest {
         }
 
         private void observe(SimulatedNode node, long number, ReplicatedGroup group) {
+            if (group != null && group.leader().equals(node.uid())) {
+                winners.putIfAbsent(new LogEpoch(number, group.epoch()), node.uid());
+            }
             if (group != null && group.status().role() == GroupStatus.Role.SERVING) {
                 serving.putIfAbsent(new LogEpoch(number, group.epoch()), node.uid());
             }
@@ -109,7 +112,7 @@ class ElectionExplanationTest {
     private static void verify(ElectionAccount account, Observed observed, String as) {
         assertThat(account.leader())
                 .as(as)
-                .isEqualTo(observed.serving.get(new LogEpoch(account.log(), account.epoch())));
+                .isEqualTo(observed.winners.get(new LogEpoch(account.log(), account.epoch())));
         assertThat(account.lost()).as(as).isLessThanOrEqualTo(0);
         if (account.former().isNobody()) {
             assertThat(account.cause()).as(as).isIn(Cause.FIRST, Cause.UNKNOWN);
@@ -119,7 +122,7 @@ class ElectionExplanationTest {
         if (!account.former().isNobody()) {
             assertThat(account.former())
                     .as(as + ": it led before")
-                    .isEqualTo(observed.serving.get(new LogEpoch(account.log(), account.formerEpoch())));
+                    .isEqualTo(observed.winners.get(new LogEpoch(account.log(), account.formerEpoch())));
         }
         assertThat(observed.serving.keySet())
                 .as(as + ": nobody led in between")
@@ -128,15 +131,8 @@ class ElectionExplanationTest {
                         && l.epoch() < account.epoch()
                         && account.cause() != Cause.UNKNOWN);
         if (account.cause() != Cause.FIRST || account.group() != Links.RING_GROUP) {
-            // Without its sender's events, a message is known only from its arrival.
-            long fromMs = account.sinceMs() - (account.isWhole() ? 0 : DELAY_MS_MAX);
-            long messages = observed.tap.messages(
-                    account.log(), account.formerEpoch(), account.epoch(), fromMs, account.atMs());
-            if (account.isWhole()) {
-                assertThat((long) account.messages()).as(as).isEqualTo(messages);
-            } else {
-                assertThat((long) account.messages()).as(as).isLessThanOrEqualTo(messages);
-            }
+            long messages = observed.tap.messages(account);
+            assertThat((long) account.messages()).as(as).isBetween(account.isWhole() ? messages : 0, messages);
         }
     }
 }

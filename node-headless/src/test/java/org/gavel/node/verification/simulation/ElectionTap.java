@@ -2,9 +2,9 @@ package org.gavel.node.verification.simulation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.host.simulation.Sent;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.MalformedException;
@@ -13,7 +13,11 @@ import org.gavel.protocol.wire.MessageCodec;
 
 /** Counts election messages as they enter the network, independently of what the nodes report. */
 final class ElectionTap {
-    private record Hop(long group, long epoch, String link, long number) {}
+    /** An election is dated without the time that its tokens have spent on the network. */
+    private static final long DELAYS_MS_MAX = 2_000;
+
+    /** An announcement has no candidate. */
+    private record Hop(long group, long epoch, String link, long number, Uid from, Uid candidate) {}
 
     private record TimedHop(Hop hop, long atMs) {}
 
@@ -40,33 +44,47 @@ final class ElectionTap {
     private void note(Sent sent, int at, int length) {
         try {
             var envelope = codec.decode(sent.datagram(), at, length);
-            String link = sent.from() + "@" + sent.from().process() + ">"
-                    + DatagramCodec.header(sent.datagram(), sent.length()).receiver();
+            DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
+            String link = sent.from() + "@" + sent.from().process() + ">" + header.receiver();
             if (envelope.message() instanceof Message.Token token) {
-                hops.add(new TimedHop(new Hop(envelope.group(), token.epoch(), link, token.number()), world.nowMs()));
+                hops.add(new TimedHop(new Hop(envelope.group(), token.epoch(), link, token.number(), header.sender().uid(), token.candidate()), world.nowMs()));
             } else if (envelope.message() instanceof Message.Elected elected) {
                 hops.add(new TimedHop(
-                        new Hop(envelope.group(), elected.epoch(), link, elected.number()), world.nowMs()));
+                        new Hop(envelope.group(), elected.epoch(), link, elected.number(), header.sender().uid(), null), world.nowMs()));
             }
         } catch (MalformedException e) {
             throw new AssertionError(e);
         }
     }
 
-    /** Counts each hop that was first sent in this period once, however often it was retransmitted. */
-    long messages(long group, long aboveEpoch, long epoch, long fromMs, long untilMs) {
-        Set<Hop> earlier = hops.stream()
-                .filter(timed -> timed.atMs() < fromMs)
+    /**
+     * Counts each hop once, however often it was retransmitted, from the beginning of the election until the winner's
+     * token had made its lap. The announcement that follows takes the same lap.
+     */
+    long messages(ElectionAccount account) {
+        List<TimedHop> own = hops.stream()
+                .filter(timed -> timed.hop().group() == account.log()
+                        && timed.hop().epoch() > account.formerEpoch()
+                        && timed.hop().epoch() <= account.epoch()
+                        && timed.atMs() <= account.atMs())
+                .toList();
+        long epoch = own.stream()
+                .filter(timed -> account.leader().equals(timed.hop().candidate()))
+                .mapToLong(timed -> timed.hop().epoch())
+                .max()
+                .orElse(0);
+        long fromMs = account.isWhole() ? account.sinceMs() - DELAYS_MS_MAX : 0;
+        List<Hop> counted = own.stream()
+                .filter(timed -> timed.atMs() >= fromMs)
                 .map(TimedHop::hop)
-                .collect(Collectors.toSet());
-        return hops.stream()
-                .filter(timed -> timed.hop().group() == group
-                        && timed.hop().epoch() > aboveEpoch
-                        && timed.hop().epoch() <= epoch
-                        && timed.atMs() <= untilMs)
-                .map(TimedHop::hop)
-                .filter(hop -> !earlier.contains(hop))
+                .filter(hop -> hop.epoch() < epoch || hop.epoch() == epoch && hop.candidate() != null)
+                .distinct()
+                .toList();
+        long lap = counted.stream()
+                .filter(hop -> hop.epoch() == epoch && account.leader().equals(hop.candidate()))
+                .map(Hop::from)
                 .distinct()
                 .count();
+        return account.candidates().isEmpty() ? 0 : counted.size() + (lap > 1 ? lap : 0);
     }
 }
