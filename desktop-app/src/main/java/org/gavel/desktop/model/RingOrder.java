@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.node.tools.recording.Moment;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
  * Assigns the seats on the drawn ring. Members sit in successor order, and each side of a partition sits together. A
- * node that is in no ring keeps its place between the others. The first manager sits at the top. When the order
- * changes, the ring is turned so that the nodes move as little as possible.
+ * node that is in no ring keeps its place between the others. The highest ID sits at the top, so that all apps draw a
+ * ring alike, whenever they were opened.
  */
 public final class RingOrder {
     /** The most seats that are kept, including those of nodes that have left the picture and may return. */
@@ -26,9 +26,6 @@ public final class RingOrder {
     private final List<String> given;
     private final List<String> seats = new ArrayList<>();
     private final Set<String> taken = new HashSet<>();
-
-    /** Whether a complete ring has been seen. Until then, the manager is kept at the top. */
-    private boolean settled;
 
     public RingOrder() {
         this(List.of());
@@ -77,7 +74,7 @@ public final class RingOrder {
         dropAbsent(present);
     }
 
-    /** Returns the IDs of all seated nodes, clockwise from the top. */
+    /** Returns the IDs of all seated nodes, clockwise. */
     public List<String> seats() {
         return List.copyOf(seats);
     }
@@ -88,7 +85,6 @@ public final class RingOrder {
         seats.addAll(given);
         taken.clear();
         taken.addAll(given);
-        settled = !given.isEmpty();
     }
 
     /**
@@ -99,7 +95,12 @@ public final class RingOrder {
      */
     List<String> update(Map<String, NodeStatus> known, Map<String, NodeStatus> living) {
         seat(known, living);
-        return seats.stream().filter(known::containsKey).toList();
+        List<String> shown = new ArrayList<>(seats);
+        shown.retainAll(known.keySet());
+        shown.stream()
+                .max(Comparator.comparing(Uid::parseHex))
+                .ifPresent(highest -> Collections.rotate(shown, -shown.indexOf(highest)));
+        return shown;
     }
 
     private void seat(Map<String, NodeStatus> known, Map<String, NodeStatus> living) {
@@ -108,16 +109,6 @@ public final class RingOrder {
         List<List<String>> rings = new Successors(known, living.keySet()).rings(seats);
         if (!isSeated(rings)) {
             arrange(rings);
-        }
-        if (!settled) {
-            seats.stream()
-                    .filter(uid ->
-                            living.containsKey(uid) && Role.of(living.get(uid).role()) == Role.INM)
-                    .findFirst()
-                    .ifPresent(manager -> {
-                        Collections.rotate(seats, -seats.indexOf(manager));
-                        settled = rings.size() == 1 && rings.get(0).size() == living.size();
-                    });
         }
     }
 
@@ -162,24 +153,8 @@ public final class RingOrder {
                 order.add(order.indexOf(seats.get((start + i - 1) % seats.size())) + 1, uid);
             }
         }
-        int[] moves = IntStream.range(0, order.size())
-                .map(seat -> seat - seats.indexOf(order.get(seat)))
-                .toArray();
-        int turn = IntStream.range(0, order.size())
-                .boxed()
-                .min(Comparator.comparingInt(by -> distance(moves, by)))
-                .orElseThrow();
-        Collections.rotate(order, turn);
         seats.clear();
         seats.addAll(order);
-    }
-
-    /** Returns how many seats all nodes travel together if the ring is also turned by this many. */
-    private static int distance(int[] moves, int turn) {
-        return IntStream.of(moves)
-                .map(move -> Math.floorMod(move + turn, moves.length))
-                .map(clockwise -> Math.min(clockwise, moves.length - clockwise))
-                .sum();
     }
 
     /** Frees the seats of absent nodes once there are too many. */

@@ -88,6 +88,9 @@ class SeatsTest {
         world.restart(node, random.nextBoolean(), true);
         run(12_000);
         assertThat(followsTheSuccessors(watched.view())).as("after a restart").isTrue();
+        WatchedWorld late = new WatchedWorld(world, "late-machine");
+        watched.run(3_000, recorder::record);
+        assertThat(order(late.tick().view())).as("in an app that opens now").isEqualTo(order(watched.view()));
     }
 
     private void cutPower(Random random) {

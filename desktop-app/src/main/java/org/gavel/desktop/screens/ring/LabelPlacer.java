@@ -85,7 +85,9 @@ final class LabelPlacer {
         double down = Math.copySign(1, Math.sin(angle));
         double reach = layout.haloRadius();
         // A label above or below its node leaves half of the way to the next node to that node's label.
-        double shift = Math.abs(Math.cos(angle)) < 0.01 ? 0 : Math.max(0, (width - layout.spacing() * 0.85) / 2 + GAP);
+        // On a small ring the arrow to that node rises steeply, so the label must stay close to its own node.
+        double inwards = layout.count() <= 4 ? reach / 2 : layout.spacing() * 0.85 / 2 - GAP;
+        double shift = Math.abs(Math.cos(angle)) < 0.01 ? 0 : Math.max(0, width / 2 - inwards);
         List<Bounds> places = new ArrayList<>(List.of(
                 box(seat, across * shift, down * (reach + height / 2)),
                 box(seat, across * (reach + GAP + width / 2), 0),
