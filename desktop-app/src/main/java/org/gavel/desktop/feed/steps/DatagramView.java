@@ -44,6 +44,7 @@ public record DatagramView(
                 .min(Comparator.comparing((Envelope each) ->
                                 StepFilter.isRoutine(each.message().type()))
                         .thenComparing(each -> groupOf(each) == Links.RING_GROUP)
+                        .thenComparing(each -> each.message() instanceof Message.TookOver)
                         .thenComparing(each -> each.message() instanceof Message.Append append && append.count() == 0));
     }
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.LogEntry;
@@ -53,7 +55,15 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
             "timeMs",
             "Time in ms");
 
-    record Field(String label, String value) {}
+    /** These components only tell logs, links and requests apart. */
+    private static final Set<String> TECHNICAL = Set.of("logId", "nonce", "checksum", "prevChecksum", "knownLink");
+
+    /** @param isTechnical whether it is shown only on request */
+    record Field(String label, String value, boolean isTechnical) {
+        Field(String label, String value) {
+            this(label, value, false);
+        }
+    }
 
     /** Returns a short name, such as "Append 6" or "Token e93a". */
     static String name(DatagramView datagram) {
@@ -121,10 +131,13 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
         }
         if (datagram.header().isData()) {
             fields.add(new Field(
-                    "Number on its link", Long.toString(datagram.header().sequence())));
+                    "Number on its link", Long.toString(datagram.header().sequence()), true));
         } else if (main == null) {
             fields.add(
                     new Field("Arrived up to", Long.toString(datagram.header().acked())));
+        }
+        if (datagram.header().logicalTime() > 0) {
+            fields.add(new Field("Logical time", Long.toString(datagram.header().logicalTime())));
         }
         return fields;
     }
@@ -140,7 +153,8 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
                 String value = PlainText.line(text(read(component, envelope.message())));
                 fields.add(new Field(
                         label(component.getName()),
-                        value.length() > VALUE_CHARS_MAX ? value.length() + " characters" : value));
+                        value.length() > VALUE_CHARS_MAX ? value.length() + " characters" : value,
+                        TECHNICAL.contains(component.getName())));
             }
         }
         return fields;
@@ -175,6 +189,8 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
             return uid.isNobody() ? "nobody" : instant.names().getOrDefault(uid, uid.shortForm());
         } else if (value instanceof NodeRef node) {
             return node.name();
+        } else if (value instanceof Acceptor acceptor) {
+            return text(acceptor.node());
         } else if (value instanceof PeerId peer) {
             return text(peer.uid());
         } else if (value instanceof byte[] bytes) {

@@ -8,6 +8,7 @@ import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
@@ -41,6 +42,9 @@ final class FlightCard {
     private VBox rows;
 
     @FXML
+    private CheckBox technical;
+
+    @FXML
     private HBox actions;
 
     @FXML
@@ -58,7 +62,12 @@ final class FlightCard {
     @FXML
     private Button await;
 
-    FlightCard(LongConsumer select, Consumer<DatagramAction> act, Runnable toggleRoutine, Runnable awaitTimer) {
+    FlightCard(
+            LongConsumer select,
+            Consumer<DatagramAction> act,
+            Runnable toggleRoutine,
+            Runnable awaitTimer,
+            Runnable redraw) {
         this.select = select;
         root = Fxml.load(this, "flight-card.fxml");
         wire(routine, toggleRoutine);
@@ -67,6 +76,7 @@ final class FlightCard {
         wire(hold, () -> act.accept(DatagramAction.HOLD));
         wire(duplicate, () -> act.accept(DatagramAction.DUPLICATE));
         wire(await, awaitTimer);
+        technical.setOnAction(event -> redraw.run());
     }
 
     static void wire(Button button, Runnable action) {
@@ -104,7 +114,9 @@ final class FlightCard {
         List<VBox> shown =
                 datagrams.stream().skip(first).limit(ROWS_MAX).map(this::row).toList();
         VBox open = shown.get(place - first);
-        List<DatagramWords.Field> fields = words.fields(selected);
+        List<DatagramWords.Field> fields = words.fields(selected).stream()
+                .filter(field -> technical.isSelected() || !field.isTechnical())
+                .toList();
         open.pseudoClassStateChanged(SELECTED, true);
         open.getChildren().add(label(DatagramWords.purpose(selected), "caption"));
         fields.forEach(

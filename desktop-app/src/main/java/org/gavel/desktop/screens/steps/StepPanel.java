@@ -59,7 +59,8 @@ public final class StepPanel {
                 this::select,
                 this::act,
                 () -> setFilter(new StepFilter(!filter.routine(), filter.ringLog())),
-                () -> control(SimulationControls::awaitTimer));
+                () -> control(SimulationControls::awaitTimer),
+                this::showList);
         layer = new FlightLayer(ring, this::select);
         FlightCard.wire(back, () -> control(SimulationControls::back));
         FlightCard.wire(step, () -> control(SimulationControls::step));

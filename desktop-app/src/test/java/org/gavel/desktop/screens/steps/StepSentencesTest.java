@@ -148,8 +148,8 @@ class StepSentencesTest {
         for (int i = 0; i < 60; i++) {
             DatagramWords words = new DatagramWords(instant(), id -> MoneyFormat.PLAIN);
             words.instant().datagrams().forEach(datagram -> words.fields(datagram)
-                    .forEach(field ->
-                            shown.add(DatagramWords.name(datagram) + ", " + field.label() + ": " + field.value())));
+                    .forEach(field -> shown.add(DatagramWords.name(datagram) + ", " + field.label() + ": "
+                            + field.value() + (field.isTechnical() ? " (on request)" : ""))));
             feed.step();
         }
         assertThat(shown)
@@ -159,6 +159,12 @@ class StepSentencesTest {
                         "Append 5, Committed up to: 4",
                         "Promise (part 2), Last index: 5")
                 .anyMatch(line -> line.matches("Append.*Group: ring"))
-                .noneMatch(line -> line.contains("[B@"));
+                .anyMatch(line -> line.matches("Append.*Also carries: TookOver"))
+                .anyMatch(line -> line.matches("Append 5, Logical time: \\d+"))
+                .noneMatch(line -> line.startsWith("TookOver") || line.contains("[B@"));
+        assertThat(shown)
+                .filteredOn(line -> line.matches("(?i).*(log id|nonce|checksum|on its link): .*"))
+                .isNotEmpty()
+                .allMatch(line -> line.endsWith("(on request)"));
     }
 }
