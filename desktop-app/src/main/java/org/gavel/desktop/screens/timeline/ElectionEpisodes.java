@@ -122,7 +122,7 @@ final class ElectionEpisodes {
     }
 
     private static String detail(ElectionAccount account, Wording wording) {
-        String took = Episode.duration(account.durationMs());
+        String took = ElectionAccount.duration(account.durationMs());
         String detail = wording.name(account.leader())
                 + switch (account.cause()) {
                     case FIRST -> account.isOfRing() ? " is the first manager" : " is the first auctioneer";

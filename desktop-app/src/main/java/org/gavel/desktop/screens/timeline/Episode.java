@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.gavel.desktop.model.Election;
+import org.gavel.protocol.explain.ElectionAccount;
 
 /**
  * A bid or an election, which the diagram draws as one labelled group.
@@ -46,11 +46,8 @@ record Episode(
         return new Episode(title, detail, allNotes, all, phases, election);
     }
 
-    /** Formats a duration as an election's summary does. Clocks count whole milliseconds. */
+    /** Formats a bid's duration. Clocks count whole milliseconds. */
     static String duration(long ms) {
-        if (ms < 1) {
-            return "under 1 ms";
-        }
-        return ms < 500 ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
+        return ms < 1 ? "under 1 ms" : ElectionAccount.duration(ms);
     }
 }

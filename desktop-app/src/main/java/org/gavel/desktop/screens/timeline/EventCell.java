@@ -16,10 +16,11 @@ final class EventCell extends ListCell<TimelineEntry> {
     private final Wording wording;
     private final Tooltip whole = new Tooltip();
     private final Label at = Labels.of("", "at", "subtle");
+    private final Label logical = Labels.of("", "logical", "subtle");
     private final Label where = Labels.of("", "where", "strong");
     private final Label protocol = Labels.of("", "protocol", "subtle");
     private final Label what = Labels.of("", "what");
-    private final HBox line = new HBox(at, where, protocol, what);
+    private final HBox line = new HBox(at, logical, where, protocol, what);
 
     EventCell(Wording wording) {
         this.wording = wording;
@@ -42,12 +43,17 @@ final class EventCell extends ListCell<TimelineEntry> {
             return;
         }
         at.setText(TimeOfDay.of(entry.atMs()));
+        logical.setText(entry.logicalTime());
         where.setText(ReadingOrder.leftToRight(wording.place(entry)));
         protocol.setText(entry.event().protocol());
         what.setText(ReadingOrder.leftToRight(wording.sentence(entry)));
         setGraphic(line);
         setAccessibleText(wording.line(entry));
-        whole.setText(wording.line(entry) + remark(entry));
+        whole.setText(wording.line(entry)
+                + remark(entry)
+                + (logical.getText().isEmpty()
+                        ? ""
+                        : "\n" + logical.getText() + " is its logical time, by the node's Lamport clock."));
         setTooltip(whole);
         switch (entry.event().type()) {
             case CRASHED, SILENT, POWER_OFF, TAKE_OVER_FAILED, CORRUPTION, BID_LOST ->

@@ -11,17 +11,20 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
 
 /**
  * Concludes when nodes went down and came back. A crashed node traces nothing, so the evidence is what the others trace
- * about it and what the app observes. The time of a crash is that of its first sign.
+ * about it, what its successor records and what the app observes. The time of a crash is that of its first sign.
  */
 final class Outages {
     /** The ways in which a lifeline ends, from the vaguest to the most exact. */
@@ -32,8 +35,12 @@ final class Outages {
     /** A node's last events may be dated this much after the app lost it, because clocks differ. */
     private static final long SKEW_MS = 200;
 
-    /** The app saw a node go down, or saw it return if the kind is {@link TraceKind#RESTARTED}. */
-    private record Observation(Uid node, long atMs, TraceKind kind) {}
+    /**
+     * A node went down, or returned if the kind is {@link TraceKind#RESTARTED}.
+     *
+     * @param isRecorded true if its successor says so, and false if the app saw it
+     */
+    private record Observation(Uid node, long atMs, TraceKind kind, boolean isRecorded) {}
 
     private final List<Observation> observed = new ArrayList<>();
     private final Map<Uid, Observation> down = new HashMap<>();
@@ -62,7 +69,7 @@ final class Outages {
                 changed |= observeDown(
                         node, view.nowMs(), power == NodePower.OFF ? TraceKind.POWER_OFF : kind(node.why()));
             } else if (node.health() != NodeHealth.DEAD && down.remove(node.uid()) != null) {
-                observed.add(new Observation(node.uid(), view.nowMs(), TraceKind.RESTARTED));
+                observed.add(new Observation(node.uid(), view.nowMs(), TraceKind.RESTARTED, false));
             }
         }
         observed.subList(0, Math.max(0, observed.size() - OBSERVED_MAX)).clear();
@@ -79,7 +86,7 @@ final class Outages {
         if (known != null) {
             observed.remove(known);
         }
-        Observation end = new Observation(node.uid(), atMs, kind);
+        Observation end = new Observation(node.uid(), atMs, kind, false);
         down.put(node.uid(), end);
         return observed.add(end);
     }
@@ -103,11 +110,20 @@ final class Outages {
     }
 
     /** Returns an entry for each end of a process, and for each restart that the node did not trace. */
-    List<TimelineEntry> conclude(List<TimelineEntry> entries) {
+    List<TimelineEntry> conclude(List<TimelineEntry> entries, List<Election> elections) {
         List<TimelineEntry> concluded = new ArrayList<>();
         Map<Uid, Evidence> nodes = new TreeMap<>();
         Function<Uid, Evidence> about = node -> nodes.computeIfAbsent(node, key -> new Evidence(key, concluded));
-        Deque<Observation> waiting = observed.stream()
+        Stream<Observation> recorded = elections.stream()
+                .map(Election::account)
+                .filter(account -> account.cause() == ElectionAccount.Cause.ENDED
+                        && !account.former().isNobody())
+                .map(account -> new Observation(
+                        account.former(),
+                        account.sinceMs(),
+                        account.shutDown() ? TraceKind.SHUT_DOWN : TraceKind.CRASHED,
+                        true));
+        Deque<Observation> waiting = Stream.concat(observed.stream(), recorded)
                 .sorted(Comparator.comparingLong(Observation::atMs))
                 .collect(Collectors.toCollection(ArrayDeque::new));
         for (TimelineEntry entry : entries) {
@@ -137,8 +153,10 @@ final class Outages {
         private long firstSignMs = NEVER;
         /** How the node ended; null while it is only suspected. */
         private TraceKind kind;
-        /** The app itself saw the process end, so any later sign of life comes from a new process. */
+        /** The process is known to have ended, so any later sign of life comes from a new process. */
         private boolean seenToEnd;
+        /** The running process has not led a group, so a successor's record concerns an earlier one. */
+        private boolean isNewProcess;
 
         Evidence(Uid node, List<TimelineEntry> concluded) {
             this.node = node;
@@ -159,6 +177,9 @@ final class Outages {
         }
 
         void observed(Observation observation) {
+            if (observation.isRecorded() && isNewProcess) {
+                return;
+            }
             if (observation.kind() != TraceKind.RESTARTED) {
                 firstSignMs = Math.min(firstSignMs, observation.atMs());
                 ended(observation.kind());
@@ -169,6 +190,7 @@ final class Outages {
         }
 
         void traced(TimelineEntry entry) {
+            isNewProcess = isStart(entry) || isNewProcess && !entry.is(TraceKind.SERVING);
             if (firstSignMs == NEVER) {
                 return;
             }
@@ -206,6 +228,7 @@ final class Outages {
         void finish() {
             if (kind != null) {
                 concluded.add(TimelineEntry.concluded(firstSignMs, node, kind, words(kind)));
+                isNewProcess = true;
             }
             forget();
         }

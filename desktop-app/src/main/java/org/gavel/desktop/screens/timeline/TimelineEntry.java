@@ -60,6 +60,11 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
         return !client.isEmpty();
     }
 
+    /** Returns the node's Lamport time, or an empty string if no node has traced this entry. */
+    String logicalTime() {
+        return isClient() || event.logicalTime() == 0 ? "" : "L " + event.logicalTime();
+    }
+
     boolean is(TraceKind kind) {
         return event.is(kind);
     }

@@ -113,7 +113,7 @@ final class TimelineModel {
         hasNews = false;
         sort();
         // The sort is stable: a crash precedes the suspicions of its millisecond, and a summary follows its election.
-        List<TimelineEntry> merged = new ArrayList<>(outages.conclude(order.entries()));
+        List<TimelineEntry> merged = new ArrayList<>(outages.conclude(order.entries(), elections));
         merged.addAll(order.entries());
         elections.forEach(election -> merged.add(TimelineEntry.of(election)));
         merged.sort(Comparator.comparingLong(TimelineEntry::atMs));

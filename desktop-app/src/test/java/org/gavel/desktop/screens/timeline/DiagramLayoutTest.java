@@ -20,6 +20,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +86,32 @@ class DiagramLayoutTest {
             model.absorb(new Tick(cluster.absorb(frame), frame.events(), List.of(), false));
         }
         model.update();
+    }
+
+    @Test
+    void shouldEndAKilledLeadersLineAtItsCrashIfTheAppSawNeitherThatNorTheRestart() {
+        simulate(1);
+        TimelineModel late = new TimelineModel();
+        late.know(List.of(), cluster.absorb(buffer.take(nowMs())).elections().all());
+        late.add(events.stream().filter(event -> !event.is(TraceKind.START)).toList());
+        late.update();
+
+        SpaceTimeDiagram diagram = late.diagram();
+        double tokenX = diagram.marks().stream()
+                .filter(mark ->
+                        mark.entry().atMs() >= killedAtMs && Way.of(mark.entry().event()) == Way.TOKEN)
+                .mapToDouble(SpaceTimeDiagram.Mark::x)
+                .min()
+                .orElseThrow();
+        assertThat(diagram.spans())
+                .filteredOn(span -> span.state() == SpaceTimeDiagram.State.AUCTIONEER
+                        && diagram.lanes().get(span.lane()).key().equals(killed))
+                .singleElement()
+                .satisfies(span -> assertThat(span.toX()).isLessThan(tokenX));
+        assertThat(late.log())
+                .allSatisfy(entry -> assertThat(entry.logicalTime().isEmpty())
+                        .as("%s has no logical time", entry)
+                        .isEqualTo(entry.isClient() || entry.number() < 0));
     }
 
     @ParameterizedTest
