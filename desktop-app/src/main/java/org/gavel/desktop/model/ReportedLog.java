@@ -60,6 +60,18 @@ public record ReportedLog(NavigableMap<Long, LogCell> cells, long commitIndex) {
                 : Long.parseLong(cells.floorEntry(index).getValue().epoch());
     }
 
+    /** Returns whether the cell is the first of its epoch. A status reports those of the last epochs. */
+    public boolean beginsEpoch(LogCell cell) {
+        long before = epochAt(cell.index() - 1);
+        return cell.index() == 1 || before > 0 && before < Long.parseLong(cell.epoch());
+    }
+
+    /** Returns whether this log has another entry at the index of another replica's cell, or has ruled it out. */
+    public boolean contradicts(LogCell other) {
+        LogCell own = cells.get(other.index());
+        return own != null && !own.epoch().equals(other.epoch()) || rulesOut(other);
+    }
+
     /** Returns whether this log proves that another replica's entry can never be committed. */
     public boolean rulesOut(LogCell other) {
         return epochAt(Math.min(other.index(), commitIndex)) > Long.parseLong(other.epoch());

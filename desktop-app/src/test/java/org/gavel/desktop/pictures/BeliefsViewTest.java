@@ -81,6 +81,7 @@ class BeliefsViewTest {
         assertThat(texts(".belief-grid")).contains(former.name(), successor, "€45", "€60", "7 nodes", "6 nodes");
         assertThat(texts(".node-figure.auctioneer")).anyMatch(text -> text.startsWith("Believes it leads"));
         assertThat(texts(DEPOSED + " .tone-stored")).contains("€50");
+        assertThat(studio.text("vote-reason")).endsWith(former.name() + "'s €50 was never committed.");
 
         studio.press(ClusterIds.WHOLE_LOG);
         studio.awaitText("#" + ClusterIds.LOG_TABLE, "A bid of €60");
@@ -99,7 +100,7 @@ class BeliefsViewTest {
         studio.passUntil("the row is gone", () -> studio.texts(DEPOSED).isEmpty());
         TestWindow.run(() ->
                 ((ButtonBase) ((Pane) find(ClusterIds.FOCUS)).getChildren().get(1)).fire());
-        awaitText("#vote-rows", "evict");
+        awaitText("#vote-rows", "−" + former.name());
         look("ring");
         assertThat(texts(".belief-grid")).doesNotContain("The majority");
         assertThat(findings).isEmpty();

@@ -1,4 +1,14 @@
 package org.gavel.protocol.monitor;
 
-/** A log entry as any monitor may see it, with the epoch in which it was appended. */
-public record LogLine(long index, long epoch, EntrySummary summary) {}
+import java.util.List;
+
+/**
+ * A log entry as any monitor may see it, with the epoch in which it was appended.
+ *
+ * @param changes what a configuration entry changes, such as "grove joins"; null in a status and for other entries
+ */
+public record LogLine(long index, long epoch, EntrySummary summary, List<String> changes) {
+    public LogLine(long index, long epoch, EntrySummary summary) {
+        this(index, epoch, summary, null);
+    }
+}

@@ -42,7 +42,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param tail   its last 8 entries, oldest first: "epoch.index+" if committed, "epoch.index-" if held only
      * @param notice what keeps it from committing, or empty
      * @param entries what each entry of the tail is, in the same order; null from a node of an earlier version
-     * @param earlier the last notable entries before the tail, oldest first, each with the next entry that begins an epoch; null if the tail suffices
+     * @param earlier the last notable entries before the tail, oldest first, and the entries that begin the last epochs; null if the tail suffices
      */
     public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries, List<LogLine> earlier) {
         /** Describes only the tail of a log. */

@@ -77,7 +77,8 @@ final class ReportFields {
     }
 
     static boolean areValid(LogPage page) {
-        return page.lines() != null && each(page.lines(), line -> areValid(line.summary()));
+        return page.lines() != null
+                && each(page.lines(), line -> areValid(line.summary()) && each(line.changes(), change -> true));
     }
 
     private static boolean areValid(EntrySummary entry) {

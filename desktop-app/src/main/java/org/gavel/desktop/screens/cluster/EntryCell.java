@@ -3,16 +3,23 @@ package org.gavel.desktop.screens.cluster;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.ReportedLog;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.EntrySummary;
 
 /**
- * One log entry, or a count of folded entries, in the panel "Votes and logs".
+ * One log entry, or a run of folded entries, in the panel "Votes and logs".
  *
+ * @param index that of the entry, or of the run's last entry
+ * @param epoch the epoch in which the entry was appended; empty for a run
+ * @param ticks how many entries are drawn as ticks
  * @param isStale whether it comes from the last report of a node that no longer responds
  */
-record EntryCell(long index, String text, Look look, boolean isStale, String tooltip) {
+record EntryCell(long index, String epoch, String text, int ticks, Look look, boolean isStale, String tooltip) {
+    /** A node with a longer name is given by its ID. */
+    private static final int NAME_CHARS_MAX = 8;
+
     /** What the replica knows about the entry. */
     enum Look {
         COMMITTED,
@@ -22,9 +29,9 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
         LOST,
         /** It is stored, but a later leader has committed another entry in its place. */
         SUPERSEDED,
-        /** It counts committed entries. */
+        /** It stands for committed entries. */
         FOLDED,
-        /** It counts entries of which some are only stored. */
+        /** It stands for entries of which some are only stored. */
         FOLDED_STORED,
         ABSENT
     }
@@ -32,27 +39,31 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
     record Words(String brief, String full) {}
 
     static EntryCell absent(long index) {
-        return new EntryCell(index, "", Look.ABSENT, false, "");
+        return new EntryCell(index, "", "", 0, Look.ABSENT, false, "");
     }
 
-    static EntryCell folded(long from, long to, boolean isCommitted, boolean isHeard) {
+    static EntryCell folded(long from, long to, boolean asTicks, boolean isCommitted, boolean isHeard) {
         String entries = from == to ? "Entry " + from : "Entries " + from + " to " + to;
         return new EntryCell(
                 to,
-                to - from + 1 + " more",
+                "",
+                asTicks ? "" : "+" + (to - from + 1),
+                asTicks ? (int) (to - from + 1) : 0,
                 isCommitted ? Look.FOLDED : Look.FOLDED_STORED,
                 !isHeard,
                 entries + (isCommitted ? ", committed" : ", not all committed") + ". Click to open the log here.");
     }
 
     EntryCell withText(String other) {
-        return new EntryCell(index, other, look, isStale, tooltip);
+        return new EntryCell(index, epoch, other, ticks, look, isStale, tooltip);
     }
 
     EntryCell superseded() {
         return new EntryCell(
                 index,
+                epoch,
                 text,
+                ticks,
                 Look.SUPERSEDED,
                 false,
                 "Entry " + index + " was never committed, and has given way to a later leader's entry.");
@@ -70,7 +81,15 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
         String state = look == Look.STORED ? "Stored, not committed" : look == Look.LOST ? "Lost" : "Committed";
         String tooltip = "Entry " + cell.index() + ", epoch " + cell.epoch() + ": " + words.full() + ". " + state
                 + (isHeard ? "." : ", as last seen.");
-        return new EntryCell(cell.index(), words.brief(), look, !isHeard, tooltip);
+        return new EntryCell(cell.index(), cell.epoch(), words.brief(), 0, look, !isHeard, tooltip);
+    }
+
+    /** Returns the text of a cell in the panel, where the no-op that begins an epoch is called its start. */
+    static String brief(ReportedLog log, LogCell cell, MoneyFormat money, ClusterView view) {
+        boolean isNoOp = cell.summary() != null && cell.summary().kind().equals(EntryKind.EMPTY.word());
+        return isNoOp && log.beginsEpoch(cell)
+                ? "start"
+                : words(cell.summary(), money, view).brief();
     }
 
     static Words words(EntrySummary summary, MoneyFormat money, ClusterView view) {
@@ -83,10 +102,13 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
             return new Words(amount, "a bid of " + amount);
         }
         String who = summary.node() == null ? "several nodes" : view.nameOf(Uid.parseHex(summary.node()));
+        String name = summary.node() == null
+                ? "nodes"
+                : who.length() > NAME_CHARS_MAX ? Uid.parseHex(summary.node()).shortForm() : who;
         return switch (summary.kind()) {
-            case EntrySummary.ADMIT -> new Words("join", "the ring admits " + who);
-            case EntrySummary.EVICT -> new Words("evict", "the ring evicts " + who);
-            case EntrySummary.START -> new Words("start", "an auction starts");
+            case EntrySummary.ADMIT -> new Words("+" + name, "the ring admits " + who);
+            case EntrySummary.EVICT -> new Words("−" + name, "the ring evicts " + who);
+            case EntrySummary.START -> new Words("auction", "an auction starts");
             default -> words(EntryKind.of(summary.kind()));
         };
     }
@@ -98,7 +120,7 @@ record EntryCell(long index, String text, Look look, boolean isStale, String too
             case JOIN -> new Words("join", "a bidder joins");
             case LEAVE -> new Words("leave", "a bidder leaves");
             case CLOSE, CLOSED -> new Words("close", "bidding closes");
-            case CONFIG -> new Words("group", "the group's members or voters change");
+            case CONFIG -> new Words("group", "the group's configuration is written");
             case EMPTY -> new Words("no-op", "a no-op entry");
             default -> new Words("entry", "a command");
         };

@@ -3,8 +3,13 @@ package org.gavel.desktop.screens.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.ReportedLog;
 import org.gavel.protocol.monitor.EntrySummary;
@@ -16,49 +21,68 @@ record LogColumns(List<Column> columns) {
     private static final double ROW_EM = 22.4;
 
     private static final double CHAR_EM = 0.62;
-    private static final double PADDING_EM = 0.9;
-    private static final double GAP_EM = 0.36;
-    /** The letters of a count or a heading are narrower than digits. */
-    private static final double WORD_CHAR_EM = 0.6;
+    /** A cell's border, and the badge around its epoch. */
+    private static final double PADDING_EM = 1.3;
+
+    private static final double GAP_EM = 0.28;
+    private static final double TICK_EM = 0.37;
+    /** A longer run shows a count instead of ticks. */
+    private static final int TICKS_MAX = 10;
     /** A rejected command has a cell only among this many last entries, so that it displaces no bid for long. */
     private static final int REJECTED_WITHIN = 2;
 
-    /** @param heading names the epochs that begin with this column, or is empty */
-    record Column(long from, long to, boolean isFold, String heading, double widthEm) {}
+    record Column(long from, long to, boolean isFold, double widthEm) {
+        boolean hasTicks() {
+            return to - from < TICKS_MAX;
+        }
+    }
 
     /**
-     * Chooses as many of the last columns as fit into a row.
+     * Chooses as many of the last columns as fit into a row. The last bid and the entries that differ give way last.
      *
-     * @param logs the copies; the first one decides where the epochs begin
-     * @param text words a notable entry
+     * @param logs the copies, beginning with the most up-to-date one
+     * @param text words an entry of a log
      */
-    static LogColumns of(List<ReportedLog> logs, long from, long to, Function<LogCell, String> text) {
+    static LogColumns of(List<ReportedLog> logs, long to, BiFunction<ReportedLog, LogCell, String> text) {
         ReportedLog reference = logs.get(0);
-        NavigableMap<Long, Integer> chars = new TreeMap<>();
-        logs.stream()
-                .flatMap(log -> log.cells().values().stream())
-                .filter(cell -> cell.index() >= from && cell.index() <= to && isShown(cell, to))
-                .forEach(cell ->
-                        chars.merge(cell.index(), Math.max(2, text.apply(cell).length()), Math::max));
-        List<Column> all = new ArrayList<>();
-        long next = from;
-        for (long index : chars.keySet()) {
-            fold(next, index - 1, reference, all);
-            all.add(new Column(index, index, false, "", chars.get(index) * CHAR_EM + PADDING_EM));
-            next = index + 1;
-        }
-        fold(next, to, reference, all);
-        List<Column> fitting = headed(all, reference);
-        while (all.size() > 1
-                && (width(fitting) > ROW_EM || all.get(0).isFold() && all.get(0).from() > 1 && !chars.isEmpty())) {
-            // The last notable entry stays, even if the counts after it must merge for that.
-            if (!chars.isEmpty() && all.get(0).from() == chars.lastKey()) {
-                return new LogColumns(headed(List.of(all.get(0), fold(chars.lastKey() + 1, to)), reference));
+        NavigableSet<Long> kept = new TreeSet<>();
+        NavigableMap<Long, Double> widths = new TreeMap<>();
+        for (ReportedLog log : logs) {
+            for (LogCell cell : log.cells().headMap(to, true).values()) {
+                boolean isCompared = cell.index() >= reference.first();
+                if (isCompared ? differs(cell, logs) : cell.state() == LogCell.State.HELD && isShown(cell, to)) {
+                    kept.add(cell.index());
+                } else if (isCompared && (isShown(cell, to) || log.beginsEpoch(cell))) {
+                    widths.put(cell.index(), 0.0);
+                }
             }
-            all.remove(0);
-            fitting = headed(all, reference);
         }
-        return new LogColumns(fitting);
+        Optional<Long> firstDifference = kept.stream().findFirst();
+        Optional<Long> lastBid = reference.cells().descendingMap().values().stream()
+                .filter(cell -> cell.summary() != null && cell.summary().isNotable())
+                .map(LogCell::index)
+                .findFirst();
+        lastBid.ifPresent(kept::add);
+        kept.forEach(index -> widths.put(index, 0.0));
+        widths.replaceAll((index, any) -> widthEm(index, logs, text));
+
+        List<Long> dispensable = Stream.concat(
+                        widths.keySet().stream().filter(index -> !kept.contains(index)),
+                        kept.descendingSet().stream()
+                                .filter(index -> !lastBid.equals(Optional.of(index))
+                                        && !firstDifference.equals(Optional.of(index))))
+                .toList();
+        LogColumns fitting = lay(widths, reference.first(), to);
+        for (int i = 0; i < dispensable.size() && fitting.widthEm() > ROW_EM; i++) {
+            widths.remove(dispensable.get(i));
+            fitting = lay(widths, reference.first(), to);
+        }
+        return fitting;
+    }
+
+    /** Returns whether another of these logs contradicts the cell. */
+    static boolean differs(LogCell cell, List<ReportedLog> logs) {
+        return logs.stream().anyMatch(other -> other.contradicts(cell));
     }
 
     /** An old recording does not say what its entries are, so none of them is folded. */
@@ -69,88 +93,55 @@ record LogColumns(List<Column> columns) {
                 || cell.summary().equals(EntrySummary.REJECTED) && cell.index() > last - REJECTED_WITHIN;
     }
 
-    /** Adds a run of entries, divided where its first new epoch begins. */
-    private static void fold(long from, long to, ReportedLog reference, List<Column> into) {
-        if (from > to) {
-            return;
-        }
-        long epoch = reference.epochAt(Math.max(reference.first(), from - 1));
-        long cut = reference.cells().subMap(from, true, to, true).keySet().stream()
-                .filter(index -> reference.epochAt(index) != epoch)
-                .findFirst()
-                .orElse(from);
-        if (cut > from && epoch > 0) {
-            into.add(fold(from, cut - 1));
-            into.add(fold(cut, to));
-        } else {
-            into.add(fold(from, to));
-        }
-    }
-
-    private static Column fold(long from, long to) {
-        return new Column(
-                from,
-                to,
-                true,
-                "",
-                EntryCell.folded(from, to, true, true).text().length() * WORD_CHAR_EM + GAP_EM);
-    }
-
-    /** Gives the first column of each epoch its heading, and widens it if the heading would reach into the next. */
-    private static List<Column> headed(List<Column> columns, ReportedLog reference) {
-        List<Column> headed = new ArrayList<>(columns);
-        int end = columns.size();
-        for (int i = end - 1; i >= 0; i--) {
-            Column column = columns.get(i);
-            if (i == 0 || beginsEpoch(column, columns.get(i - 1), reference)) {
-                long first = Math.max(1, reference.epochAt(column.from()));
-                long last = reference.epochAt(columns.get(end - 1).to());
-                String heading = last <= first ? "Epoch " + first : "Epochs " + first + "–" + last;
-                double lackEm = Math.max(0, heading.length() * WORD_CHAR_EM - width(columns.subList(i, end)));
-                headed.set(
-                        i, new Column(column.from(), column.to(), column.isFold(), heading, column.widthEm() + lackEm));
-                end = i;
+    private static double widthEm(long index, List<ReportedLog> logs, BiFunction<ReportedLog, LogCell, String> text) {
+        int chars = Long.toString(index).length() - 1;
+        for (ReportedLog log : logs) {
+            LogCell cell = log.cells().get(index);
+            if (cell != null) {
+                chars = Math.max(
+                        chars,
+                        cell.epoch().length()
+                                + Math.max(2, text.apply(log, cell).length()));
             }
         }
-        return headed;
+        return chars * CHAR_EM + PADDING_EM;
     }
 
-    /** An epoch begins with a no-op entry, so the epoch of an entry after a count has begun within that count. */
-    private static boolean beginsEpoch(Column column, Column before, ReportedLog reference) {
-        return reference.epochAt(column.to()) != reference.epochAt(before.to())
-                && (column.isFold() || !before.isFold());
+    private static LogColumns lay(NavigableMap<Long, Double> widths, long first, long to) {
+        List<Column> columns = new ArrayList<>();
+        long next = widths.isEmpty() ? first : widths.firstKey();
+        for (long index : widths.keySet()) {
+            fold(next, index - 1, columns);
+            columns.add(new Column(index, index, false, widths.get(index)));
+            next = index + 1;
+        }
+        fold(next, to, columns);
+        return new LogColumns(columns);
     }
 
-    private static double width(List<Column> columns) {
-        return columns.stream()
-                        .mapToDouble(
-                                column -> column.widthEm() + (column.heading().isEmpty() ? GAP_EM : 2 * GAP_EM))
-                        .sum()
-                - 2 * GAP_EM;
+    private static void fold(long from, long to, List<Column> into) {
+        long count = to - from + 1;
+        if (count > 0) {
+            double widthEm = count <= TICKS_MAX ? count * TICK_EM : ("+" + count).length() * CHAR_EM + TICK_EM;
+            into.add(new Column(from, to, true, widthEm));
+        }
     }
 
-    long first() {
-        return columns.isEmpty() ? 1 : columns.get(0).from();
+    private double widthEm() {
+        return columns.stream().mapToDouble(column -> column.widthEm() + GAP_EM).sum() - GAP_EM;
     }
 
-    /** Returns a cell of this log for each column. */
+    /** Returns a cell of this log for each column. An entry that the replica has but does not report is a tick. */
     List<EntryCell> cells(ReportedLog log, boolean isHeard, Function<LogCell, EntryCell> single) {
         return columns.stream()
                 .map(column -> {
                     long to = Math.min(column.to(), log.last());
-                    long from = Math.max(column.from(), log.first());
-                    if (from > to) {
+                    if (column.from() > to) {
                         return EntryCell.absent(column.from());
-                    } else if (column.isFold()) {
-                        return EntryCell.folded(from, to, to <= log.commitIndex(), isHeard);
                     }
-                    LogCell cell = log.cells().get(to);
-                    // Another replica has a notable entry at this index. The word for this one might not fit the
-                    // column.
-                    return cell != null && isShown(cell, to)
-                            ? single.apply(cell)
-                            : EntryCell.folded(to, to, to <= log.commitIndex(), isHeard)
-                                    .withText("+1");
+                    return !column.isFold() && log.cells().containsKey(to)
+                            ? single.apply(log.cells().get(to))
+                            : EntryCell.folded(column.from(), to, column.hasTicks(), to <= log.commitIndex(), isHeard);
                 })
                 .toList();
     }

@@ -1,8 +1,11 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -29,7 +32,7 @@ import org.gavel.protocol.monitor.NodeStatus.LogStatus;
  *
  * @param deposed the leaders that have not heard of their successors
  * @param others counts the replicas that have no row; empty if all have one
- * @param reason explains the group's present state
+ * @param reason names the first entry at which the logs differ, or explains the group's present state
  */
 record VotesModel(
         VoteCount count, LogColumns columns, List<Row> rows, List<Row> deposed, String others, String reason) {
@@ -39,6 +42,12 @@ record VotesModel(
     static final int ROWS_MAX = 5;
 
     private static final int NAMES_MAX = 3;
+
+    private static final Comparator<ReportedLog> MOST_UP_TO_DATE = Comparator.comparingLong(
+                    (ReportedLog log) -> log.epochAt(log.last()))
+            .thenComparingLong(ReportedLog::last)
+            .reversed()
+            .thenComparingLong(ReportedLog::first);
 
     /**
      * One replica.
@@ -77,7 +86,20 @@ record VotesModel(
                         deposed.stream().noneMatch(leader -> leader.node().uid().equals(member.uid())))
                 .toList();
         List<GroupMember> shown = shown(account, members);
-        LogColumns columns = columns(shown, view, money);
+        Map<String, ReportedLog> logs = new LinkedHashMap<>();
+        shown.stream()
+                .sorted(Comparator.comparing(VotesModel::log, MOST_UP_TO_DATE))
+                .forEach(member -> logs.put(member.name(), log(member)));
+        deposed.forEach(leader -> logs.put(leader.node().name(), ReportedLog.of(leader.log())));
+        long last = Stream.concat(
+                        shown.stream()
+                                .filter(member -> member.presence().isHeard())
+                                .map(VotesModel::log),
+                        deposed.stream().map(leader -> ReportedLog.of(leader.log())))
+                .mapToLong(ReportedLog::last)
+                .max()
+                .orElse(0);
+        LogColumns columns = columns(List.copyOf(logs.values()), last, view, money);
         return new VotesModel(
                 VoteCount.of(account),
                 columns,
@@ -88,7 +110,10 @@ record VotesModel(
                         .map(leader -> row(leader, columns, view, money))
                         .toList(),
                 others(members, shown),
-                reason(account));
+                difference(logs, money, view)
+                        .map(sentence ->
+                                account.state() == GroupState.SERVING ? sentence : sentence + " " + reason(account))
+                        .orElse(reason(account)));
     }
 
     // ---------------------------------------------------------------- choosing rows and columns
@@ -150,34 +175,48 @@ record VotesModel(
     }
 
     /** The columns follow the most up-to-date log, and reach to the end of every responding replica's. */
-    private static LogColumns columns(List<GroupMember> shown, ClusterView view, MoneyFormat money) {
-        if (shown.isEmpty()) {
-            return LogColumns.NONE;
-        }
-        List<ReportedLog> logs = shown.stream()
-                .map(VotesModel::log)
-                .sorted(Comparator.comparingLong((ReportedLog log) -> log.epochAt(log.last()))
-                        .thenComparingLong(ReportedLog::last)
-                        .reversed()
-                        .thenComparingLong(ReportedLog::first))
-                .toList();
-        long last = shown.stream()
-                .filter(member -> member.presence().isHeard())
-                .mapToLong(member -> log(member).last())
-                .reduce(logs.get(0).last(), Math::max);
-        return LogColumns.of(logs, logs.get(0).first(), last, cell -> EntryCell.words(cell.summary(), money, view)
-                .brief());
+    private static LogColumns columns(List<ReportedLog> logs, long last, ClusterView view, MoneyFormat money) {
+        return logs.isEmpty()
+                ? LogColumns.NONE
+                : LogColumns.of(
+                        logs,
+                        Math.max(last, logs.get(0).last()),
+                        (log, cell) -> EntryCell.brief(log, cell, money, view));
     }
 
     // ---------------------------------------------------------------- words
 
-    /** A deposed leader's row begins where the others do, unless they have moved on beyond its committed entries. */
-    private static Row row(DeposedLeader leader, LogColumns others, ClusterView view, MoneyFormat money) {
+    /** Names the entry with the lowest index that a more up-to-date log contradicts. */
+    private static Optional<String> difference(Map<String, ReportedLog> logs, MoneyFormat money, ClusterView view) {
+        List<ReportedLog> newer = new ArrayList<>();
+        NavigableMap<Long, String> sentences = new TreeMap<>();
+        logs.forEach((name, log) -> {
+            log.cells().values().stream()
+                    .filter(cell -> LogColumns.differs(cell, newer))
+                    .findFirst()
+                    .ifPresent(cell -> {
+                        boolean isBid = cell.summary() != null && cell.summary().cents() != null;
+                        boolean isRuledOut = cell.state() == LogCell.State.HELD
+                                && newer.stream().anyMatch(other -> other.rulesOut(cell));
+                        sentences.putIfAbsent(
+                                cell.index(),
+                                "Entry " + cell.index() + " differs: " + name + "'s "
+                                        + (isBid ? EntryCell.brief(log, cell, money, view) : "entry")
+                                        + (isRuledOut
+                                                ? " was never committed."
+                                                : " is from epoch " + cell.epoch() + "."));
+                    });
+            newer.add(log);
+        });
+        return sentences.values().stream().findFirst();
+    }
+
+    private static EntryCell cell(ReportedLog log, LogCell cell, boolean isHeard, MoneyFormat money, ClusterView view) {
+        return EntryCell.of(cell, isHeard, money, view).withText(EntryCell.brief(log, cell, money, view));
+    }
+
+    private static Row row(DeposedLeader leader, LogColumns columns, ClusterView view, MoneyFormat money) {
         ReportedLog log = ReportedLog.of(leader.log());
-        long from = others.first() <= log.commitIndex() ? Math.max(others.first(), log.first()) : log.first();
-        LogColumns columns =
-                LogColumns.of(List.of(log), from, log.last(), cell -> EntryCell.words(cell.summary(), money, view)
-                        .brief());
         boolean isHeard = leader.node().presence(view.power()).isHeard();
         return new Row(
                 leader.node().uid(),
@@ -187,15 +226,16 @@ record VotesModel(
                         + leader.log().epoch(),
                 VoteCount.Tone.PAUSED.styleClass(),
                 columns,
-                columns.cells(log, isHeard, cell -> EntryCell.of(cell, isHeard, money, view)),
+                columns.cells(log, isHeard, cell -> cell(log, cell, isHeard, money, view)),
                 "");
     }
 
     private static Row row(
             GroupMember member, LogColumns columns, GroupAccount account, ClusterView view, MoneyFormat money) {
         boolean isHeard = member.presence().isHeard();
-        List<EntryCell> cells = columns.cells(log(member), isHeard, cell -> {
-            EntryCell shown = EntryCell.of(cell, isHeard, money, view);
+        ReportedLog log = log(member);
+        List<EntryCell> cells = columns.cells(log, isHeard, cell -> {
+            EntryCell shown = cell(log, cell, isHeard, money, view);
             boolean isRuledOut = cell.state() == LogCell.State.HELD
                     && account.members().stream().anyMatch(other -> log(other).rulesOut(cell));
             return isRuledOut ? shown.superseded() : shown;

@@ -10,7 +10,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -50,7 +49,7 @@ final class VotesPanel extends HBox {
     private Label detail;
 
     @FXML
-    private HBox epochs;
+    private HBox indexes;
 
     @FXML
     private VBox deposed;
@@ -107,9 +106,9 @@ final class VotesPanel extends HBox {
         headline.setText(model.count().headline());
         detail.setText(model.count().detail());
         Visibility.show(!model.rows().isEmpty(), wholeLog);
-        epochs.getChildren().setAll(headings(model.columns()));
-        fill(rows, model.rows());
-        fill(deposed, model.deposed());
+        indexes.getChildren().setAll(headings(model.columns()));
+        fill(rows, model.rows(), model.columns());
+        fill(deposed, model.deposed(), model.columns());
         Visibility.show(!model.deposed().isEmpty(), deposed);
         others.setText(model.others());
         Visibility.show(!model.others().isEmpty(), others);
@@ -117,37 +116,29 @@ final class VotesPanel extends HBox {
         shown = model;
     }
 
-    private void fill(VBox box, List<VotesModel.Row> wanted) {
+    private void fill(VBox box, List<VotesModel.Row> wanted, LogColumns common) {
         List<Node> lines = box.getChildren();
         lines.subList(Math.min(lines.size(), wanted.size()), lines.size()).clear();
         for (int i = 0; i < wanted.size(); i++) {
             if (i == lines.size()) {
                 lines.add(new ReplicaRow(box == deposed));
             }
-            ((ReplicaRow) lines.get(i)).show(wanted.get(i));
+            ((ReplicaRow) lines.get(i)).show(wanted.get(i), common);
         }
     }
 
-    /** A heading is not laid out with its column, so that it can reach over the other columns of its epoch. */
     private static List<Node> headings(LogColumns columns) {
         return inColumns(columns, i -> {
-            Label heading = Labels.untruncated(columns.columns().get(i).heading(), "entry-index");
-            Pane place = new Pane(heading);
-            place.getStyleClass().add("epoch-heading");
-            return place;
+            LogColumns.Column column = columns.columns().get(i);
+            return Labels.of(column.isFold() ? "" : Long.toString(column.from()), "entry-index");
         });
     }
 
-    /** Gives each part the width of its column, so that all rows line up, and draws a line before each epoch. */
+    /** Gives each part the width of its column, so that all rows line up. */
     private static List<Node> inColumns(LogColumns columns, IntFunction<Region> parts) {
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < columns.columns().size(); i++) {
             LogColumns.Column column = columns.columns().get(i);
-            if (i > 0 && !column.heading().isEmpty()) {
-                Region line = new Region();
-                line.getStyleClass().add("epoch-line");
-                nodes.add(line);
-            }
             Region part = parts.apply(i);
             part.setMinWidth(0);
             part.setStyle("-fx-pref-width: " + column.widthEm() + "em;");
@@ -167,6 +158,9 @@ final class VotesPanel extends HBox {
         private final RoleMark mark = new RoleMark(RoleMark.Kind.UNKNOWN);
         private final Label name = Labels.shortenable("", "strong");
         private final Label standing = Labels.untruncated("");
+        /** A row that has given way keeps its former columns, and then needs their indexes. */
+        private final HBox ownIndexes = new HBox();
+
         private final HBox cells = new HBox();
         private VotesModel.Row shown;
 
@@ -179,11 +173,15 @@ final class VotesPanel extends HBox {
             HBox.setHgrow(name, Priority.ALWAYS);
             head.getStyleClass().add("replica-head");
             cells.getStyleClass().add("entry-cells");
+            ownIndexes.getStyleClass().add("entry-cells");
             getStyleClass().add("replica-row");
-            getChildren().addAll(head, cells);
+            getChildren().addAll(head, ownIndexes, cells);
         }
 
-        void show(VotesModel.Row row) {
+        void show(VotesModel.Row row, LogColumns common) {
+            boolean isAligned = row.columns().equals(common);
+            ownIndexes.getChildren().setAll(isAligned ? List.of() : headings(row.columns()));
+            Visibility.show(!isAligned, ownIndexes);
             mark.setKind(row.kind());
             name.setText(row.name());
             standing.setText(row.standing());

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -17,8 +18,10 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.ReportedLog;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.text.PlainText;
 
 /** The replicas' logs side by side. It begins with what their statuses say, and reads the pages that are looked at. */
 final class WholeLog {
@@ -31,6 +34,7 @@ final class WholeLog {
         private final long firstIndex;
         private final long lastIndex;
         private final Map<Long, LogCell> cells = new HashMap<>();
+        private final Map<Long, List<String>> changes = new HashMap<>();
         /** What stands in for the unknown entries of each page that has been asked for. */
         private final Map<Long, String> pages = new HashMap<>();
 
@@ -42,6 +46,11 @@ final class WholeLog {
             firstIndex = details.map(NodeStatus.LogReport::firstIndex).orElse(1L);
             lastIndex = log.lastIndex();
             cells.putAll(ReportedLog.of(log).cells());
+        }
+
+        private void add(LogLine line, long commitIndex) {
+            cells.put(line.index(), ReportedLog.cell(line, commitIndex));
+            changes.put(line.index(), Objects.requireNonNullElse(line.changes(), List.of()));
         }
 
         String name() {
@@ -109,9 +118,7 @@ final class WholeLog {
                                 (page, failure) -> {
                                     copy.pages.put(from, "not reported");
                                     if (page != null) {
-                                        page.lines()
-                                                .forEach(line -> copy.cells.put(
-                                                        line.index(), ReportedLog.cell(line, page.commitIndex())));
+                                        page.lines().forEach(line -> copy.add(line, page.commitIndex()));
                                     }
                                     onAnswer.run();
                                 },
@@ -136,26 +143,34 @@ final class WholeLog {
                                             ? "in a snapshot"
                                             : copy.pages.getOrDefault(pageOf(index), ""));
         }
-        EntryCell shown = EntryCell.of(cell, view.responds(copy.node), money, view);
-        return cell.epoch().equals(epoch(index)) ? shown : shown.withText(shown.text() + ", epoch " + cell.epoch());
+        return EntryCell.of(cell, view.responds(copy.node), money, view);
     }
 
     /** Returns the epoch of the entry in the first replica that has it, which is the leader if there is one. */
     String epoch(long index) {
-        return leading(index).map(LogCell::epoch).orElse("");
+        return leading(index).map(copy -> copy.cells.get(index).epoch()).orElse("");
     }
 
+    /** Describes that replica's entry, in at most the two lines that a row has room for. */
     String meaning(long index) {
         return leading(index)
-                .map(cell -> ClusterPhrases.capitalised(
-                        EntryCell.words(cell.summary(), money, view).full()))
+                .map(copy -> copy.changes.getOrDefault(index, List.of()).isEmpty()
+                        ? ClusterPhrases.capitalised(
+                                EntryCell.words(copy.cells.get(index).summary(), money, view)
+                                        .full())
+                        : inTwoLines(copy.changes.get(index)))
                 .orElse("");
     }
 
-    private Optional<LogCell> leading(long index) {
-        return copies.stream()
-                .map(copy -> copy.cells.get(index))
-                .filter(Objects::nonNull)
-                .findFirst();
+    private static String inTwoLines(List<String> changes) {
+        int half = (changes.size() + 1) / 2;
+        return Stream.of(changes.subList(0, half), changes.subList(half, changes.size()))
+                .map(line -> PlainText.line(String.join("; ", line)))
+                .collect(Collectors.joining("\n"))
+                .strip();
+    }
+
+    private Optional<Copy> leading(long index) {
+        return copies.stream().filter(copy -> copy.cells.containsKey(index)).findFirst();
     }
 }

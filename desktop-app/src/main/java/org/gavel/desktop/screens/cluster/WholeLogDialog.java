@@ -16,7 +16,7 @@ import org.gavel.desktop.ui.Overlay;
 final class WholeLogDialog {
     private static final double WIDTH_EM = 82;
     private static final double NUMBER_EM = 5;
-    private static final double MEANING_EM = 20;
+    private static final double MEANING_EM = 26;
     private static final double REPLICA_EM = 9.5;
     private static final double GAP_PX = 10;
 
@@ -35,7 +35,7 @@ final class WholeLogDialog {
         table.setColumnResizePolicy(TableView.CONSTRAINED_RESIZE_POLICY_ALL_COLUMNS);
         addColumn("Entry", NUMBER_EM, index -> new Label(Long.toString(index)));
         addColumn("Epoch", NUMBER_EM, index -> new Label(log.epoch(index)));
-        addColumn("Content", MEANING_EM, index -> new Label(log.meaning(index)));
+        addColumn("Content", MEANING_EM, index -> Labels.shortenable(log.meaning(index)));
         log.copies()
                 .forEach(copy -> addColumn(copy.name(), REPLICA_EM, index -> EntryLabels.of(log.cell(copy, index))));
         table.getItems().setAll(log.indexes());

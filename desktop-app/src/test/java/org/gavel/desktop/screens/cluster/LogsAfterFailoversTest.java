@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.testing.WatchedWorld;
@@ -44,11 +45,32 @@ class LogsAfterFailoversTest {
     void shouldKeepTheBidsInEveryLogAndMarkTheEpochs() {
         VotesModel model = VotesModel.of(afterTwoFailovers(1), LAMP, new MoneyFormat("€"));
         assertThat(world.active(LAMP).status().auction().entries()).noneMatch(EntrySummary::isNotable);
-        assertThat(model.rows()).hasSize(4).allSatisfy(row -> assertThat(String.join(" ", texts(row)))
-                .matches(".*€40 €45 €50( \\d+ more)+"));
-        assertThat(model.columns().columns())
-                .extracting(LogColumns.Column::heading)
-                .containsOnly("", "Epoch 1", "Epochs 2–3");
+        assertThat(model.rows()).hasSize(4).allSatisfy(row -> assertThat(row.cells())
+                .filteredOn(cell -> cell.ticks() == 0)
+                .extracting(cell -> cell.epoch() + " " + cell.text())
+                .endsWith("1 €50", "2 start", "3 start"));
+    }
+
+    @Test
+    void shouldSayInTheWholeLogWhoJoinedLeftOrBecameAVoter() {
+        ClusterView view = afterTwoFailovers(1);
+        List<String> changes =
+                world
+                        .active(LAMP)
+                        .logPage(new LogPage.Query(view.accounts().inFocus(LAMP).group(), 0))
+                        .lines()
+                        .stream()
+                        .flatMap(line -> Stream.ofNullable(line.changes()).flatMap(List::stream))
+                        .toList();
+        String second = world.nodes().stream()
+                .filter(node -> !node.isAlive())
+                .findFirst()
+                .orElseThrow()
+                .name();
+        assertThat(changes)
+                .contains(second + " leaves", world.active(LAMP).name() + " stops voting")
+                .anyMatch(change -> change.matches("\\w+ joins"))
+                .anyMatch(change -> change.matches("\\w+ becomes a voter"));
     }
 
     @Test
@@ -63,7 +85,8 @@ class LogsAfterFailoversTest {
     void shouldShowTheRingsJoinsEvictionsAndStarts() {
         ClusterView view = afterTwoFailovers(1);
         assertThat(texts(VotesModel.of(view, "", MoneyFormat.PLAIN).rows().get(0)))
-                .contains("evict");
+                .anyMatch(text -> world.nodes().stream()
+                        .anyMatch(node -> !node.isAlive() && text.equals("−" + view.nameOf(node.uid()))));
         SimulatedNode newcomer = world.startNode(new Uid(0x42L << 48));
         world.run(5_000);
         assertThat(world.active(LAMP)

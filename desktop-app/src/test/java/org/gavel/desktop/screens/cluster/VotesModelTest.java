@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,13 @@ class VotesModelTest {
         assertThat(model.rows().get(3).cells())
                 .hasSize(3)
                 .startsWith(new EntryCell(
-                        1, "€45", Look.COMMITTED, true, "Entry 1, epoch 3: a bid of €45. Committed, as last seen."));
+                        1,
+                        "3",
+                        "€45",
+                        0,
+                        Look.COMMITTED,
+                        true,
+                        "Entry 1, epoch 3: a bid of €45. Committed, as last seen."));
         assertThat(model.rows().get(4).note()).isEqualTo("Its log is empty.");
     }
 
@@ -99,7 +106,9 @@ class VotesModelTest {
         EntrySummary noOp = new EntrySummary("empty", null);
         VotesModel model = model(
                 GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 4, noOp, BID, noOp, noOp));
-        assertThat(model.rows().get(0).cells()).extracting(EntryCell::text).containsExactly("1 more", "€45", "2 more");
+        assertThat(model.rows().get(0).cells())
+                .extracting(EntryCell::text, EntryCell::ticks)
+                .containsExactly(tuple("start", 0), tuple("€45", 0), tuple("", 2));
     }
 
     @Test

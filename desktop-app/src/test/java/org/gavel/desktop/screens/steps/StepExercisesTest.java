@@ -2,8 +2,11 @@ package org.gavel.desktop.screens.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -11,6 +14,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import javafx.scene.layout.Pane;
+import javafx.scene.text.Text;
 import org.gavel.desktop.feed.PausedAuction;
 import org.gavel.desktop.feed.steps.PausedInstant;
 import org.gavel.desktop.feed.steps.StepReport;
@@ -19,6 +24,8 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.protocol.monitor.LogLine;
+import org.gavel.protocol.monitor.LogPage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +131,15 @@ class StepExercisesTest {
         press("flight-hold", KeyCode.H);
         stepUntil("sent Append");
         assertThat(auction.holdersOf(BID_CENTS)).containsExactly(holder);
+        List<DrawnCell> cells = TestWindow.call(this::cells);
+        DrawnCell stale = cells.stream()
+                .filter(cell -> cell.node().equals(holder) && cell.text().equals("€55"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(cells));
+        assertThat(stale.epoch()).isEqualTo(1);
+        assertThat(cells).contains(new DrawnCell(followers.get(2).name(), stale.index(), 2, "start"));
+        assertThat(text("vote-reason"))
+                .startsWith("Entry " + stale.index() + " differs: " + holder + "'s €55 is from epoch 1.");
         select("Prepare.*, on hold");
         press("flight-hold", KeyCode.H);
         stepUntil("overwrote the bid");
@@ -225,6 +241,56 @@ class StepExercisesTest {
         StepReport before = drawn;
         action.run();
         TestWindow.await("the effect of " + what, () -> drawn != before && !(drawn instanceof StepReport.Rewinding));
+        compareCellsWithLogs();
+    }
+
+    /** A cell as the user reads it: under the index that stands above it, and with the epoch on its badge. */
+    private record DrawnCell(String node, long index, long epoch, String text) {}
+
+    private List<DrawnCell> cells() {
+        window.window().scene().getRoot().applyCss();
+        window.window().scene().getRoot().layout();
+        List<DrawnCell> cells = new ArrayList<>();
+        all("#vote-rows .replica-row")
+                .forEach(row -> row.lookupAll(".diagram-cell").forEach(cell -> {
+                    if (cell.lookup(".epoch-badge") instanceof Pane badge) {
+                        double x = cell.localToScene(cell.getLayoutBounds()).getCenterX();
+                        Label heading = (Label) all("#vote-indexes .entry-index")
+                                .filter(index -> Math.abs(index.localToScene(index.getLayoutBounds())
+                                                        .getCenterX()
+                                                - x)
+                                        < 2)
+                                .findFirst()
+                                .orElseThrow();
+                        cells.add(new DrawnCell(
+                                ((Label) row.lookup(".strong")).getText(),
+                                Long.parseLong(heading.getText()),
+                                Long.parseLong(((Text) badge.getChildren().get(0)).getText()),
+                                ((Label) cell).getText()));
+                    }
+                }));
+        return cells;
+    }
+
+    /** A killed node has no log to compare, and its row keeps its last report. */
+    private void compareCellsWithLogs() {
+        List<DrawnCell> cells = TestWindow.call(this::cells);
+        long group = TestWindow.call(() -> window.window()
+                .view()
+                .get()
+                .accounts()
+                .inFocus(PausedAuction.ID)
+                .group());
+        Map<String, List<LogLine>> logs = auction.look(world -> world.livingNodes().stream()
+                .filter(node -> node.status().auction() != null)
+                .collect(Collectors.toMap(SimulatedNode::name, node -> node.logPage(new LogPage.Query(group, 0))
+                        .lines())));
+        assertThat(cells)
+                .filteredOn(cell -> !cell.node().equals(auctioneer.name()) || logs.containsKey(cell.node()))
+                .isNotEmpty()
+                .allSatisfy(cell -> assertThat(logs.get(cell.node()))
+                        .as("the log behind %s", cell)
+                        .anyMatch(line -> line.index() == cell.index() && line.epoch() == cell.epoch()));
     }
 
     private String text(String id) {

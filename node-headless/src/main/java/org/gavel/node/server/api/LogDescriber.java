@@ -20,6 +20,8 @@ import org.gavel.protocol.wire.LogEntry;
 final class LogDescriber {
     /** A status reaches back to this many notable entries, which fill a row in the app. */
     private static final int NOTABLE = 5;
+    /** A status has the first entries of this many epochs before its tail. */
+    private static final int EPOCHS = 4;
     /** One status reads no more entries than this, so that it cannot hold up the node. */
     private static final int READ_MAX = 1_024;
 
@@ -27,9 +29,11 @@ final class LogDescriber {
     private record Outline(long checksum, List<LogLine> lines) {}
 
     private final BiFunction<ReplicatedGroup, LogEntry, EntrySummary> summaries;
+    private final ConfigurationChanges changes;
     private final Map<ReplicatedGroup, Outline> outlines = new WeakHashMap<>();
 
-    LogDescriber(BiFunction<ReplicatedGroup, LogEntry, EntrySummary> summaries) {
+    LogDescriber(BiFunction<ReplicatedGroup, LogEntry, EntrySummary> summaries, ConfigurationChanges changes) {
+        this.changes = changes;
         this.summaries = summaries;
     }
 
@@ -61,7 +65,11 @@ final class LogDescriber {
                 LongStream.range(fromIndex, fromIndex + LogPage.ENTRIES)
                         .mapToObj(log::entry)
                         .filter(Objects::nonNull)
-                        .map(entry -> line(log, entry))
+                        .map(entry -> new LogLine(
+                                entry.index(),
+                                entry.epoch(),
+                                summaries.apply(log, entry),
+                                entry.kind() == LogEntry.Kind.CONFIG ? changes.of(log, entry) : null))
                         .toList());
     }
 
@@ -91,7 +99,7 @@ final class LogDescriber {
         return outline;
     }
 
-    /** Keeps the last notable lines, or also the first line if they are too few, each with the next change of epoch. */
+    /** Keeps the last notable lines, or also the first line if they are too few, and where the last epochs begin. */
     private static List<LogLine> shorten(List<LogLine> lines, long wanted) {
         int from = lines.size();
         long found = 0;
@@ -100,13 +108,13 @@ final class LogDescriber {
             found += lines.get(from).summary().isNotable() ? 1 : 0;
         }
         List<LogLine> kept = new ArrayList<>();
-        boolean awaitsEpoch = false;
-        for (LogLine line : lines.subList(from, lines.size())) {
-            boolean isAnchor = kept.isEmpty() || line.summary().isNotable();
-            if (isAnchor
-                    || awaitsEpoch && line.epoch() != kept.get(kept.size() - 1).epoch()) {
-                kept.add(line);
-                awaitsEpoch = isAnchor;
+        int epochs = 0;
+        for (int i = lines.size() - 1; i >= from; i--) {
+            LogLine line = lines.get(i);
+            boolean beginsEpoch = i > from && line.epoch() != lines.get(i - 1).epoch();
+            epochs += beginsEpoch ? 1 : 0;
+            if (i == from || line.summary().isNotable() || beginsEpoch && epochs <= EPOCHS) {
+                kept.add(0, line);
             }
         }
         return kept;

@@ -55,6 +55,15 @@ final class RingEntries {
                         kind, null, rest.size() == 1 ? node.uid().toString() : null));
     }
 
+    /** Returns the members in a configuration's payload, or none if it is malformed. */
+    static List<NodeRef> members(String payload) {
+        try {
+            return RingState.readPayload(payload).nodes();
+        } catch (MalformedException e) {
+            return List.of();
+        }
+    }
+
     private Optional<List<NodeRef>> members(LogEntry entry) {
         return views.computeIfAbsent(entry.checksum(), key -> {
             try {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSummary;
@@ -41,7 +42,9 @@ public final class StatusPublisher {
     private record Describers(LogDescriber ring, LogDescriber auction) {
         static Describers create() {
             EntrySummaries summaries = new EntrySummaries();
-            return new Describers(new LogDescriber(summaries::ofRing), new LogDescriber(summaries::ofAuction));
+            return new Describers(
+                    new LogDescriber(summaries::ofRing, new ConfigurationChanges(RingEntries::members)),
+                    new LogDescriber(summaries::ofAuction, new ConfigurationChanges(GroupMembers::parse)));
         }
     }
 

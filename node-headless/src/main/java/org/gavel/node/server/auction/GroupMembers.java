@@ -19,7 +19,7 @@ public final class GroupMembers {
     }
 
     /** The members of a payload; none if it is not one. */
-    static List<NodeRef> parse(String payload) {
+    public static List<NodeRef> parse(String payload) {
         try {
             return JsonFields.of(JsonFields.element(payload, "the members"), "the members").list(MEMBERS, MEMBERS_MAX, NodeJson::readNode);
         } catch (MalformedException e) {

@@ -1,0 +1,75 @@
+package org.gavel.node.server.api;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.gavel.node.server.replication.Configuration;
+import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
+
+/**
+ * Says who joins or leaves a group with a configuration entry, and who gains or loses a vote.
+ *
+ * @param members reads the members from a configuration's payload
+ */
+record ConfigurationChanges(Function<String, List<NodeRef>> members) {
+    /** The previous configuration is sought this far back, so that a request cannot hold up the node. */
+    private static final int READ_MAX = 1_024;
+
+    private static final int NAMES_MAX = 3;
+
+    /** Returns the changes, or the members and voters if the previous configuration is out of reach. */
+    List<String> of(ReplicatedGroup log, LogEntry entry) {
+        Optional<LogEntry> previous = LongStream.rangeClosed(1, READ_MAX)
+                .mapToObj(back -> log.entry(entry.index() - back))
+                .filter(other -> other != null && other.kind() == LogEntry.Kind.CONFIG)
+                .findFirst();
+        try {
+            Configuration after = Configuration.of(entry);
+            return (previous.isEmpty()
+                            ? Stream.concat(
+                                    clause(members.apply(after.payload()), "is the member", "are the members"),
+                                    clause(voters(after), "is the voter", "are the voters"))
+                            : between(Configuration.of(previous.get()), after))
+                    .toList();
+        } catch (MalformedException e) {
+            return List.of();
+        }
+    }
+
+    private Stream<String> between(Configuration before, Configuration after) {
+        List<NodeRef> were = members.apply(before.payload());
+        List<NodeRef> are = members.apply(after.payload());
+        List<NodeRef> left = without(were, are);
+        return Stream.of(
+                        clause(left, "leaves", "leave"),
+                        clause(without(are, were), "joins", "join"),
+                        clause(without(without(voters(before), voters(after)), left), "stops voting", "stop voting"),
+                        clause(without(voters(after), voters(before)), "becomes a voter", "become voters"))
+                .flatMap(Function.identity());
+    }
+
+    private static List<NodeRef> voters(Configuration configuration) {
+        return configuration.acceptors().stream().map(Acceptor::node).toList();
+    }
+
+    private static List<NodeRef> without(List<NodeRef> these, List<NodeRef> those) {
+        return these.stream()
+                .filter(node -> those.stream().noneMatch(other -> other.peer().equals(node.peer())))
+                .toList();
+    }
+
+    private static Stream<String> clause(List<NodeRef> nodes, String ofOne, String ofSeveral) {
+        String names = nodes.stream().limit(NAMES_MAX).map(NodeRef::name).collect(Collectors.joining(", "));
+        String others = nodes.size() > NAMES_MAX ? " and " + (nodes.size() - NAMES_MAX) + " more" : "";
+        return nodes.isEmpty()
+                ? Stream.empty()
+                : Stream.of(names + others + " " + (nodes.size() == 1 ? ofOne : ofSeveral));
+    }
+}
