@@ -3,6 +3,7 @@ package org.gavel.desktop.ui;
 import java.nio.file.Path;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyEvent;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 
 /**
@@ -55,6 +56,11 @@ public interface Screen {
 
     /** Ends what runs for this screen; the window closes. */
     default void close() { }
+
+    /** Returns the cluster as this screen shows it, which lags behind while an election is played. */
+    default ClusterView onShow(ClusterView live) {
+        return live;
+    }
 
     /** Returns whether the screen shows its own controls for the simulation, which replace the bar. */
     default boolean controlsSimulation() {

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.charts;
 
-import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.protocol.explain.ElectionAccount;
@@ -15,9 +14,6 @@ import org.gavel.protocol.text.PlainText;
  * @param marker its mark on the charts
  */
 record ChartedFailover(Election election, String change, String role, Marker marker) {
-    /** A shorter time is given in milliseconds, as in the election's own summary. */
-    private static final long TENTHS_FROM_MS = 500;
-
     static ChartedFailover of(Election election, ClusterView view) {
         ElectionAccount account = election.account();
         String leader = view.nameOf(account.leader());
@@ -40,7 +36,7 @@ record ChartedFailover(Election election, String change, String role, Marker mar
                         .orElse("");
     }
 
-    /** Returns whether an event shows when the previous leader was first suspected. */
+    /** Returns whether it is known how long the group was without a leader. */
     private static boolean isTimed(ElectionAccount account) {
         return account.cause() != Cause.FIRST && account.cause() != Cause.UNKNOWN;
     }
@@ -56,10 +52,6 @@ record ChartedFailover(Election election, String change, String role, Marker mar
     }
 
     String duration() {
-        if (!isTimed(election.account())) {
-            return "not timed";
-        }
-        long ms = durationMs();
-        return ms < TENTHS_FROM_MS ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
+        return isTimed(election.account()) ? ElectionAccount.duration(durationMs()) : "not timed";
     }
 }

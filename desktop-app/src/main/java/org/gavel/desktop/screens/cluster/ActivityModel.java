@@ -181,15 +181,21 @@ final class ActivityModel {
             // The app has missed the election, and has only seen a follower learn of it.
             detail = "Elected by this time, out of sight";
         }
-        if (titles.size() > 1 && titles.containsKey(account.group())) {
-            detail = titles.get(account.group()) + ": " + Character.toLowerCase(detail.charAt(0)) + detail.substring(1);
+        boolean isTimed = account.cause().isFailure() || account.cause() == Cause.YIELDED;
+        String office = account.isOfRing() ? "manager" : "auctioneer";
+        if (!account.isOfRing() && (account.lost() > 0 || account.forgotten())) {
+            detail += "; bids may have been lost";
+        }
+        String group = account.isOfRing() ? isTimed ? "Manager" : null : titles.get(account.group());
+        if (group != null && (isTimed || titles.size() > 1)) {
+            detail = group + ": " + Character.toLowerCase(detail.charAt(0)) + detail.substring(1);
         }
         return new ActivityEntry(
                 election.atMs(),
                 account.isOfRing() ? Kind.MANAGER : Kind.AUCTIONEER,
                 "",
                 view.nameOf(account.leader()),
-                account.isOfRing() ? " became manager" : " became auctioneer",
+                isTimed ? " took over after " + ElectionAccount.duration(account.durationMs()) : " became " + office,
                 detail,
                 election);
     }

@@ -100,7 +100,13 @@ public final class ClusterScreen implements Screen {
         guide = new Guide(desk, bids, actions);
         news = new NewsCard(desk, actions, this::openGuide);
         check = new CheckDialog(desk);
-        ringCard = new RingCard(desk, actions, power, desk.selectedNode()::set, () -> check.open(bids.auctionId()));
+        ringCard = new RingCard(
+                desk,
+                actions,
+                power,
+                desk.selectedNode()::set,
+                () -> check.open(bids.auctionId()),
+                election::dismissResult);
         ring = ringCard.ring();
         side = new SidePanel(desk, bids, election, actions, root);
         empty = new EmptyState(desk, actions);
@@ -215,6 +221,11 @@ public final class ClusterScreen implements Screen {
         return instant != null;
     }
 
+    @Override
+    public ClusterView onShow(ClusterView live) {
+        return presented.elections().scene().isShown() ? presented : live;
+    }
+
     private void draw() {
         boolean nobody = presented.nodes().isEmpty();
         Visibility.show(nobody, empty.node());
@@ -224,7 +235,7 @@ public final class ClusterScreen implements Screen {
             return;
         }
         slot.show(instant == null ? slotCard() : steps.slot(), root);
-        ringCard.show(presented, bids.auctionId());
+        ringCard.show(presented, bids.auctionId(), election.groupOfResult().filter(any -> slot.shows(election.slot())));
         side.show(presented, ringCard.chosen());
         if (instant != null) {
             steps.show(instant, presented, ringCard.chosen());

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
@@ -46,6 +47,7 @@ final class RingCard {
     private final Desk desk;
     private final PowerPanel power;
     private final NodeActions actions;
+    private final Runnable dismissResult;
     private final RingPane ring;
     private final RingLegend legend;
     private final VBox root;
@@ -57,6 +59,8 @@ final class RingCard {
     private ContextMenu menu;
     private boolean managerChosen;
     private String besideRing = "";
+    /** The group whose result card is above the ring. It keeps the focus until another group takes it. */
+    private Optional<String> ofResult = Optional.empty();
 
     @FXML
     private HBox tools;
@@ -70,7 +74,14 @@ final class RingCard {
     @FXML
     private Button add;
 
-    RingCard(Desk desk, NodeActions actions, PowerPanel power, Consumer<Uid> select, Runnable checkAuction) {
+    RingCard(
+            Desk desk,
+            NodeActions actions,
+            PowerPanel power,
+            Consumer<Uid> select,
+            Runnable checkAuction,
+            Runnable dismissResult) {
+        this.dismissResult = dismissResult;
         this.desk = desk;
         this.power = power;
         this.actions = actions;
@@ -122,7 +133,14 @@ final class RingCard {
         yielding.clear();
     }
 
+    private void moveFocusTo(String auctionId) {
+        if (ofResult.filter(group -> !group.equals(auctionId)).isPresent()) {
+            dismissResult.run();
+        }
+    }
+
     private void choose(String auctionId) {
+        moveFocusTo(auctionId);
         managerChosen = auctionId.isEmpty();
         if (!managerChosen) {
             desk.selectedAuction().set(auctionId);
@@ -133,15 +151,20 @@ final class RingCard {
      * Draws the cluster.
      *
      * @param auctionId the auction beside the ring, or an empty string
+     * @param result the group whose result card is on show
      */
-    void show(ClusterView presented, String auctionId) {
+    void show(ClusterView presented, String auctionId, Optional<String> result) {
+        if (!managerChosen && !auctionId.isEmpty() && !auctionId.equals(besideRing)) {
+            moveFocusTo(auctionId);
+        }
+        ofResult = result;
         Visibility.show(actions.anything(), faultMenu);
         Visibility.show(actions.anything() && desk.feed().nodes().whyNoStart().isEmpty(), add);
         besideRing = auctionId;
         ring.showPartition(InjectedFaults.of(presented).partition());
-        ring.show(presented, chosen(), desk.board().get());
+        ring.show(presented, result.orElse(chosen()), desk.board().get());
         ElectionScene scene = presented.elections().scene();
-        inFocus = scene.isShown() ? scene.auctionId() : chosen();
+        inFocus = scene.isShown() ? scene.auctionId() : result.orElse(chosen());
         tabs.show(desk.board().get(), auctionId, inFocus, presented.accounts());
         votes.show(yielding.addTo(VotesModel.of(presented, inFocus, money(presented, inFocus)), presented, inFocus));
         fitTools();

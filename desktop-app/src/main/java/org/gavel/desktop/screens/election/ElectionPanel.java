@@ -26,6 +26,9 @@ public final class ElectionPanel {
     /** Elections that end within this time of each other are told together. */
     private static final long SAME_FAULT_MS = 8_000;
 
+    /** A result stays for this long before the steps of the next election begin. */
+    private static final long INTERLUDE_MS = 4_000;
+
     private final Desk desk;
     private final boolean inLesson;
     private final ElectionPlayer player = new ElectionPlayer(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -37,6 +40,10 @@ public final class ElectionPanel {
 
     private ResultCard result;
     private TokensCard tokens;
+    /** The last frame of an election, while its result holds up the next one; otherwise null. */
+    private ClusterView interlude;
+
+    private ClusterView lastFrame;
     private double fontPx = Preferences.FONT_PX;
 
     private ElectionPanel(Desk desk, boolean inLesson) {
@@ -63,12 +70,45 @@ public final class ElectionPanel {
         player.keepUp(!inLesson && recording.isEmpty());
         player.focusOn(recording.flatMap(ReplayControls::wanted).orElse(null));
         player.reduceMotion(desk.preferences().get().reducedMotion());
-        ClusterView presented = inLesson || recording.isPresent() ? player.present(view) : player.presentLive(view);
+        boolean isLive = !inLesson && recording.isEmpty();
+        Optional<Playback> before = player.current();
+        ClusterView presented = isLive ? player.presentLive(view) : player.present(view);
+        if (isLive
+                && before.filter(Playback::isOver).isPresent()
+                && player.isPresenting()
+                && !player.current().equals(before)
+                && player.outcome()
+                        .filter(last ->
+                                last.script().id() == before.get().script().id())
+                        .isPresent()) {
+            interlude = lastFrame;
+            player.play(false);
+        } else if (player.outcome().isEmpty() || !player.isPresenting() || player.outcomeAgeMs() > INTERLUDE_MS) {
+            endInterlude();
+        }
         recording.ifPresent(controls -> hold.update(controls, player));
         if (wantsSlot()) {
             draw(view);
         }
-        return presented;
+        lastFrame = interlude == null ? presented : interlude;
+        return lastFrame;
+    }
+
+    private void endInterlude() {
+        if (interlude != null) {
+            interlude = null;
+            player.play(true);
+        }
+    }
+
+    private Optional<Playback> onShow() {
+        return player.current().filter(any -> interlude == null);
+    }
+
+    /** Returns the group whose result is on the card: an auction's ID, or an empty string for the manager's. */
+    public Optional<String> groupOfResult() {
+        return player.outcome().filter(any -> onShow().isEmpty()).map(outcome -> outcome.script()
+                .auctionId());
     }
 
     /** Takes in a view while the ring is not on show. */
@@ -109,7 +149,7 @@ public final class ElectionPanel {
             build();
         }
         fit();
-        Optional<Playback> current = player.current();
+        Optional<Playback> current = onShow();
         Visibility.show(current.isPresent(), steps.root());
         Visibility.show(current.isEmpty(), result.root());
         if (current.isPresent()) {
@@ -118,9 +158,8 @@ public final class ElectionPanel {
         } else {
             player.outcome().ifPresent(outcome -> {
                 ElectionScript script = outcome.script();
-                String item = isCompact() ? "" : item(script);
                 ResultModel model =
-                        ResultModel.of(script, outcome.view(), view.elections().of(script), item);
+                        ResultModel.of(script, outcome.view(), view.elections().of(script), item(script));
                 result.show(player.successor()
                         .map(manager -> model.followedBy(view.nameOf(script.leader()), view.nameOf(manager)))
                         .orElse(model));
@@ -139,6 +178,7 @@ public final class ElectionPanel {
 
     /** Replays the recording where there is one, so that the Timeline and the charts go back in time too. */
     private void replay() {
+        endInterlude();
         Optional<Election> recorded = player.outcome()
                 .filter(outcome -> !inLesson)
                 .flatMap(outcome -> player.latest().elections().of(outcome.script()));
@@ -147,6 +187,7 @@ public final class ElectionPanel {
 
     /** Forgets all elections, because the feed has changed or a lesson has begun. */
     public void reset() {
+        endInterlude();
         player.reset();
         hold.reset();
     }
@@ -176,7 +217,7 @@ public final class ElectionPanel {
     }
 
     public boolean wantsSide() {
-        return player.current().isPresent();
+        return onShow().isPresent();
     }
 
     /** Returns whether steps are on show or are waiting for their turn. An election that has stalled has none. */
@@ -221,7 +262,7 @@ public final class ElectionPanel {
 
     /** Handles the step bar's keys, and returns whether the key was one of them. */
     public boolean onKey(KeyEvent event) {
-        if (player.current().isEmpty()) {
+        if (onShow().isEmpty()) {
             return false;
         }
         switch (event.getCode()) {

@@ -5,10 +5,13 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.TimeOfDay;
+import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -24,6 +27,12 @@ final class ResultCard {
     private Label detail;
 
     @FXML
+    private Label time;
+
+    @FXML
+    private HBox phases;
+
+    @FXML
     private HBox figures;
 
     @FXML
@@ -35,6 +44,7 @@ final class ResultCard {
     ResultCard(Runnable onReplay, Runnable onClose) {
         root = Fxml.load(this, "result-card.fxml");
 
+        Labels.allowShortening(headline);
         detail.setTooltip(new Tooltip());
         replay.setGraphic(new FontIcon(Feather.ROTATE_CCW));
         replay.setOnAction(event -> onReplay.run());
@@ -42,9 +52,9 @@ final class ResultCard {
         close.setOnAction(event -> onClose.run());
         Tooltip.install(
                 figures,
-                new Tooltip("The time runs from the first suspicion until the new leader serves.\n"
+                new Tooltip("The new leader has recorded these figures. The time is the sum of the phases.\n"
                         + "The messages are tokens and announcements, one for each hop.\n"
-                        + "\"At least\" means that some nodes did not report theirs."));
+                        + "\"At least\" means that a node was lost during the election."));
     }
 
     Region root() {
@@ -59,7 +69,25 @@ final class ResultCard {
             detail.getTooltip().setText(detail.getText());
             figures.getChildren()
                     .setAll(result.figures().stream().map(ResultCard::figure).toList());
+            time.setText(TimeOfDay.toTheSecond(result.atMs()));
+            phases.getChildren()
+                    .setAll(result.phases().stream().map(this::phase).toList());
+            Visibility.show(!result.phases().isEmpty(), phases);
         }
+    }
+
+    /** Each phase gets room for its words, and the longest one takes the rest of the bar. */
+    private HBox phase(ResultModel.Phase phase) {
+        Label name = Labels.of(phase.name(), "small");
+        name.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(name, Priority.ALWAYS);
+        HBox box = new HBox(name, Labels.untruncated(phase.time(), "small", "strong"));
+        box.getStyleClass().addAll("result-phase", phase.tone());
+        boolean isLongest = shown.phases().stream().allMatch(other -> other.ms() <= phase.ms());
+        HBox.setHgrow(box, isLongest ? Priority.ALWAYS : Priority.NEVER);
+        Tooltip.install(box, new Tooltip(phase.tooltip()));
+        name.setAccessibleHelp(phase.tooltip());
+        return box;
     }
 
     private static HBox figure(ResultModel.Figure figure) {

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.election;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,68 +10,111 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
-import org.gavel.protocol.explain.HigherIds;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Succession;
 
 /**
- * What the result card says. A figure that the events do not support is left out.
+ * What the result card says. A figure that the winner has not recorded is left out.
  *
- * @param headline who failed and who took over
+ * @param headline who failed, and who took over which group
  * @param detail why this node won
  * @param figures the time, the messages and the losses
+ * @param phases the parts of that time, in order
+ * @param atMs when the winner began to serve
  */
-record ResultModel(String headline, String detail, List<Figure> figures) {
-    /** Below this, tenths of a second would be too coarse. */
-    private static final long TENTHS_FROM_MS = 500;
+record ResultModel(String headline, String detail, List<Figure> figures, List<Phase> phases, long atMs) {
+    /** One part of the bar, with the style class that colours it. Its time may be {@link Succession#UNKNOWN}. */
+    record Phase(String name, long ms, String tone, String tooltip) {
+        String time() {
+            return ms == Succession.UNKNOWN ? "unknown" : ElectionAccount.duration(ms);
+        }
+    }
 
     /** A number with its label, and the style class that colours it, or an empty string. */
     record Figure(String value, String label, String tone) {}
 
     /**
-     * Words a result.
+     * Words the winner's record, or the script for the moment until that record is known.
      *
      * @param view the cluster just after the election
-     * @param summary the election's figures, which may be missing
      * @param item the title of the auction's item; empty to leave it out
      */
     static ResultModel of(ElectionScript script, ClusterView view, Optional<Election> summary, String item) {
-        boolean shutDown =
-                summary.map(election -> election.account().shutDown()).orElse(false);
-        String former = view.nameOf(script.former());
-        String leader = view.nameOf(script.leader());
-        String tookOver = leader + " took over.";
+        Optional<ElectionAccount> account = summary.map(Election::account);
+        String former = view.nameOf(account.map(ElectionAccount::former).orElse(script.former()));
+        String leader = view.nameOf(account.map(ElectionAccount::leader).orElse(script.leader()));
+        Cause cause = account.map(ElectionAccount::cause).orElse(script.isReElection() ? Cause.ITSELF : script.cause());
+        int candidates = account.map(known -> known.candidates().size())
+                .orElse(script.candidates().size());
+        boolean shutDown = account.filter(ElectionAccount::shutDown).isPresent();
+        String tookOver =
+                leader + " took over" + (script.isOfRing() ? " as manager" : item.isEmpty() ? "" : " " + item);
         String headline =
-                switch (script.isReElection() ? Cause.ITSELF : script.cause()) {
-                    case FIRST -> leader + " is the " + script.office() + ".";
-                    case ITSELF -> leader + " was re-elected.";
+                switch (cause) {
+                    case FIRST -> leader + " is the " + office(script, item);
+                    case ITSELF -> leader + " was re-elected " + office(script, item);
                     case ENDED -> former + (shutDown ? " shut down. " : " crashed. ") + tookOver;
                     case SILENT -> former + " stopped responding. " + tookOver;
                     case YIELDED -> former + " stepped down. " + tookOver;
-                    case UNKNOWN -> leader + " took over from " + former + ".";
+                    case UNKNOWN -> tookOver;
                 };
-        HigherIds higher = view.higherIds(script);
-        // Several reasons need the room of the last line.
         String detail = Stream.of(
-                        why(script, leader),
-                        higher.sentence(view::nameOf),
-                        item.isEmpty() || higher.isMixed() ? "" : leader + " is the auctioneer of " + item + ".")
+                        why(candidates, leader, script.office()),
+                        view.higherIds(script).sentence(view::nameOf))
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
         return new ResultModel(
-                headline, detail, summary.map(ResultModel::figures).orElse(List.of()));
+                headline + ".",
+                detail,
+                summary.map(ResultModel::figures).orElse(List.of()),
+                account.map(known -> phases(known, former, leader)).orElse(List.of()),
+                summary.map(Election::atMs).orElse(script.endedMs()));
+    }
+
+    private static String office(ElectionScript script, String item) {
+        return script.office() + (script.isOfRing() || item.isEmpty() ? "" : " of " + item);
+    }
+
+    private static List<Phase> phases(ElectionAccount account, String former, String leader) {
+        Succession.Phases times = account.phases();
+        if (times.equals(Succession.Phases.NONE)) {
+            return List.of();
+        }
+        List<Phase> phases = new ArrayList<>();
+        if (account.cause().isFailure()) {
+            phases.add(new Phase(
+                    "Silence",
+                    times.silenceMs(),
+                    "silence",
+                    "From the last message that " + leader + " had from " + former + " until the election began."));
+        }
+        if (!account.candidates().isEmpty()) {
+            phases.add(new Phase(
+                    "Election",
+                    times.electionMs(),
+                    "tokens",
+                    "From the start of LCR until the token of " + leader + " returned."));
+        }
+        phases.add(new Phase(
+                "Promises and log",
+                times.recoveryMs(),
+                "recovery",
+                "Until " + leader + " had a quorum of promises and the most up-to-date log."));
+        return phases;
     }
 
     /** Words a result in one sentence, to follow the news of the fault that caused it. */
     static String sentence(ElectionScript script, ClusterView view, String item) {
         String leader = view.nameOf(script.leader());
-        String office = script.office() + (item.isEmpty() ? "" : " of " + item);
-        if (script.isReElection() || script.former().isNobody()) {
-            return leader + " was elected " + office + ".";
-        }
         Optional<Election> summary = view.elections().of(script);
+        Uid former = summary.map(election -> election.account().former()).orElse(script.former());
+        if (former.equals(script.leader()) || former.isNobody()) {
+            return leader + " was elected " + office(script, item) + ".";
+        }
         String time = summary.flatMap(ResultModel::duration)
                 .map(duration -> " in " + duration)
                 .orElse("");
-        return leader + " took over from " + view.nameOf(script.former()) + " as " + office + time
+        return leader + " took over from " + view.nameOf(former) + " as " + office(script, item) + time
                 + summary.map(election -> losses(election.account())).orElse("") + ".";
     }
 
@@ -85,10 +127,9 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         return account.lost() == 0 ? ", and no bid was lost" : "";
     }
 
-    private static String why(ElectionScript script, String leader) {
-        int count = script.candidates().size();
+    private static String why(int count, String leader, String office) {
         if (count <= 1) {
-            return count == 0 ? "" : leader + " was the only candidate for " + script.office() + ".";
+            return count == 0 ? "" : leader + " was the only candidate for " + office + ".";
         }
         return leader + " had the highest ID of " + count + " candidates.";
     }
@@ -98,7 +139,9 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         return new ResultModel(
                 headline,
                 detail + (detail.isEmpty() ? "" : "\n") + winner + " has since handed over to " + manager + ".",
-                figures);
+                figures,
+                phases,
+                atMs);
     }
 
     private static List<Figure> figures(Election election) {
@@ -128,11 +171,10 @@ record ResultModel(String headline, String detail, List<Figure> figures) {
         return figures;
     }
 
-    /** Returns the time from the first suspicion to the new leader, if the events show when that was. */
+    /** Returns how long the change took, if that is known. */
     static Optional<String> duration(Election election) {
-        long ms = Math.max(0, election.account().durationMs());
         return election.account().cause() == Cause.UNKNOWN
                 ? Optional.empty()
-                : Optional.of(ms < TENTHS_FROM_MS ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0));
+                : Optional.of(ElectionAccount.duration(election.account().durationMs()));
     }
 }

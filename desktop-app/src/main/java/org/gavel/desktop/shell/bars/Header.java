@@ -59,6 +59,11 @@ public record Header(
 
     /** Describes the cluster of this feed. */
     public static Header of(ClusterFeed feed, ClusterView view) {
+        return of(feed, view, view);
+    }
+
+    /** Describes the cluster of this feed, with the manager of the view that is on show. */
+    public static Header of(ClusterFeed feed, ClusterView view, ClusterView onShow) {
         State state = state(feed, view);
         boolean any = !view.nodes().isEmpty();
         int machines = view.market().machines(view.nodes().size());
@@ -70,7 +75,7 @@ public record Header(
                 state,
                 status(state, view),
                 any ? nodes + " responding" : "",
-                any ? manager(view) : new Manager(Agreement.NONE, "", ""),
+                any ? manager(onShow) : new Manager(Agreement.NONE, "", ""),
                 dropped == 0 ? "" : dropped + (dropped == 1 ? " event" : " events") + " dropped");
     }
 

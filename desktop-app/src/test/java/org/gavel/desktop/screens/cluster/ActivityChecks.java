@@ -66,8 +66,10 @@ final class ActivityChecks {
         Stream<String> subjects = entry.strong().endsWith(" nodes")
                 ? Stream.of(entry.detail().split(", | and ")).filter(name -> !name.endsWith(" others"))
                 : Stream.of(entry.before() + entry.strong());
+        String office = entry.kind() == ActivityEntry.Kind.MANAGER ? " became manager" : " became auctioneer";
+        String fact = isEnd ? " is down" : entry.after().startsWith(" took over after ") ? office : entry.after();
         subjects.forEach(subject -> {
-            assertThat(trueAtMs.getOrDefault(subject + (isEnd ? " is down" : entry.after()), 0L))
+            assertThat(trueAtMs.getOrDefault(subject + fact, 0L))
                     .as("the last time at which '%s%s' was true", subject, entry.after())
                     .isGreaterThan(
                             entry.detail().contains("by this time") ? startMs : entry.atMs() - WatchingUser.NOTICE_MS);

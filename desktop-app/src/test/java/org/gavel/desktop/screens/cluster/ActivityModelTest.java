@@ -63,7 +63,8 @@ class ActivityModelTest {
         electAnotherManager();
         assertThat(lines())
                 .containsExactly(
-                        "cedar became manager / Highest ID of 5 candidates", "birch crashed / It was the manager");
+                        "cedar took over after 200 ms / Manager: highest ID of 5 candidates",
+                        "birch crashed / It was the manager");
     }
 
     @Test
@@ -79,7 +80,7 @@ class ActivityModelTest {
                         "You bid €100 / Accepted and stored by a majority",
                         "You paused amber / ",
                         "99 bids, up to €99 / The last one is from tove",
-                        "cedar became manager / Highest ID of 5 candidates",
+                        "cedar took over after 200 ms / Manager: highest ID of 5 candidates",
                         "birch crashed / It was the manager");
     }
 
@@ -130,7 +131,7 @@ class ActivityModelTest {
         ClusterView view = cluster.absorb(feed.take());
         List<Uid> ids = view.nodes().stream().map(NodeView::uid).sorted().toList();
         assertThat(detail(view, Links.RING_GROUP, Cause.YIELDED, ids.get(4), ids.subList(3, RING)))
-                .isEqualTo("Handover from " + view.nameOf(ids.get(4)) + " to a higher ID");
+                .isEqualTo("Manager: handover from " + view.nameOf(ids.get(4)) + " to a higher ID");
         assertThat(detail(view, 77, Cause.ENDED, ids.get(5), ids.subList(0, 3)))
                 .isEqualTo("Highest ID of 3 candidates; " + view.nameOf(ids.get(5)) + " counted as down then");
         assertThat(detail(view, 77, Cause.ENDED, ids.get(0), ids.subList(1, 4)))

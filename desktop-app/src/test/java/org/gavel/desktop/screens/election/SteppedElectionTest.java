@@ -96,18 +96,19 @@ class SteppedElectionTest {
             while (!captions.contains("birch is the new manager")) {
                 assertThat(crowned(window)).doesNotContain("birch");
                 assertThat(TestWindow.call(() -> text(window, Ids.LEADER_BADGE)))
-                        .as("the header is live")
-                        .isEqualTo("Manager: birch");
+                        .as("the header waits for the ring")
+                        .isNotEqualTo("Manager: birch");
                 captions.add(press(window, KeyCode.PERIOD));
             }
             assertThat(captions).containsSubsequence("birch asks for promises", "amber promises to follow birch");
             assertThat(crowned(window)).containsExactly("birch");
+            assertThat(TestWindow.call(() -> text(window, Ids.LEADER_BADGE))).isEqualTo("Manager: birch");
             assertThat(press(window, KeyCode.COMMA)).isEqualTo("amber promises to follow birch");
 
             robot.clickOn("#election-skip");
             TestWindow.await("the result", () -> isShown(window, "election-result"));
             assertThat(TestWindow.call(() -> text(window, "election-result-headline")))
-                    .endsWith("birch took over.");
+                    .endsWith("birch took over as manager.");
             robot.clickOn("#election-replay");
             TestWindow.await("the same steps in the replay", () -> isShown(window, "election-steps"));
             robot.push(KeyCode.ESCAPE);
