@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.gavel.node.tools.recording.EarlierEvents;
+import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -51,7 +52,8 @@ public final class SampleElection {
                     epoch));
         }
         events.add(event(atMs + 200, leader, "replication", "serving", leader, Uid.NOBODY, 0, null, epoch));
-        return events.stream().map(new EarlierEvents()::next).toArray(TraceEvent[]::new);
+        events.replaceAll(new EarlierEvents()::next);
+        return InferredElections.complete(events).toArray(TraceEvent[]::new);
     }
 
     private static TraceEvent event(

@@ -70,6 +70,8 @@ class DissectorIT {
                                     "-e",
                                     "_ws.col.Info",
                                     "-e",
+                                    "gavel.logical_time",
+                                    "-e",
                                     "_ws.expert.message"))
                     .ended();
 
@@ -83,6 +85,8 @@ class DissectorIT {
                     .containsPattern("Token candidate=\\d000 initiator=\\d000 epoch=[2-9]")
                     .containsPattern("Elected leader=\\d000 epoch=[2-9]")
                     .containsPattern("Promise epoch=[2-9]")
+                    .as("the logical time")
+                    .containsPattern("Elected leader=\\d000 epoch=[2-9]\\s+[1-9]\\d+")
                     .contains("Prepare epoch=", "Append", "Fragment at byte 0", "Encrypted");
         }
     }

@@ -92,7 +92,7 @@ class NodeStatusPrinterTest {
                 new ElectionRecord(
                         new ElectionCause(ElectionCause.Kind.FAILED, amber, 1, dune, crash, 10, 510),
                         Map.of(dune, ElectionRecord.Part.CANDIDATE)),
-                new Succession.Effort(1, 1, false),
+                new Succession.Effort(1, 1, false, false),
                 new Succession.Phases(70, 20, 10),
                 40,
                 Succession.Occasion.NONE);

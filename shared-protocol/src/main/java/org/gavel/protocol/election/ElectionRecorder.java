@@ -127,7 +127,7 @@ final class ElectionRecorder {
             return null;
         }
         int lap = record.members(Part.CANDIDATE).size() + record.members(Part.RELAY).size();
-        Effort total = new Effort(effort.messages() + (lap > 1 ? lap : 0), effort.rounds() + 1, effort.isWhole());
+        Effort total = new Effort(effort.messages() + (lap > 1 ? lap : 0), effort.rounds() + 1, effort.isWhole(), effort.hadNoQuorum());
         return new ElectionResult(record, total, caller, tally.ageMs(), host.nowMs());
     }
 

@@ -16,6 +16,7 @@ final class ElectionTally {
 
     private boolean isRunning;
     private boolean isWhole;
+    private boolean hadNoQuorum;
     private long beganMs;
     private int sent;
     private int rounds;
@@ -47,6 +48,7 @@ final class ElectionTally {
         isRunning = true;
         isWhole = startsWhole;
         beganMs = host.nowMs();
+        hadNoQuorum = false;
         sent = 0;
         rounds = 0;
         lost.clear();
@@ -69,6 +71,10 @@ final class ElectionTally {
         rounds++;
     }
 
+    void onNoQuorum() {
+        hadNoQuorum = true;
+    }
+
     void onLost(Uid member) {
         lost.add(member);
     }
@@ -83,6 +89,7 @@ final class ElectionTally {
         return new Effort(
                 others.messages() + sent,
                 Math.max(others.rounds(), rounds),
-                others.isWhole() && isWhole && Set.of(former).containsAll(lost));
+                others.isWhole() && isWhole && Set.of(former).containsAll(lost),
+                others.hadNoQuorum() || hadNoQuorum);
     }
 }

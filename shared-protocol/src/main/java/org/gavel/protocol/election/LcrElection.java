@@ -165,6 +165,11 @@ public final class LcrElection {
         return recorder.result(bestInitiator);
     }
 
+    /** Notes for the record that this member got no quorum of promises. */
+    public void onNoQuorum() {
+        recorder.tally().onNoQuorum();
+    }
+
     public ElectionCounters counters() {
         return hops.counters(gate.dropped());
     }

@@ -26,13 +26,14 @@ public record Reelection(Reason reason, Uid node, boolean withoutQuorum) {
     static Optional<Reelection> of(Succession record) {
         ElectionCause cause = record.election().cause();
         Succession.Occasion occasion = record.occasion();
+        boolean withoutQuorum = record.effort().hadNoQuorum();
         Reelection found;
         if (cause.kind() == ElectionCause.Kind.FAILED) {
-            found = new Reelection(Reason.LOST_CONTACT, cause.witness(), occasion.hadNoQuorum());
+            found = new Reelection(Reason.LOST_CONTACT, cause.witness(), withoutQuorum);
         } else if (!occasion.confirmedDead().isNobody()) {
-            found = new Reelection(Reason.CONFIRMED_DEAD, occasion.confirmedDead(), occasion.hadNoQuorum());
+            found = new Reelection(Reason.CONFIRMED_DEAD, occasion.confirmedDead(), withoutQuorum);
         } else {
-            found = new Reelection(Reason.CALLED, occasion.caller(), occasion.hadNoQuorum());
+            found = new Reelection(Reason.CALLED, occasion.caller(), withoutQuorum);
         }
         return Optional.of(found).filter(reason -> !reason.node().isNobody());
     }

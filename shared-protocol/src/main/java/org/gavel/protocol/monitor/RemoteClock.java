@@ -52,7 +52,8 @@ final class RemoteClock {
         highestMs = agrees ? Math.min(highestMs + DRIFT_MS, newHighestMs) : newHighestMs;
         isKnown = true;
         isShared = sameAddress && newLowestMs <= 0 && newHighestMs >= 0;
-        behindMs = isShared ? 0 : Math.max(lowestMs, Math.min(behindMs, highestMs));
+        boolean isExcluded = behindMs < lowestMs || behindMs > highestMs;
+        behindMs = isShared ? 0 : isExcluded ? highestMs : behindMs;
     }
 
     private void onDated(long sentAtMs, long nowMs) {

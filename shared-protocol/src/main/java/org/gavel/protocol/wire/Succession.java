@@ -36,9 +36,10 @@ public record Succession(
      * @param messages the tokens and announcements of all attempts, each hop counted once
      * @param rounds the attempts that have nominated somebody
      * @param isWhole false if a member was lost meanwhile, so that its messages may be missing
+     * @param hadNoQuorum true if an earlier nominee has asked for promises in vain
      */
-    public record Effort(int messages, int rounds, boolean isWhole) {
-        public static final Effort NONE = new Effort(0, 0, true);
+    public record Effort(int messages, int rounds, boolean isWhole, boolean hadNoQuorum) {
+        public static final Effort NONE = new Effort(0, 0, true, false);
     }
 
     /**
@@ -65,10 +66,9 @@ public record Succession(
      * @param caller the member that began the election, or NOBODY
      * @param confirmedDead the node that the new quorum leaves out because it is confirmed dead, or NOBODY
      * @param isForgetting true if an operator has removed replicas from the quorum
-     * @param hadNoQuorum true if the winner has asked for promises in vain before
      */
-    public record Occasion(Uid caller, Uid confirmedDead, boolean isForgetting, boolean hadNoQuorum) {
-        public static final Occasion NONE = new Occasion(Uid.NOBODY, Uid.NOBODY, false, false);
+    public record Occasion(Uid caller, Uid confirmedDead, boolean isForgetting) {
+        public static final Occasion NONE = new Occasion(Uid.NOBODY, Uid.NOBODY, false);
     }
 
     /** Returns false if the JSON from which this record was read lacks a field. */

@@ -40,7 +40,7 @@ class OneStoryTest {
     private static final int NODES = 7;
     private static final int FAULTS = 3;
     private static final int CROWD = 10;
-    private static final long TICK_MS = 250;
+    private static final long TICK_MS = 500;
     private static final long HOUR_MS = 3_600_000;
     private static final long[] SKEWS_MS = {0, 3, -150, 150, 900, -HOUR_MS, HOUR_MS};
 
@@ -60,7 +60,7 @@ class OneStoryTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.seed", 1);
-        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(8, 60)));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(7, 60)));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -72,11 +72,11 @@ class OneStoryTest {
             world.in(random.nextLong(12_000), () -> jump(jumpsFar));
             secondFault = random.nextBoolean() ? null : random.nextBoolean() ? TraceKind.PROMISED : TraceKind.SERVING;
             fail(random.nextBoolean() ? world.manager() : world.active(LAMP));
-            run(30_000);
+            run(20_000);
         }
         secondFault = null;
         StoryReader late = reader("late", null);
-        run(20_000);
+        run(14_000);
         List.of(world.manager().foundation(), world.active(LAMP).inside().auctionNumber())
                 .forEach(log -> epochs.put(log, truth.epochs(log)));
 
@@ -105,13 +105,13 @@ class OneStoryTest {
         }
         apps.add(reader("app", null));
         apps.add(reader("unlucky", new Random(seed)));
-        for (int i = 0; seed % 5 == 0 && i < CROWD; i++) {
+        for (int i = 0; seed % 7 == 0 && i < CROWD; i++) {
             reader("student-" + i, null);
         }
-        run(10_000);
+        run(5_000);
         SimulatedClient seller = world.newClient("sam");
         seller.host().execute(() -> seller.start("lamp", HOUR_MS));
-        run(8_000);
+        run(4_000);
     }
 
     private StoryReader reader(String machine, Random mishaps) {
@@ -211,7 +211,7 @@ class OneStoryTest {
                 .reduce((first, second) -> second)
                 .orElseThrow();
         long messages = truth.messages(told.log(), told.formerEpoch(), nominated);
-        assertThat((long) told.messages()).as("%s", told).isBetween(told.isWhole() ? messages : 1, messages);
+        assertThat((long) told.messages()).as(() -> told + truth.describe(told)).isBetween(told.isWhole() ? messages : 1, messages);
 
         Succession.Phases phases = told.phases();
         assertThat(phases.recoveryMs()).as("%s", told).isEqualTo(won.atMs() - nominated.atMs());

@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -74,7 +76,8 @@ final class StoryTruth {
                     .forEach(node -> messageTimes
                             .computeIfAbsent(List.of(from, node.uid()), pair -> new TreeSet<>())
                             .add(world.nowMs()));
-            if (!header.has(DatagramHeader.FRAGMENT)) {
+            boolean isToNode = world.nodes().stream().anyMatch(node -> node.uid().equals(header.receiver().uid()));
+            if (isToNode && !header.has(DatagramHeader.FRAGMENT)) {
                 codec.decodeAll(sent.datagram(), sent.length()).forEach(envelope -> note(from, envelope));
             }
         } catch (MalformedException e) {
@@ -120,6 +123,15 @@ final class StoryTruth {
                 .filter(one -> one.event().facts() != null
                         && one.event().facts().log() == log
                         && isWanted.test(one.event()));
+    }
+
+    /** Lists the events of an election, for the message of a failure. */
+    String describe(ElectionAccount told) {
+        return all(told.log(), event -> event.epoch() >= told.formerEpoch() && event.epoch() <= told.epoch())
+                .filter(one -> one.event().isOfLeadership())
+                .map(one -> "\n" + one.atMs() + " " + one.event().node().shortForm() + " "
+                        + one.event().sentence())
+                .collect(Collectors.joining());
     }
 
     List<Traced> all() {

@@ -5,6 +5,7 @@ import static org.gavel.desktop.screens.cluster.GuideModel.State.DONE;
 import static org.gavel.desktop.screens.cluster.GuideModel.State.OFFERED;
 import static org.gavel.desktop.screens.cluster.GuideModel.State.WAITING;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.Market;
@@ -15,6 +16,7 @@ import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
@@ -28,6 +30,7 @@ class GuideModelTest {
     private static final BoardLine LAMP =
             new BoardLine("lamp-1", "Lamp", "€50", -1, "", "€55", "9:00", "", false, false, false, MoneyFormat.PLAIN);
 
+    private final List<TraceEvent> terms = new ArrayList<>();
     private final ClusterModel cluster = new ClusterModel();
     private FakeFeed feed = FakeFeed.ringOf(RING);
     private FeedMode mode = FeedMode.LIVE;
@@ -114,8 +117,9 @@ class GuideModelTest {
     /** Reports that this node has become the auctioneer, and waits until its election is over. */
     private void elect(int node, long epoch) {
         Uid leader = Statuses.uid(node);
-        feed.happen(new TraceEvent(feed.nowMs(), leader, "replication", "serving", AUCTION_GROUP, leader, "serving")
+        terms.add(new TraceEvent(feed.nowMs(), leader, "replication", "serving", AUCTION_GROUP, leader, "serving")
                 .with(AUCTION_GROUP, epoch, 0, null));
+        feed.happen(InferredElections.complete(terms).get(terms.size() - 1));
         states(LAMP, true);
         feed.pass(4_000);
         startAuction();

@@ -58,8 +58,10 @@ class TimelineModelTest {
     void shouldNotDateAReceiptBeforeItsSending() {
         add(new TraceEvent(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1)
                 .with(9, 1, 0, null)
-                .withDiscard(Discard.OWN_ID_HIGHER));
-        add(new TraceEvent(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1));
+                .withDiscard(Discard.OWN_ID_HIGHER)
+                .atLogicalTime(2)
+                .at(900, 150));
+        add(new TraceEvent(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1).atLogicalTime(1));
         model.wording().name(AMBER, "amber");
         model.wording().name(BIRCH, "birch");
         assertThat(model.log()).extracting(TimelineEntry::atMs).containsExactly(1_000L, 1_000L);

@@ -518,7 +518,7 @@ public final class AuctionGroup {
                     "could not take over as auctioneer of " + auctionId() + ": " + reason);
             replica.pause(reason);
             boolean wasAuctioneer = context.isSelf(auctioneer()); // It may have asked for a new epoch.
-            election.onOwnEpochEnded();
+            election.onTakeOverFailed();
             if (wasAuctioneer) {
                 clock.stop();
                 auctioneer.stop();

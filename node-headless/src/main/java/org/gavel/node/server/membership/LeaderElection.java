@@ -247,6 +247,12 @@ public abstract class LeaderElection {
         return succession.complete(draft, last);
     }
 
+    /** Handles a failover for which this node has found no quorum. */
+    public final void onTakeOverFailed() {
+        lcr.onNoQuorum();
+        onOwnEpochEnded();
+    }
+
     /** Handles the end of this node's own epoch, or of its attempt at one. */
     public final void onOwnEpochEnded() {
         if (leader.equals(context.self().uid())) {

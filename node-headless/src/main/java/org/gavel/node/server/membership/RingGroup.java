@@ -335,7 +335,7 @@ public final class RingGroup {
         @Override
         public void onTakeOverFailed(long epoch, String reason) {
             pausedSentence = reason;
-            election.onOwnEpochEnded();
+            election.onTakeOverFailed();
             context.trace("replication", TraceKind.TAKE_OVER_FAILED, Links.RING_GROUP, Uid.NOBODY, "did not become the manager: " + reason);
             listener.onManager(false);
             listener.onPaused(true, reason);

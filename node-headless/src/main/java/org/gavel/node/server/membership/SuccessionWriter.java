@@ -69,14 +69,13 @@ final class SuccessionWriter {
                 draft.formerEpoch(),
                 draft.adoptedIndex(),
                 new ElectionRecord(cause, nomination.record().parts()),
-                new Effort(effort.messages(), effort.rounds(), effort.isWhole() && isAboutFormer),
+                new Effort(effort.messages(), effort.rounds(), effort.isWhole() && isAboutFormer, effort.hadNoQuorum()),
                 new Phases(silenceMs, nomination.durationMs(), recoveryMs),
                 cause.kind() == ElectionCause.Kind.NONE ? ageMs : Math.max(ageMs, cause.ageMs()),
                 new Occasion(
                         nomination.caller(),
                         occasion.confirmedDead(),
-                        occasion.isForgetting(),
-                        occasion.hadNoQuorum()));
+                        occasion.isForgetting()));
     }
 
     private ElectionCause ownCause(long epoch) {

@@ -275,7 +275,6 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     public void onFailed(String reason) {
         long epoch = failover.epoch();
         leaveRole();
-        successions.onNoQuorum();
         trace(TraceKind.TAKE_OVER_FAILED, Uid.NOBODY, reason, epoch, null);
         listener.onTakeOverFailed(epoch, reason);
     }

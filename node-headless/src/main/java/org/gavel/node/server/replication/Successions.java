@@ -58,16 +58,12 @@ final class Successions {
         candidateSinceMs = host.nowMs();
     }
 
-    void onNoQuorum() {
-        occasion = new Occasion(Uid.NOBODY, occasion.confirmedDead(), occasion.isForgetting(), true);
-    }
-
     void onConfirmedDead(Uid node) {
-        occasion = new Occasion(Uid.NOBODY, node, occasion.isForgetting(), occasion.hadNoQuorum());
+        occasion = new Occasion(Uid.NOBODY, node, occasion.isForgetting());
     }
 
     void onForgetting() {
-        occasion = new Occasion(Uid.NOBODY, occasion.confirmedDead(), true, occasion.hadNoQuorum());
+        occasion = new Occasion(Uid.NOBODY, occasion.confirmedDead(), true);
     }
 
     void onNewGeneration(long epoch, long lastEpoch) {

@@ -26,7 +26,7 @@ import org.gavel.protocol.wire.Succession;
  * Gives the events of versions before 0.8 what today's nodes supply: a logical time, and each new leader's record. Both
  * are inferred from the events that the recording happens to have. The phases stay unknown.
  */
-final class InferredElections {
+public final class InferredElections {
     /** The epoch is included because a node that rejoins a ring restarts its message numbers. */
     private record Hop(MessageKey key, long epoch) {}
 
@@ -35,7 +35,7 @@ final class InferredElections {
     private InferredElections() {}
 
     /** Returns the completed events in the order in which they were given. */
-    static List<TraceEvent> complete(List<TraceEvent> events) {
+    public static List<TraceEvent> complete(List<TraceEvent> events) {
         List<TraceEvent> ordered = CausalOrder.of(events);
         Map<TraceEvent, TraceEvent> completed = inferRecords(
                 ordered.stream().filter(InferredElections::isEvidence).toList());
@@ -188,6 +188,7 @@ final class InferredElections {
         Map<Uid, Part> parts =
                 nomination == null ? Map.of() : nomination.event().facts().election().parts();
         long adoptedIndex = promised == null ? Succession.UNKNOWN : promised.facts().index();
+        List<TraceEvent> sinceTerm = cause == Cause.ITSELF ? sinceTerm(group, before) : List.of();
         Succession record = new Succession(
                 epoch,
                 serving.node(),
@@ -195,10 +196,10 @@ final class InferredElections {
                 first ? 0 : formerEpoch,
                 first ? 0 : adoptedIndex == 0 ? Succession.UNKNOWN : adoptedIndex,
                 new ElectionRecord(recorded, parts),
-                new Succession.Effort(messages.size(), rounds, whole),
+                new Succession.Effort(messages.size(), rounds, whole, first(sinceTerm, TraceKind.TAKE_OVER_FAILED).isPresent()),
                 Succession.Phases.NONE,
                 serving.atMs() - sinceMs,
-                occasion(own, cause == Cause.ITSELF ? sinceTerm(group, before) : List.of()));
+                occasion(own, sinceTerm));
         return withMembersOf(nomination, report).with(record, 0);
     }
 
@@ -224,8 +225,7 @@ final class InferredElections {
         return new Succession.Occasion(
                 first(sinceTerm, TraceKind.STARTED).map(TraceEvent::node).orElse(Uid.NOBODY),
                 first(sinceTerm, TraceKind.FRESH_EPOCH).map(TraceEvent::subject).orElse(Uid.NOBODY),
-                first(own, TraceKind.FORGOTTEN).isPresent(),
-                first(sinceTerm, TraceKind.TAKE_OVER_FAILED).isPresent());
+                first(own, TraceKind.FORGOTTEN).isPresent());
     }
 
     private static Optional<TraceEvent> first(List<TraceEvent> events, TraceKind kind) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.Program;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -117,9 +118,10 @@ class ExplainCommandTest {
             links = new LinkLayer(host, self, "gavel", this::onMessage);
             watchers = new Watchers(host, links, watched -> {});
             host.start(links);
-            host.execute(() -> watchers.offer(new TraceEvent(
+            TraceEvent serving = new TraceEvent(
                             electedMs + clockErrorMs, uid, "replication", "serving", Links.RING_GROUP, uid, "serves")
-                    .with(uid.value(), 1, 1, null)));
+                    .with(uid.value(), 1, 1, null);
+            host.execute(() -> InferredElections.complete(List.of(serving)).forEach(watchers::offer));
         }
 
         private void onMessage(PeerId from, Address address, long group, Message message) {
