@@ -15,7 +15,7 @@ final class ElectionTally {
     private final Set<Uid> lost = new HashSet<>();
 
     private boolean isRunning;
-    private boolean isWhole;
+    private boolean isWhole = true;
     private boolean hadNoQuorum;
     private long beganMs;
     private int sent;
@@ -28,25 +28,26 @@ final class ElectionTally {
     /** Begins an attempt, which continues the tally of the earlier ones. */
     void onAttempt() {
         if (!isRunning) {
-            restart(true);
+            restart();
         }
     }
 
     /** Ends the tally, because the group has a leader. */
     void end() {
         isRunning = false;
+        isWhole = true;
     }
 
     /** Drops what this member spent while the others still had their leader, as it may behind a partition. */
     void onCause(ElectionCause cause) {
         if (cause.kind() == ElectionCause.Kind.FAILED && host.nowMs() - beganMs > cause.ledAgoMs()) {
-            restart(false);
+            isWhole = false;
+            restart();
         }
     }
 
-    private void restart(boolean startsWhole) {
+    private void restart() {
         isRunning = true;
-        isWhole = startsWhole;
         beganMs = host.nowMs();
         hadNoQuorum = false;
         sent = 0;
@@ -79,8 +80,8 @@ final class ElectionTally {
         lost.add(member);
     }
 
-    /** Notes that the members have changed. */
-    void onNewView() {
+    /** Notes that the election involves another view, whose members may reach no sum. */
+    void onOtherView() {
         isWhole = false;
     }
 

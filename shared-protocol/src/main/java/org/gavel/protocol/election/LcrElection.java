@@ -88,7 +88,7 @@ public final class LcrElection {
         if (!ring.selfIsMember()) {
             becomeIdle();
         } else if (isRunning()) {
-            recorder.tally().onNewView();
+            recorder.tally().onOtherView();
             enter(epoch, "view " + view + " was installed in the meantime");
         }
     }
@@ -179,6 +179,9 @@ public final class LcrElection {
     /** TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE of this group; others are not meant for here. */
     public void onMessage(PeerId from, Message message) {
         NodeRef sender = ring.member(from);
+        if (message instanceof Message.Token token && token.epoch() > concludedEpoch && (sender == null || !token.view().equals(ring.view()))) {
+            recorder.tally().onOtherView();
+        }
         if (sender == null) {
             gate.drop();
             return;

@@ -210,8 +210,11 @@ class OneStoryTest {
                 .filter(one -> one.event().node().equals(told.leader()) && one.place() < won.place())
                 .reduce((first, second) -> second)
                 .orElseThrow();
-        long messages = truth.messages(told.log(), told.formerEpoch(), nominated);
-        assertThat((long) told.messages()).as(() -> told + truth.describe(told)).isBetween(told.isWhole() ? messages : 1, messages);
+        assertThat((long) told.messages())
+                .as(() -> told + truth.describe(told))
+                .isBetween(
+                        told.isWhole() ? truth.messages(told.log(), told.formerEpoch(), nominated, false) : 1,
+                        truth.messages(told.log(), told.formerEpoch(), nominated, true));
 
         Succession.Phases phases = told.phases();
         assertThat(phases.recoveryMs()).as("%s", told).isEqualTo(won.atMs() - nominated.atMs());

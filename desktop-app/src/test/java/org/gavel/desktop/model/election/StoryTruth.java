@@ -17,6 +17,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.DatagramCodec;
@@ -32,7 +33,7 @@ final class StoryTruth {
     record Traced(TraceEvent event, long atMs, int place) {}
 
     /** One hop of a token or an announcement, however often it was sent. */
-    private record Hop(long log, long epoch, Uid from, Uid candidate, boolean isToken, long number) {}
+    private record Hop(long log, ViewId view, long epoch, Uid from, Uid candidate, boolean isToken, long number) {}
 
     private record Identity(Uid node, long logicalTime, String sentence) {
         static Identity of(TraceEvent event) {
@@ -88,11 +89,11 @@ final class StoryTruth {
     private void note(Uid from, Envelope envelope) {
         if (envelope.message() instanceof Message.Token token) {
             hops.putIfAbsent(
-                    new Hop(envelope.group(), token.epoch(), from, token.candidate(), true, token.number()),
+                    new Hop(envelope.group(), token.view(), token.epoch(), from, token.candidate(), true, token.number()),
                     world.nowMs());
         } else if (envelope.message() instanceof Message.Elected elected) {
             hops.putIfAbsent(
-                    new Hop(envelope.group(), elected.epoch(), from, elected.leader(), false, elected.number()),
+                    new Hop(envelope.group(), elected.view(), elected.epoch(), from, elected.leader(), false, elected.number()),
                     world.nowMs());
         }
     }
@@ -145,20 +146,23 @@ final class StoryTruth {
                 .map(byIdentity::get);
     }
 
-    /** Counts the hops of all attempts up to this nomination, and one announcement for each sender of its token. */
-    long messages(long log, long formerEpoch, Traced nominated) {
+    /**
+     * Counts the hops of all attempts up to this nomination, and one announcement for each sender of its token.
+     *
+     * @param ofAllViews false to leave out the tokens of nodes that are not in the winner's ring
+     */
+    long messages(long log, long formerEpoch, Traced nominated, boolean ofAllViews) {
         long epoch = nominated.event().epoch();
         List<Hop> own = hops.keySet().stream()
                 .filter(hop -> hop.log() == log && hop.epoch() > formerEpoch && hop.epoch() <= epoch)
                 .filter(hop -> hops.get(hop) <= nominated.atMs() && (hop.isToken() || hop.epoch() < epoch))
                 .toList();
-        long lap = own.stream()
-                .filter(hop ->
-                        hop.epoch() == epoch && hop.candidate().equals(nominated.event().node()))
-                .map(Hop::from)
-                .distinct()
-                .count();
-        return own.size() + (lap > 1 ? lap : 0);
+        List<Hop> winning = own.stream()
+                .filter(hop -> hop.epoch() == epoch && hop.candidate().equals(nominated.event().node()))
+                .toList();
+        long lap = winning.stream().map(Hop::from).distinct().count();
+        Set<ViewId> views = winning.stream().map(Hop::view).collect(Collectors.toSet());
+        return own.stream().filter(hop -> ofAllViews || views.contains(hop.view())).count() + (lap > 1 ? lap : 0);
     }
 
     /** Returns whether one node has sent the other a datagram in this period. */
