@@ -184,14 +184,13 @@ class ElectionPlayerTest {
                 .map(view::nameOf)
                 .toList();
         ResultModel result = ResultModel.of(script, view, view.elections().of(script), "Lamp");
-        assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " crashed. " + winner + " took over.");
+        assertThat(result.headline()).isEqualTo(view.nameOf(killed) + " crashed. " + winner + " took over Lamp.");
         assertThat(result.detail().lines())
                 .containsExactly(
                         winner + " had the highest ID of 3 candidates.",
                         String.join(", ", higher).replaceFirst(", (\\w+)$", " and $1")
                                 + (higher.size() == 1 ? " has a higher ID but was" : " have higher IDs but were")
-                                + " not in this auction.",
-                        winner + " is the auctioneer of Lamp.");
+                                + " not in this auction.");
         assertThat(result.figures())
                 .extracting(ResultModel.Figure::label)
                 .containsExactly("to take over", "messages", "bids lost");

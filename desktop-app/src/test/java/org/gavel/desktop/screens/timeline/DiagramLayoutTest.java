@@ -159,7 +159,7 @@ class DiagramLayoutTest {
         Map<Uid, List<TraceEvent>> batches = new TreeMap<>();
         for (TraceEvent event : events) {
             long atMs = event.atMs() + skewMs.computeIfAbsent(event.node(), node -> random.nextInt(400) - 200);
-            batches.computeIfAbsent(event.node(), node -> new ArrayList<>()).add(event.at(atMs));
+            batches.computeIfAbsent(event.node(), node -> new ArrayList<>()).add(event.at(atMs, 200));
         }
         TimelineModel skewed = new TimelineModel();
         for (List<TraceEvent> batch : batches.values()) {
