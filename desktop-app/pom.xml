@@ -55,11 +55,6 @@
 
   <profiles>
     <profile>
-      <!-- The screens' tests often wait for the window's next update, and a third JVM uses that time. -->
-      <id>ci</id>
-      <properties><gavel.forks>3</gavel.forks></properties>
-    </profile>
-    <profile>
       <!-- Runs this module's tests alone, including most screens. The tag "long" matters only here. -->
       <id>ui</id>
       <properties><gavel.excludedTags>long | release</gavel.excludedTags></properties>

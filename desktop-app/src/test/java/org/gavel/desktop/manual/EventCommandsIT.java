@@ -95,6 +95,7 @@ class EventCommandsIT {
     }
 
     @Test
+    @Tag("release")
     void shouldNameAFirewallAndContinueTheSaleWhenTheFirstOfTwoComputersIsLost() throws Exception {
         String created = run(1, 0, "gavel-node event create Fair --currency € --json");
         String passphrase = JsonParser.parseString(created.lines().findFirst().orElseThrow())

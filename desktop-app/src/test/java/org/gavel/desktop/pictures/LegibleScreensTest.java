@@ -63,6 +63,7 @@ class LegibleScreensTest {
     }
 
     @Test
+    @Tag("release")
     void shouldFitAnEvent() {
         EventTour.run(WIDTH, HEIGHT, Sample.LONG, (state, app) -> check("event-" + state, app.scene(), () -> {}));
         try (Studio studio = new Studio(WIDTH, HEIGHT, EveningTour.NODES::startIn)) {

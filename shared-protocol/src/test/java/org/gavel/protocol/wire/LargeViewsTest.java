@@ -9,6 +9,7 @@ import java.util.Arrays;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LargeViewsTest {
@@ -35,6 +36,7 @@ class LargeViewsTest {
     }
 
     @Test
+    @Tag("release")
     void shouldLeaveAloneWhatAReceiverWouldNotExpand() throws MalformedException {
         Message.Append append = append(entry(LogEntry.Kind.CONFIG, LargeViews.EXPANDED_BYTES_MAX));
 

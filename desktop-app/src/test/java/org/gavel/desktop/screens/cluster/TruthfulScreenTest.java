@@ -66,6 +66,7 @@ class TruthfulScreenTest {
     @Tag("full")
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("furtherSeeds")
+    @Tag("release")
     void shouldSayWhatIsTrueWithFurtherSeeds(long seed) {
         shouldSayWhatIsTrueAndAdviseWhatHelps(seed);
     }
