@@ -26,6 +26,17 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
         return status == null ? heard : Math.max(heard, status.nodes().size());
     }
 
+    /** Returns how many more nodes a new cluster needs for its first auction. The app may have heard later ones. */
+    public int missingFounders(int heard) {
+        return status == null || status.founders() == null ? 0 : Math.max(0, status.founders() - machines(heard));
+    }
+
+    /** Says what a new cluster waits for, or returns an empty string. */
+    public String founding(int heard) {
+        int missing = missingFounders(heard);
+        return missing == 0 ? "" : "A new cluster waits for " + status.founders() + " nodes before its first auction, and has " + machines(heard) + ". Start " + missing + " more.";
+    }
+
     /** Returns true if the cluster has or had a sale of many lots. */
     public boolean hasSale() {
         return status != null && status.auctions().stream().anyMatch(AuctionInfo::isSale);

@@ -38,19 +38,27 @@ final class Sides {
         boolean starting = power.isStarting() && power.slow().isEmpty() && !managed;
         boolean allOff = power.isCut() && living.isEmpty()
             && all.stream().map(node -> node.presence(power)).allMatch(presence -> presence == NodePresence.DOWN || presence == NodePresence.STARTING);
+        boolean noneHeard = !all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED);
         if (power.isCut()) {
             banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, allOff, all.size())));
         } else if (starting) {
             banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
-        } else if (!all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED)) {
-            banners.add(new Banner(Banner.Kind.WARNING, "Connection lost: no node is responding. Check this computer's network."));
+        } else if (noneHeard) {
+            banners.add(new Banner(Banner.Kind.WARNING, whyNoneResponds(all)));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));
         }
-        if (starting || allOff) {
+        if (starting || allOff || noneHeard) {
             // The manager's last answer is outdated, and nodes that are still looking for each other are no partition.
             clear();
+            return banners;
+        }
+        if (all.stream().anyMatch(NodeView::isOutOfReach)) {
+            // The votes that the app can count say little then, and the nodes that it misses may be healthy.
+            clear();
+            banners.add(new Banner(Banner.Kind.NO_QUORUM, "This computer hears only " + all.stream().filter(NodeView::isHeard).count() + " of " + all.size()
+                + " nodes. Check its network, and then the other machines."));
             return banners;
         }
         sides = sides(living);
@@ -70,6 +78,8 @@ final class Sides {
         banners.addAll(quorums.update(accounts, now, details));
         if (leaderless) {
             banners.add(new Banner(Banner.Kind.NO_QUORUM, withoutManager(living.size(), machines, tooFew), details));
+        } else if (frame.market().missingFounders(living.size()) > 0) {
+            banners.add(new Banner(Banner.Kind.NO_QUORUM, frame.market().founding(living.size())));
         } else if (lasting && !ring.lacksQuorum()) {
             banners.add(new Banner(Banner.Kind.SPLIT, "The network is split. An auction takes bids only on the side that has a majority of its replicas.", details));
         } else if (!told.isEmpty() && !toldOfNoQuorum && !power.isStarting()) {
@@ -79,6 +89,15 @@ final class Sides {
         // What has gone wrong already matters more than what might.
         machineRisk.update(frame.market(), now).filter(risk -> banners.isEmpty()).ifPresent(banners::add);
         return banners;
+    }
+
+    /** Only silence can be the network's fault. */
+    private static String whyNoneResponds(List<NodeView> all) {
+        List<Failure> failures = all.stream().map(node -> Failure.of(node.why())).toList();
+        if (failures.contains(Failure.SILENT)) {
+            return "Connection lost: no node is responding. Check this computer's network, and then the other machines.";
+        }
+        return (failures.contains(Failure.CRASHED) ? "All nodes have stopped." : "All nodes were shut down.") + " Start them again to continue.";
     }
 
     private static String powerOff(PowerView power, boolean allOff, int all) {

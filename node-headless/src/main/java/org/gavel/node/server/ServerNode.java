@@ -128,6 +128,7 @@ public final class ServerNode {
     /** Announces a graceful shutdown, so that the others need not wait for a timeout. The process exits afterwards. */
     public void announceShutdown() {
         detector.leave();
+        api.watchers().sayGoodbye(context.self().peer());
         if (participant.view() != null) {
             for (NodeRef node : participant.view().nodes()) {
                 if (!context.isSelf(node)) {

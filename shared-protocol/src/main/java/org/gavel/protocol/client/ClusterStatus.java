@@ -19,9 +19,10 @@ import org.gavel.protocol.text.Names;
  * @param catalogue the state of an external catalogue; null if the catalogue is built in
  * @param quorums  the state of the ring and of the auctions' groups, for programs
  * @param doubt    the warning of a node that has answered without a quorum; else null
+ * @param founders the number of nodes that a new cluster waits for before its first auction; null once it has had them
  */
 public record ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt) {
+                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt, Integer founders) {
     /**
      * An operator's word.
      *
@@ -29,6 +30,12 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      * @param said     such as 'kill birch(0600)'
      */
     public record Word(long atMs, String operator, String said) { }
+
+    /** Creates the status of a cluster that waits for no founders. */
+    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
+                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt) {
+        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, quorums, doubt, null);
+    }
 
     /** Creates a status without the warning of a missing quorum. */
     public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
@@ -78,7 +85,7 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
     }
 
     ClusterStatus withWarning(String sentence) {
-        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums, doubt);
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums, doubt, founders);
     }
 
     /**

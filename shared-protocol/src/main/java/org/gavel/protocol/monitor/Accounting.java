@@ -93,7 +93,11 @@ public final class Accounting {
         if (!counted.lacksQuorum()) {
             return isLeaderHidden() ? count(best, GroupState.UNKNOWN, Remedy.NONE) : counted;
         }
-        return count(best, mayServeUnseen(counted) ? GroupState.UNKNOWN : GroupState.PAUSED, remedy(best));
+        return count(
+                best,
+                mayServeUnseen(counted) ? GroupState.UNKNOWN : GroupState.PAUSED,
+                // The nodes that such a watcher misses may be healthy.
+                seen.observer() == Observer.CUT_OFF_WATCHER ? Remedy.NONE : remedy(best));
     }
 
     private boolean claimsToServe() {

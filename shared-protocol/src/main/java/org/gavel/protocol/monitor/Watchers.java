@@ -116,6 +116,13 @@ public final class Watchers {
         updateTraced();
     }
 
+    /** Tells the watchers that this node shuts down, which they would otherwise take for a crash. */
+    public void sayGoodbye(PeerId self) {
+        subscriptions
+                .values()
+                .forEach(each -> links.sendUnreliable(each.node, Links.NODE_GROUP, new Message.Goodbye(self)));
+    }
+
     private void updateTraced() {
         if (traced != subscriptions.values().stream().anyMatch(subscription -> subscription.traces)) {
             traced = !traced;
@@ -235,7 +242,8 @@ public final class Watchers {
         for (Subscription subscription : subscriptions.values()) {
             if (subscription.traces) {
                 long dropped = subscription.droppedEvents + droppedEvents;
-                Message message = byDropped.computeIfAbsent(dropped, count -> new Message.Traces(count, jumpedMs, batch));
+                Message message =
+                        byDropped.computeIfAbsent(dropped, count -> new Message.Traces(count, jumpedMs, batch));
                 boolean sent = links.send(subscription.node, Links.NODE_GROUP, message);
                 subscription.droppedEvents = sent ? 0 : dropped + events.size();
             }
@@ -269,7 +277,9 @@ public final class Watchers {
         long jumpedMs = followClock();
         EventHistory.Piece page = history.before(before == 0 ? end : Math.min(end, before));
         links.send(
-                node, Links.NODE_GROUP, new Message.Recalled(before, page.next(), jumpedMs, EventBatches.encode(page.events())));
+                node,
+                Links.NODE_GROUP,
+                new Message.Recalled(before, page.next(), jumpedMs, EventBatches.encode(page.events())));
     }
 
     /** Drops the remembered events that may name a bidder. */

@@ -92,7 +92,12 @@ final class RingBidPanel implements BidPanel {
         } else {
             boolean waiting = starting.isSampleStarting();
             boolean ready = desk.view().get().market().list() != null
-                    && !desk.view().get().isStale();
+                    && !desk.view().get().isStale()
+                    && desk.view()
+                                    .get()
+                                    .market()
+                                    .missingFounders(desk.view().get().alive())
+                            == 0;
             String text = row == null ? "Start an auction" : "Start another auction";
             card.offer(waiting ? "Starting…" : text, ready && !waiting, this::startSample);
         }

@@ -8,12 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.text.PlainText;
@@ -144,6 +146,12 @@ final class StartController {
 
     /** Asks for the auction, and tells the board of the request and its answer. */
     private void send(StartRequest request, BiConsumer<StartResult, Throwable> onAnswer) {
+        ClusterView view = desk.view().get();
+        if (view.market().missingFounders(view.alive()) > 0) {
+            // The manager would wait for the nodes until the request is about to time out.
+            onAnswer.accept(null, new RefusedException(view.market().founding(view.alive())));
+            return;
+        }
         auctions.startAsked(request.itemId());
         desk.house()
                 .start(request)

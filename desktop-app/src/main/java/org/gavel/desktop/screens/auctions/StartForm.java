@@ -133,7 +133,8 @@ public final class StartForm {
     /** Keeps the items, the warning of too few nodes, and the end time, which moves with the clock, up to date. */
     void tick(Market market, boolean inEvent) {
         items.tick(market.list());
-        room.setText(StartModel.lackOfNodes(market.status(), inEvent));
+        String founding = market.founding(0);
+        room.setText(founding.isEmpty() ? StartModel.lackOfNodes(market.status(), inEvent) : founding);
         Visibility.show(!room.getText().isEmpty() && !message.isManaged(), room);
         if (!durationMessage.getText().equals(durationText())) {
             refresh();

@@ -150,6 +150,10 @@ final class GuideModel {
         if (living(view, Role.INM) == 0 || view.market().list() == null) {
             return new Step(Task.START, State.WAITING, "Waiting for a manager…");
         }
+        int missing = view.market().missingFounders(view.alive());
+        if (missing > 0) {
+            return new Step(Task.START, State.WAITING, "Waiting for " + ClusterPhrases.count(missing, "more node"));
+        }
         long idle = living(view, Role.IDLE);
         return idle < IDLE_NODES_NEEDED
                 ? new Step(Task.START, State.WAITING, "Needs " + IDLE_NODES_NEEDED + " idle nodes, and has " + idle)

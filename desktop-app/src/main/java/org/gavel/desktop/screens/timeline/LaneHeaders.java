@@ -15,6 +15,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -65,7 +66,7 @@ final class LaneHeaders extends Pane {
                 NodeView node = nodes.get(uid);
                 RoleMark.Kind kind = node == null ? RoleMark.Kind.UNKNOWN : RoleMark.Kind.of(node, view);
                 next.add(new Content(
-                        lane.name(), kind, node == null ? "Gone" : kind.word(), uid.shortForm(), lane.isMinor()));
+                        lane.name(), kind, node == null ? "Gone" : role(node, kind), uid.shortForm(), lane.isMinor()));
             } else {
                 next.add(new Content(lane.name(), null, lane.name().equals(user) ? YOU : "Bidder", "", false));
             }
@@ -75,6 +76,10 @@ final class LaneHeaders extends Pane {
             twoLines = null;
         }
         return twoLines == null;
+    }
+
+    private static String role(NodeView node, RoleMark.Kind kind) {
+        return kind == RoleMark.Kind.CRASHED && Failure.of(node.why()) != Failure.CRASHED ? "Down" : kind.word();
     }
 
     /** Places the headers beside their lanes. */

@@ -132,7 +132,7 @@ class MisleadingMomentsTest {
         cluster.unplug("pc-1");
         user.settle();
 
-        assertThat(user.news().get(0)).startsWith("It is unknown whether Banker's lamp takes bids");
+        assertThat(user.news().get(0)).startsWith("This computer hears only 4 of 12 nodes.");
         assertThat(Header.quorumState(user.view())).isEqualTo(Header.State.OUT_OF_REACH);
         user.requireBid(LAMP);
     }

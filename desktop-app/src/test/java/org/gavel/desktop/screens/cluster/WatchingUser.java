@@ -129,8 +129,12 @@ final class WatchingUser {
         cluster.history.add("'" + auctionId + "' is " + account.state() + ": " + advice);
         boolean wasUnplugged = cluster.hasPulledCable();
         boolean wasBlind = false;
-        if (news().contains("The power is off.")) {
+        if (news().contains("The power is off.") || mentions("Start them again")) {
             cluster.restart(cluster.world.nodes());
+        } else if (mentions("network, and then the other machines")) {
+            cluster.heal();
+            cluster.restart(cluster.world.nodes());
+            wasBlind = true;
         } else if (!advice.isEmpty()) {
             assertThat(news()).contains(advice);
             Statement chosen = statements.stream()
@@ -141,6 +145,10 @@ final class WatchingUser {
             obey(chosen);
         }
         return wasBlind || wasUnplugged && !cluster.hasPulledCable();
+    }
+
+    private boolean mentions(String words) {
+        return news().stream().anyMatch(line -> line.contains(words));
     }
 
     Latecomers askLatecomers(String auctionId) {

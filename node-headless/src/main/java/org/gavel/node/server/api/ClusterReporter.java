@@ -108,7 +108,8 @@ final class ClusterReporter {
                 machineRisks(),
                 current.desk().catalogueStatus().orElse(null),
                 quorums(),
-                doubt()));
+                doubt(),
+                current.ring().state().founded() ? null : context.settings().founders()));
     }
 
     private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
