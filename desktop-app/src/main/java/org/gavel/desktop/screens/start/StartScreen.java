@@ -143,11 +143,11 @@ public final class StartScreen {
         return root;
     }
 
-    /** Gives the keyboard to the button that hosts an event. */
+    /** Gives the keyboard to the button that starts a demo cluster. */
     public void focus() {
         // The button is part of the window only once the scroll pane has its skin.
         root.applyCss();
-        (host.isDisabled() ? root : host).requestFocus();
+        (demo.isDisabled() ? root : demo).requestFocus();
     }
 
     private HostingDialogs dialogs() {
@@ -211,11 +211,11 @@ public final class StartScreen {
             shown = rows;
             keys.clear();
             keys.put(KeyCode.H, host);
-            host.getStyleClass().remove("accent");
+            demo.getStyleClass().remove("accent");
             if (rows.stream()
                     .noneMatch(row -> row instanceof StartRow.Found one
                             && one.cluster().listing().secured())) {
-                host.getStyleClass().add("accent");
+                demo.getStyleClass().add("accent");
             }
             fill(network, rows.stream().filter(row -> !row.isOnThisComputer()).toList());
             fill(computer, rows.stream().filter(StartRow::isOnThisComputer).toList());
@@ -367,6 +367,11 @@ public final class StartScreen {
     @FXML
     private void simulate() {
         SimulationDialog.show(desk, onLeave);
+    }
+
+    @FXML
+    private void openLessons() {
+        desk.open(ScreenId.LEARN);
     }
 
     @FXML
