@@ -16,7 +16,8 @@ import org.gavel.protocol.wire.Succession;
 /** Statuses and trace events as JSON: uids as 16 hex digits, everything else as the records name it. */
 public final class MonitorJson {
     private static final TypeToken<List<TraceEvent>> EVENTS = new TypeToken<>() { };
-    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().registerTypeAdapter(Uid.class, new HexUid()).create();
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().registerTypeAdapter(Uid.class, new HexUid())
+        .registerTypeAdapter(String.class, new SharedStrings()).create();
 
     private MonitorJson() { }
 
@@ -92,6 +93,22 @@ public final class MonitorJson {
             throw new MalformedException("an incomplete page of a log");
         }
         return page;
+    }
+
+    /** A node's statuses repeat nearly all of their words, which would be most of a recording's memory. */
+    private static final class SharedStrings extends TypeAdapter<String> {
+        private final TypeAdapter<String> plain = new Gson().getAdapter(String.class);
+
+        @Override
+        public void write(JsonWriter out, String text) throws IOException {
+            plain.write(out, text);
+        }
+
+        @Override
+        public String read(JsonReader in) throws IOException {
+            String text = plain.read(in);
+            return text == null ? null : text.intern();
+        }
     }
 
     private interface Reading<T> {

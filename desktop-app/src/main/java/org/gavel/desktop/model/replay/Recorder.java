@@ -26,8 +26,9 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /** Keeps what the window has heard, the newest up to a bound, so that it can be exported and replayed. Used on the FX thread. */
 public final class Recorder {
-    /** About 40 MB when every second one is a status. */
     public static final int MOMENTS_MAX = 40_000;
+    /** A status takes about 3 kB, which is ten times as much as an event. */
+    public static final int STATUSES_MAX = 12_000;
 
     private final Deque<Moment> moments = new ArrayDeque<>();
     private final Map<Uid, NodeStatus> newest = new HashMap<>();
@@ -35,10 +36,12 @@ public final class Recorder {
     /** What the nodes had said last when the oldest moment that is kept came: from there on a replay knows them all. */
     private final Map<String, NodeStatus> before = new LinkedHashMap<>();
     private final RingOrder seats = new RingOrder();
+    private int statuses;
 
     public void clear() {
         seats.clear();
         moments.clear();
+        statuses = 0;
         newest.clear();
         lost.clear();
         before.clear();
@@ -63,7 +66,8 @@ public final class Recorder {
     }
 
     private void add(Moment moment) {
-        if (moments.size() >= MOMENTS_MAX) {
+        statuses += moment.status() == null ? 0 : 1;
+        while (moments.size() >= MOMENTS_MAX || statuses > STATUSES_MAX) {
             forget(moments.poll());
         }
         moments.add(moment);
@@ -71,6 +75,7 @@ public final class Recorder {
 
     private void forget(Moment oldest) {
         if (oldest.status() != null) {
+            statuses--;
             before.put(oldest.status().uid(), oldest.status());
         } else if (oldest.lost() != null) {
             before.remove(oldest.lost());
@@ -82,6 +87,13 @@ public final class Recorder {
         before.values().forEach(status -> all.add(Moment.of(moments.element().atMs(), status)));
         all.addAll(moments);
         return all;
+    }
+
+    /** Returns a copy of what has been recorded, which another thread may read and write to a file. */
+    public Recorder copy() {
+        Recorder copy = new Recorder();
+        copy.moments.addAll(all());
+        return copy;
     }
 
     /** Something was heard at this time, or before it. */

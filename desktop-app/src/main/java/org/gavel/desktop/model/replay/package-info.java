@@ -6,6 +6,6 @@
  * <p>Invariants: a replay sends nothing and changes nothing; seeking backwards gives the same state as playing from
  * the beginning to that position.
  *
- * <p>Limits: {@code Recorder.MOMENTS_MAX} and {@code TraceFile.LINES_MAX}. Tested in {@code ReplayFeedTest}.
+ * <p>Limits: {@code Recorder.MOMENTS_MAX}, {@code STATUSES_MAX} and {@code TraceFile.LINES_MAX}. Tested in {@code ReplayFeedTest}.
  */
 package org.gavel.desktop.model.replay;

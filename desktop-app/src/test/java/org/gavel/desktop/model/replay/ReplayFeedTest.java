@@ -204,6 +204,18 @@ class ReplayFeedTest {
     }
 
     @Test
+    void shouldKeepFewerStatusesThanEventsBecauseTheyAreLarger() {
+        FakeFeed feed = FakeFeed.ringOf(1);
+        Recorder recorder = new Recorder();
+        ClusterModel model = new ClusterModel();
+        for (int i = 0; i < Recorder.STATUSES_MAX + 2; i++) {
+            feed.say(Statuses.member(0, 1));
+            tick(feed, model, recorder);
+        }
+        assertThat(recorder.size()).isEqualTo(Recorder.STATUSES_MAX);
+    }
+
+    @Test
     void shouldKeepPlayingWhileHeldAndMoveOnByItself() throws IOException {
         ReplayFeed replay = open(recorded());
         replay.hold();
