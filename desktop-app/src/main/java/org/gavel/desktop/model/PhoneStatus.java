@@ -32,6 +32,11 @@ public record PhoneStatus(State state, Optional<WebLinks> links, WebDirectory di
         return new PhoneStatus(state, Optional.empty(), WebDirectory.EMPTY);
     }
 
+    /** Returns the links if a phone can open them, which it cannot on this computer's loopback address. */
+    public Optional<WebLinks> forPhones() {
+        return links.filter(web -> !web.isLoopback());
+    }
+
     /** Returns the address at which a node has announced that it serves the page. */
     public Optional<String> addressOf(Uid node) {
         return directory.addresses().stream()

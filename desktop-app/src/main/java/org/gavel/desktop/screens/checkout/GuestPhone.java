@@ -47,13 +47,13 @@ final class GuestPhone {
     }
 
     void show() {
-        boolean served = desk.phones().get().links().isPresent();
+        boolean served = desk.phones().get().forPhones().isPresent();
         row(
                         "code",
                         "Show a sign-in code",
                         served
                                 ? "The guest scans it to bid as paddle " + paddle + ", on a new phone too."
-                                : "There is no code to show, because the page for phones does not answer.",
+                                : "There is no code to show, because no phone can open the bidding page.",
                         this::signIn)
                 .setDisable(!served);
         row(

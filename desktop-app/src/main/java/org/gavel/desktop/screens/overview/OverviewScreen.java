@@ -307,7 +307,7 @@ public final class OverviewScreen implements Screen {
     }
 
     private void showCode(EventStatus event, PhoneStatus phones) {
-        Optional<WebLinks> reachable = phones.links().filter(links -> !links.isLoopback());
+        Optional<WebLinks> reachable = phones.forPhones();
         reachable.ifPresent(links -> code.show(links.event()));
         code.setVisible(reachable.isPresent());
         noCode.setVisible(reachable.isEmpty());

@@ -13,7 +13,10 @@ import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.web.WebLinks;
 
-/** A QR code beside its address and some advice. While no node serves the page, only the advice is shown. */
+/**
+ * A QR code beside its address and some advice. While no node serves the page, only the advice is shown. There is no
+ * code for an address that no phone can open.
+ */
 final class CodeCard extends HBox {
     private static final String COPY = "Copy the link";
 
@@ -65,8 +68,9 @@ final class CodeCard extends HBox {
             link = newLink;
             copy.setText(COPY);
         }
-        Visibility.show(!link.isEmpty(), code, details);
-        if (!link.isEmpty()) {
+        Visibility.show(!link.isEmpty(), details);
+        Visibility.show(status.forPhones().isPresent(), code);
+        if (code.isVisible()) {
             code.show(link);
         }
         address.setText(status.shortAddress());

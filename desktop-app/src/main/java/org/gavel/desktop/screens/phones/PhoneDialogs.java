@@ -29,7 +29,7 @@ public final class PhoneDialogs {
         poster.setId(Ids.yes(INVITATION));
         show(desk, overlay, status -> {
             card.show(status, status.links().map(WebLinks::event).orElse(""), advice(desk, status));
-            Visibility.show(status.links().isPresent(), poster);
+            Visibility.show(status.forPhones().isPresent(), poster);
         });
     }
 
@@ -43,12 +43,10 @@ public final class PhoneDialogs {
                         + " and see the bill. The short code to type instead is " + signIn.shortCode() + ".",
                 "");
         show(desk, overlay, status -> {
-            boolean reachable =
-                    status.links().filter(links -> !links.isLoopback()).isPresent();
             card.show(
                     status,
                     status.links().map(links -> links.signIn(signIn.token())).orElse(""),
-                    reachable ? privacy : advice(desk, status));
+                    status.forPhones().isPresent() ? privacy : advice(desk, status));
         });
     }
 

@@ -56,6 +56,7 @@ final class ProjectorCode extends VBox {
 
     private void show(GuestLanguage words, WebLinks links, String saleId, String shortAddress) {
         invitation.setText(words.text(links.isLoopback() ? "projector.thisComputer" : "print.scanToBid"));
+        Visibility.show(!links.isLoopback(), code);
         code.show(links.sale(saleId));
         address.setText(shortAddress);
         joinCode.setText(links.joinCode());
