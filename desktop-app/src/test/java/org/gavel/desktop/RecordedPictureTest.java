@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.gavel.desktop.export.PackedPicture;
+import javafx.scene.image.Image;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.launch.DesktopOptions;
@@ -24,6 +24,7 @@ import org.gavel.desktop.shell.MainWindow;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.web.Computer;
@@ -90,12 +91,14 @@ class RecordedPictureTest {
         return file;
     }
 
-    private static PackedPicture draw(Start start, ClusterFeed feed) throws Exception {
+    private Image draw(Start start, ClusterFeed feed) throws Exception {
         TestWindow.open(FakeFeed.ringOf(1)).close();
-        CompletableFuture<PackedPicture> picture = new CompletableFuture<>();
+        CompletableFuture<SaveDialog.Writing> picture = new CompletableFuture<>();
         MainWindow window = TestWindow.call(() -> start.draw(feed, picture));
         try {
-            return picture.get(TIMEOUT_S, TimeUnit.SECONDS);
+            Path file = folder.resolve("x.png");
+            picture.get(TIMEOUT_S, TimeUnit.SECONDS).to(file);
+            return new Image(file.toUri().toString());
         } finally {
             TestWindow.run(() -> {
                 window.window().hide();
@@ -116,7 +119,7 @@ class RecordedPictureTest {
         Start start =
                 at == null ? start(recorded(seconds, events, end)) : start(recorded(seconds, events, end), "--at", at);
         ClusterFeed feed = start.feed();
-        assertThat(draw(start, feed).width()).isEqualTo(1_000);
+        assertThat(draw(start, feed).getWidth()).isEqualTo(1_000);
         ReplayControls replay = ReplayControls.of(feed).orElseThrow();
         assertThat(replay.positionMs() - replay.beginMs()).isEqualTo(placeMs);
     }

@@ -3,6 +3,7 @@ package org.gavel.desktop.export;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import javafx.scene.image.Image;
@@ -25,7 +26,7 @@ public record PackedPicture(int width, int height, byte[] rows) {
     public static final class Packer {
         private final int width;
         private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        private final Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION);
+        private final Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION);
         private final DeflaterOutputStream out = new DeflaterOutputStream(packed, deflater);
         private int height;
 
@@ -33,12 +34,20 @@ public record PackedPicture(int width, int height, byte[] rows) {
             this.width = width;
         }
 
-        /** Adds a strip below the previous ones. It must have the same width. */
+        /**
+         * Adds an opaque strip below the previous ones. It must have the same width.
+         *
+         * @throws IllegalStateException if a row was not drawn; JavaFX reports a failed snapshot in no other way
+         */
         public void add(Image strip) {
             int[] argb = new int[width];
             byte[] row = new byte[1 + 3 * width];
             for (int y = 0; y < (int) strip.getHeight(); y++) {
                 strip.getPixelReader().getPixels(0, y, width, 1, PixelFormat.getIntArgbInstance(), argb, 0, width);
+                if (Arrays.stream(argb).allMatch(pixel -> pixel == 0)) {
+                    throw new IllegalStateException("The picture could not be drawn, probably for lack of memory."
+                            + " Restart the app, and try again.");
+                }
                 for (int x = 0; x < width; x++) {
                     row[1 + 3 * x] = (byte) (argb[x] >> 16);
                     row[2 + 3 * x] = (byte) (argb[x] >> 8);

@@ -3,20 +3,26 @@ package org.gavel.desktop.export;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.gavel.node.text.AtomicFile;
 
 /**
- * Writes a picture as a one-page PDF (ISO 32000-1), using the same compressed bytes as a PNG. A PDF library would be
- * larger than the app itself.
+ * Writes pictures as the A4 pages of a PDF (ISO 32000-1), using the same compressed bytes as a PNG. A PDF library would
+ * be larger than the app itself.
  */
 public final class PdfFile {
-    private static final double POINTS_PER_INCH = 72;
-    /** The height of an A4 sheet, in points. */
-    private static final double SHEET_HEIGHT = 842;
+    /** The size of an A4 sheet, in points. */
+    private static final double SHEET_WIDTH = 595.28;
+
+    private static final double SHEET_HEIGHT = 841.89;
+    private static final double TOP_MARGIN = 31.5;
+    /** The catalogue, the list of pages and the properties come first. Each page then has three objects. */
+    private static final int FIRST_PAGE = 4;
 
     private static final int ENTRY_BYTES = 10;
     /** A comment of four bytes above 127 tells programs that transfer files that this one is binary (section 7.5.2). */
@@ -27,26 +33,45 @@ public final class PdfFile {
     /**
      * Writes the file.
      *
+     * @param pages each fills the width of its sheet, and begins below the top margin
      * @param title the title in the document's properties
-     * @param dotsPerInch the print resolution; a picture that is too tall is scaled to fit an A4 sheet
      * @throws IOException if the file cannot be written
      */
-    public static void write(PackedPicture picture, String title, double dotsPerInch, Path file) throws IOException {
-        double dots = Math.max(dotsPerInch, picture.height() * POINTS_PER_INCH / SHEET_HEIGHT);
-        String widthPt = number(picture.width() * POINTS_PER_INCH / dots);
-        String heightPt = number(picture.height() * POINTS_PER_INCH / dots);
-        byte[] drawing = ascii("q " + widthPt + " 0 0 " + heightPt + " 0 0 cm /Picture Do Q");
+    public static void write(List<PackedPicture> pages, String title, Path file) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         List<Integer> offsets = new ArrayList<>();
         out.writeBytes(ascii("%PDF-1.4\n"));
         out.writeBytes(BINARY_COMMENT);
+        String kids = IntStream.range(0, pages.size())
+                .mapToObj(page -> FIRST_PAGE + 3 * page + " 0 R")
+                .collect(Collectors.joining(" "));
         object(out, offsets, "<< /Type /Catalog /Pages 2 0 R >>", null);
-        object(out, offsets, "<< /Type /Pages /Kids [3 0 R] /Count 1 >>", null);
+        object(out, offsets, "<< /Type /Pages /Kids [" + kids + "] /Count " + pages.size() + " >>", null);
+        object(out, offsets, "<< /Title <" + hex(title) + "> /Producer (Gavel) >>", null);
+        pages.forEach(picture -> page(out, offsets, picture));
+        int table = out.size();
+        StringBuilder end = new StringBuilder("xref\n0 " + (offsets.size() + 1) + "\n0000000000 65535 f \n");
+        offsets.forEach(offset -> end.append(String.format(Locale.ROOT, "%0" + ENTRY_BYTES + "d 00000 n \n", offset)));
+        end.append("trailer\n<< /Size ")
+                .append(offsets.size() + 1)
+                .append(" /Root 1 0 R /Info 3 0 R >>\nstartxref\n")
+                .append(table)
+                .append("\n%%EOF\n");
+        out.writeBytes(ascii(end.toString()));
+        AtomicFile.writeDocument(file, out::writeTo);
+    }
+
+    private static void page(ByteArrayOutputStream out, List<Integer> offsets, PackedPicture picture) {
+        int own = offsets.size() + 1;
+        double height = SHEET_WIDTH * picture.height() / picture.width();
+        byte[] drawing = ascii("q " + number(SHEET_WIDTH) + " 0 0 " + number(height) + " 0 "
+                + number(SHEET_HEIGHT - TOP_MARGIN - height) + " cm /Picture Do Q");
         object(
                 out,
                 offsets,
-                "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 " + widthPt + " " + heightPt
-                        + "] /Contents 4 0 R /Resources << /XObject << /Picture 5 0 R >> >> >>",
+                "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 " + number(SHEET_WIDTH) + " " + number(SHEET_HEIGHT)
+                        + "] /Contents " + (own + 1) + " 0 R /Resources << /XObject << /Picture " + (own + 2)
+                        + " 0 R >> >> >>",
                 null);
         object(out, offsets, "<< /Length " + drawing.length + " >>", drawing);
         object(
@@ -57,17 +82,6 @@ public final class PdfFile {
                         + " /DecodeParms << /Predictor 15 /Colors 3 /BitsPerComponent 8 /Columns " + picture.width()
                         + " >> /Length " + picture.rows().length + " >>",
                 picture.rows());
-        object(out, offsets, "<< /Title <" + hex(title) + "> /Producer (Gavel) >>", null);
-        int table = out.size();
-        StringBuilder end = new StringBuilder("xref\n0 " + (offsets.size() + 1) + "\n0000000000 65535 f \n");
-        offsets.forEach(offset -> end.append(String.format(Locale.ROOT, "%0" + ENTRY_BYTES + "d 00000 n \n", offset)));
-        end.append("trailer\n<< /Size ")
-                .append(offsets.size() + 1)
-                .append(" /Root 1 0 R /Info 6 0 R >>\nstartxref\n")
-                .append(table)
-                .append("\n%%EOF\n");
-        out.writeBytes(ascii(end.toString()));
-        Files.write(file, out.toByteArray());
     }
 
     private static void object(ByteArrayOutputStream out, List<Integer> offsets, String dictionary, byte[] stream) {

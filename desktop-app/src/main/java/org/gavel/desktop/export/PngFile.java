@@ -5,10 +5,10 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 import javafx.scene.image.Image;
+import org.gavel.node.text.AtomicFile;
 
 /** Writes a picture as PNG (RFC 2083: eight bits each of red, green, blue; no filter), so that no other toolkit is needed for it. */
 public final class PngFile {
@@ -25,7 +25,7 @@ public final class PngFile {
 
     /** @throws IOException if the file cannot be written */
     public static void write(PackedPicture picture, Path file) throws IOException {
-        try (OutputStream out = Files.newOutputStream(file)) {
+        AtomicFile.writeDocument(file, out -> {
             out.write(SIGNATURE);
             ByteArrayOutputStream header = new ByteArrayOutputStream();
             DataOutputStream fields = new DataOutputStream(header);
@@ -35,7 +35,7 @@ public final class PngFile {
             chunk(out, "IHDR", header.toByteArray());
             chunk(out, "IDAT", picture.rows());
             chunk(out, "IEND", new byte[0]);
-        }
+        });
     }
 
     private static void chunk(OutputStream out, String type, byte[] content) throws IOException {

@@ -13,6 +13,9 @@ public final class Failures {
 
     public static String message(Throwable failure) {
         Throwable cause = cause(failure);
+        if (cause instanceof OutOfMemoryError) {
+            return "The app ran out of memory. Restart it, and try again.";
+        }
         return cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 }

@@ -12,13 +12,15 @@ import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javafx.application.Platform;
+import javafx.scene.image.Image;
 import javafx.stage.Stage;
-import org.gavel.desktop.export.PackedPicture;
 import org.gavel.desktop.export.Picture;
+import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.feed.AppHistory;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.DemoShow;
 import org.gavel.desktop.feed.FailedFeed;
+import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.Identities;
 import org.gavel.desktop.feed.LiveFeed;
@@ -37,6 +39,8 @@ import org.gavel.desktop.shell.MainWindow;
 import org.gavel.desktop.shell.NotesExport;
 import org.gavel.desktop.shell.snapshot.ReplayedPicture;
 import org.gavel.desktop.ui.NotesPart;
+import org.gavel.desktop.ui.Notice;
+import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityFile;
@@ -113,7 +117,7 @@ public final class Start {
             // A window says so and offers another card; nobody could answer a picture.
             throw new UncheckedIOException(failed.why(), new IOException(failed.why()));
         }
-        CompletableFuture<PackedPicture> picture = new CompletableFuture<>();
+        CompletableFuture<SaveDialog.Writing> picture = new CompletableFuture<>();
         Platform.setImplicitExit(false);
         startToolkit(feed, () -> start.draw(feed, picture));
         int code = DONE;
@@ -121,8 +125,11 @@ public final class Start {
             if (options.demo && feed instanceof LiveFeed live) {
                 DemoShow.start(live.settings());
             }
-            NotesExport.write(picture.get(PICTURE_S_MAX, TimeUnit.SECONDS), "Cluster " + feed.cluster(), options.snapshot);
-        } catch (InterruptedException | ExecutionException | TimeoutException e) {
+            picture.get(PICTURE_S_MAX, TimeUnit.SECONDS).to(options.snapshot);
+        } catch (ExecutionException | RuntimeException | OutOfMemoryError e) {
+            System.err.println(options.snapshot + " was not written. " + Failures.message(e instanceof ExecutionException ? e.getCause() : e));
+            code = FAILED;
+        } catch (InterruptedException | TimeoutException e) {
             System.err.println("The picture was not ready within " + PICTURE_S_MAX + " s; please report this, and include the recording if there is one");
             code = FAILED;
         } catch (IOException e) {
@@ -149,8 +156,8 @@ public final class Start {
         }
     }
 
-    /** The window is drawn, and not closed. */
-    public MainWindow draw(ClusterFeed feed, CompletableFuture<PackedPicture> picture) {
+    /** Opens the window, and completes the future with what writes its picture. The window must stay open until that is written. */
+    public MainWindow draw(ClusterFeed feed, CompletableFuture<SaveDialog.Writing> picture) {
         long openedNs = System.nanoTime();
         Stage stage = new Stage();
         MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly);
@@ -165,10 +172,17 @@ public final class Start {
             if (!picture.isDone() && ready.getAsBoolean()) {
                 window.scene().getRoot().applyCss();
                 window.scene().getRoot().layout();
-                picture.complete(NotesExport.isPdf(options.snapshot) ? new NotesExport(window).draw(NotesPart.PAGE) : PackedPicture.of(window.scene().snapshot(null)));
+                picture.completeAsync(() -> NotesExport.isPdf(options.snapshot) ? new NotesExport(window).of(NotesPart.PAGE) : png(window.scene().snapshot(null)), Runnable::run);
             }
         });
         return window;
+    }
+
+    private static SaveDialog.Writing png(Image drawn) {
+        return file -> {
+            PngFile.write(drawn, file);
+            return Notice.of("Exported", file.toString());
+        };
     }
 
     public ClusterFeed feed() {

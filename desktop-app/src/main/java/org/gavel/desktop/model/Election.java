@@ -7,6 +7,7 @@ import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * A finished election, with the summary that every screen shows.
@@ -14,8 +15,9 @@ import org.gavel.protocol.identity.Uid;
  * @param account the facts, with times on the feed's clock
  * @param sentence the summary, ending with a full stop
  * @param steps what happened, in causal order, with the times and the trace events
+ * @param events the nodes' events that the app has of it, which outlast the recording
  */
-public record Election(ElectionAccount account, String sentence, List<Step> steps) {
+public record Election(ElectionAccount account, String sentence, List<Step> steps, List<TraceEvent> events) {
     /** A replay starts this long before the first sign of the failure, to show the healthy state. */
     private static final long BEFORE_MS = 1_500;
 
@@ -23,6 +25,11 @@ public record Election(ElectionAccount account, String sentence, List<Step> step
     private static final long WAIT_MAX_MS = 5_000;
     /** The leader and its replicas date one record within this time of each other. */
     private static final long COPY_LAG_MS = 2_000;
+
+    /** Creates an election of which no events are kept. */
+    public Election(ElectionAccount account, String sentence, List<Step> steps) {
+        this(account, sentence, steps, List.of());
+    }
 
     /** Returns whether the script describes this election. */
     public boolean isOf(ElectionScript script) {

@@ -93,7 +93,10 @@ public final class ElectionHistory implements ElectionSource {
         ElectionEvidence evidence =
                 new ElectionEvidence(account.group(), account.former(), account.leader(), accounts.events(account));
         return new Election(
-                account, PlainText.line(account.sentence(names)), new ScriptWriter(evidence, names).steps());
+                account,
+                PlainText.line(account.sentence(names)),
+                new ScriptWriter(evidence, names).steps(),
+                evidence.events());
     }
 
     private void readRecalled() {

@@ -1,13 +1,19 @@
 package org.gavel.desktop.shell;
 
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javafx.scene.Scene;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.export.PackedPicture;
 import org.gavel.desktop.export.PdfFile;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.model.replay.Recorder;
+import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.shell.snapshot.NotesPage;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.NotesPart;
@@ -16,8 +22,8 @@ import org.gavel.desktop.ui.SaveDialog;
 
 /** Exports pages for a student's notes, at print resolution and always in the light theme. */
 public final class NotesExport {
-    private static final double DOTS_PER_INCH = 96;
-    private static final double SCALE = 3;
+    /** The JavaFX thread draws this many rows of the layout at a time. */
+    private static final int STRIP = 96;
 
     private final Desk desk;
 
@@ -25,26 +31,52 @@ public final class NotesExport {
         this.desk = desk;
     }
 
-    public PackedPicture draw(NotesPart part) {
-        NotesPage page = new NotesPage(
+    /** Copies what the app knows now. The result writes a PDF if the file's name ends in .pdf, and else a PNG. */
+    public SaveDialog.Writing of(NotesPart part) {
+        NotesPage.Content content = new NotesPage.Content(
                 part,
                 desk.feed().cluster(),
                 desk.view().get(),
                 desk.board().get(),
-                desk.past().recorder(),
-                SCALE);
-        Scene scene = new Scene(page);
-        Theme.lighten(scene, desk.window().getScene());
-        return page.draw(SCALE);
+                desk.selectedAuction().get());
+        Recorder recorded = desk.past().recorder().copy();
+        return file -> {
+            List<PackedPicture> sheets = draw(content, recorded, isPdf(file));
+            if (isPdf(file)) {
+                PdfFile.write(sheets, part.title() + ", cluster " + content.cluster(), file);
+            } else {
+                PngFile.write(sheets.get(0), file);
+            }
+            return Notice.of("Exported", file.toString());
+        };
     }
 
-    /** Writes a PDF if the file name ends in .pdf, and a PNG otherwise. */
-    public static void write(PackedPicture page, String title, Path file) throws IOException {
-        if (isPdf(file)) {
-            PdfFile.write(page, title, DOTS_PER_INCH * SCALE, file);
-        } else {
-            PngFile.write(page, file);
+    private List<PackedPicture> draw(NotesPage.Content content, Recorder recorded, boolean onSheets) {
+        Optional<PrintedDiagram> diagram =
+                content.election().map(election -> new PrintedDiagram(election, recorded.events(), content.view()));
+        if (content.part() == NotesPart.DIAGRAM
+                && diagram.map(PrintedDiagram::isEmpty).orElse(true)) {
+            throw new IllegalStateException("The app has no messages of the last election. Export the next one.");
         }
+        NotesPage page = onFxThread(() -> {
+            NotesPage built = new NotesPage(content, diagram);
+            Theme.lighten(new Scene(built), desk.window().getScene());
+            return built;
+        });
+        List<PackedPicture> sheets = new ArrayList<>();
+        for (NotesPage.Band sheet : onFxThread(() -> page.layOut(onSheets))) {
+            PackedPicture.Packer packer = new PackedPicture.Packer(NotesPage.WIDTH * NotesPage.SCALE);
+            for (int top = sheet.top(); top < sheet.bottom(); top += STRIP) {
+                NotesPage.Band strip = new NotesPage.Band(top, Math.min(top + STRIP, sheet.bottom()));
+                packer.add(onFxThread(() -> page.draw(strip)));
+            }
+            sheets.add(packer.done());
+        }
+        return sheets;
+    }
+
+    private <T> T onFxThread(Supplier<T> step) {
+        return CompletableFuture.supplyAsync(step, desk.ui()).join();
     }
 
     public static boolean isPdf(Path file) {
@@ -52,15 +84,14 @@ public final class NotesExport {
     }
 
     void save(NotesPart part) {
-        String cluster = desk.feed().cluster();
         SaveDialog.ask(
                 desk,
                 "Export: " + part.title(),
-                name(cluster, part),
+                name(desk.feed().cluster(), part),
                 "Nothing was exported",
-                file -> {
-                    write(draw(part), part.title() + ", cluster " + cluster, file);
-                    return Notice.of("Exported", file.toString());
+                () -> {
+                    desk.notify(Notice.of("Exporting…", "The app is drawing the pages."));
+                    return of(part);
                 },
                 new FileChooser.ExtensionFilter("PDF or PNG, by file extension", "*.pdf", "*.png"));
     }

@@ -123,7 +123,7 @@ final class RewindScreens extends ScreenHost {
 
     @Override
     public Executor ui() {
-        return pump;
+        return live.ui(); // An export must be able to finish after the replay has been left.
     }
 
     // ---------------------------------------------------------------- delegated to the main window

@@ -2,12 +2,15 @@ package org.gavel.desktop.ui;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.feed.Background;
 import org.gavel.node.text.FileTrouble;
 
-/** Saves something to a file that the user chooses. */
+/** Saves something to a file that the user chooses, without holding up the window. */
 public final class SaveDialog {
-    /** Writes the content to the chosen file. */
+    /** Writes the content to the chosen file. It runs in the background, and must leave no unfinished file. */
     public interface Writing {
         /** Writes the file and returns the notice to show. */
         Notice to(Path file) throws IOException;
@@ -21,18 +24,37 @@ public final class SaveDialog {
      * @param title the dialog's title
      * @param name the suggested file name
      * @param failure the heading of the notice if the file cannot be written
+     * @param content copies what is to be saved, on the JavaFX thread, once the file is chosen
      */
     public static void ask(
             Desk desk,
             String title,
             String name,
             String failure,
-            Writing writing,
+            Supplier<Writing> content,
             FileChooser.ExtensionFilter... filters) {
-        desk.chooseFileToSave(title, name, filters).ifPresent(file -> desk.notify(write(file, failure, writing)));
+        desk.chooseFileToSave(title, name, filters).ifPresent(file -> {
+            try {
+                save(desk, file, failure, content.get());
+            } catch (RuntimeException | OutOfMemoryError e) {
+                desk.notify(Notice.failure(failure, e));
+            }
+        });
     }
 
-    /** Writes the file and returns the notice to show, whether it succeeded or not. */
+    /** Writes the file in the background, and shows the outcome. The result says whether it was written. */
+    public static CompletableFuture<Boolean> save(Desk desk, Path file, String failure, Writing writing) {
+        return Background.call(() -> write(file, failure, writing))
+                .handleAsync(
+                        (written, error) -> {
+                            Notice notice = error == null ? written : Notice.failure(failure, error);
+                            desk.notify(notice);
+                            return !notice.warning();
+                        },
+                        desk.ui());
+    }
+
+    /** Writes the file on this thread, and returns the notice to show, also if the file cannot be written. */
     public static Notice write(Path file, String failure, Writing writing) {
         try {
             return writing.to(file);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.InflaterInputStream;
@@ -19,18 +20,20 @@ class PdfFileTest {
     @TempDir
     Path folder;
 
-    private String write(int width, int height) throws IOException {
-        WritableImage drawn = new WritableImage(width, height);
-        drawn.getPixelWriter().setColor(1, 0, Color.rgb(1, 2, 3));
+    private String write(int pages) throws IOException {
+        WritableImage drawn = new WritableImage(7, 3);
+        for (int y = 0; y < 3; y++) {
+            drawn.getPixelWriter().setColor(1, y, Color.rgb(1, 2, 3));
+        }
         Path file = folder.resolve("page.pdf");
-        PdfFile.write(PackedPicture.of(drawn), "fjord leads; Grüße", 288, file);
+        PdfFile.write(Collections.nCopies(pages, PackedPicture.of(drawn)), "fjord leads; Grüße", file);
         return new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1);
     }
 
     /** PDF readers locate objects only by their offsets. */
     @Test
     void shouldListTheOffsetOfEveryObjectAndContainThePixels() throws IOException {
-        String text = write(7, 3);
+        String text = write(1);
         int table = Integer.parseInt(text.substring(text.indexOf("startxref\n") + 10, text.indexOf("\n%%EOF")));
         assertThat(text.substring(table)).startsWith("xref\n0 7\n");
         Matcher entry = Pattern.compile("(\\d{10}) 00000 n ").matcher(text.substring(table));
@@ -49,12 +52,13 @@ class PdfFileTest {
     /** ISO 32000-1, 7.5.2: programs that transfer files tell binary data from text by this line. */
     @Test
     void shouldFollowTheHeaderWithACommentOfFourBinaryBytes() throws IOException {
-        assertThat(write(7, 3).split("\n")[1]).matches("%[\\x80-\\xFF]{4,}");
+        assertThat(write(1).split("\n")[1]).matches("%[\\x80-\\xFF]{4,}");
     }
 
     @Test
-    void shouldMakeALongPageFitASheet() throws IOException {
-        assertThat(write(100, 400)).contains("/MediaBox [0 0 25.00 100.00]");
-        assertThat(write(10, 5_000)).contains(" 842.00]");
+    void shouldPutEachPictureOnAnA4Sheet() throws IOException {
+        String text = write(2);
+        assertThat(text).contains("/Kids [4 0 R 7 0 R] /Count 2", "/Contents 8 0 R", "/Picture 9 0 R");
+        assertThat(text.split("/MediaBox \\[0 0 595.28 841.89]")).hasSize(3);
     }
 }

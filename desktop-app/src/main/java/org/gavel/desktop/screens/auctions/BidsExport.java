@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -19,6 +19,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.text.AtomicFile;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
@@ -46,13 +47,8 @@ final class BidsExport {
                 desk.event().isPresent() || model.sales().values().stream().anyMatch(SaleModel::isClerk);
         desk.notifyFailure(
                 read(desk.house(), model, isStaff)
-                        .thenApplyAsync(auctions -> SaveDialog.write(file, FAILED, chosen -> write(chosen, auctions)))
-                        .thenAcceptAsync(
-                                result -> {
-                                    desk.withdraw(waiting);
-                                    desk.notify(result);
-                                },
-                                desk.ui()),
+                        .thenCompose(auctions -> SaveDialog.save(desk, file, FAILED, chosen -> write(chosen, auctions)))
+                        .whenCompleteAsync((written, failure) -> desk.withdraw(waiting), desk.ui()),
                 FAILED);
     }
 
@@ -90,8 +86,8 @@ final class BidsExport {
 
     /** Writes the file and returns the notice for the user. */
     static Notice write(Path file, List<BidsCsv.Auction> auctions) throws IOException {
-        Files.writeString(
-                file, new BidsCsv(Locale.getDefault(Locale.Category.FORMAT), ZoneId.systemDefault()).of(auctions));
+        String csv = new BidsCsv(Locale.getDefault(Locale.Category.FORMAT), ZoneId.systemDefault()).of(auctions);
+        AtomicFile.writeDocument(file, csv.getBytes(StandardCharsets.UTF_8));
         int bids = auctions.stream().mapToInt(auction -> auction.bids().size()).sum();
         long incomplete =
                 auctions.stream().filter(auction -> !auction.gaps().isEmpty()).count();

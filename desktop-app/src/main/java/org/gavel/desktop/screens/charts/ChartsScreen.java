@@ -7,6 +7,7 @@ import javafx.scene.Parent;
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.image.Image;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Region;
@@ -173,9 +174,12 @@ public final class ChartsScreen implements Screen {
     }
 
     private void export() {
-        SaveDialog.ask(desk, "Export the charts", "gavel-charts.png", "The charts were not exported", file -> {
-            PngFile.write(picture.snapshot(null, null), file);
-            return Notice.of("Charts exported", file.toString());
+        SaveDialog.ask(desk, "Export the charts", "gavel-charts.png", "The charts were not exported", () -> {
+            Image drawn = picture.snapshot(null, null);
+            return file -> {
+                PngFile.write(drawn, file);
+                return Notice.of("Charts exported", file.toString());
+            };
         });
     }
 

@@ -1,6 +1,6 @@
 package org.gavel.desktop.screens.learn;
 
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +9,7 @@ import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
+import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.Markup;
 
 /** Keeps a student's predictions since the app was started, and saves them as one page to hand in. */
@@ -53,8 +54,9 @@ final class Results {
 
     /** Asks for a file, and writes the page there. */
     void save(Desk desk, String student, LocalDate date) {
+        List<Attempt> made = List.copyOf(attempts);
         SaveDialog.Writing writing = file -> {
-            Files.writeString(file, page(student, date));
+            AtomicFile.writeDocument(file, page(made, student, date).getBytes(StandardCharsets.UTF_8));
             return Notice.of("Results saved", "Open " + file + " in a browser to print it, or hand in the file.");
         };
         SaveDialog.ask(
@@ -62,11 +64,11 @@ final class Results {
                 "Save your results",
                 "gavel-results-" + date + ".html",
                 "Could not save the results",
-                writing,
+                () -> writing,
                 new FileChooser.ExtensionFilter("Web page", "*.html"));
     }
 
-    private String page(String student, LocalDate date) {
+    private static String page(List<Attempt> attempts, String student, LocalDate date) {
         List<Prediction> all = attempts.stream()
                 .flatMap(attempt -> attempt.predictions().stream())
                 .toList();

@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.stage.FileChooser.ExtensionFilter;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.ui.Desk;
@@ -24,6 +26,7 @@ import org.gavel.node.catalogue.results.Report;
 import org.gavel.node.catalogue.results.ResultsFile;
 import org.gavel.node.catalogue.results.ScanPoster;
 import org.gavel.node.catalogue.results.WifiCode;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.PrintedAddress;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.language.GuestLanguage;
@@ -53,8 +56,8 @@ public final class LedgerFiles {
         if (bills.isEmpty()) {
             desk.notify(Notice.warning("No bills", "Nothing has been sold or charged yet."));
         } else {
-            withDirectory(directory ->
-                    page("Save the bills", name, BillsPage.html(ledger, directory.event(), bills, LocalDate.now())));
+            withDirectory(directory -> page(
+                    "Save the bills", name, () -> BillsPage.html(ledger, directory.event(), bills, LocalDate.now())));
         }
     }
 
@@ -78,15 +81,20 @@ public final class LedgerFiles {
 
     private void paddleCards(GuestLanguage words, Ledger ledger, Path file) {
         String title = BillsPage.title(words, ledger);
-        Optional<WebLinks> links = desk.phones().get().links();
+        Optional<WebLinks> links = desk.phones().get().forPhones();
         List<PaddleCards.Card> cards = PaddleCards.of(ledger);
-        Runnable write = () -> writeCards(file, CardPage.ofPaddles(desk.house(), words, title, cards, links), links);
+        AuctionHouse house = desk.house();
+        Runnable write = () -> writeCards(
+                file,
+                Background.call(() -> CardPage.ofPaddles(house, words, title, cards, links))
+                        .thenCompose(page -> page),
+                links);
         if (links.isEmpty()) {
             write.run();
         } else if (desk.readOnly()) {
             writePage(
                     file,
-                    PaddleCards.html(words, title, cards),
+                    () -> PaddleCards.html(words, title, cards),
                     List.of("the cards have no QR codes, because this app is read-only"));
         } else {
             desk.feeds().withClerkName(write);
@@ -103,7 +111,7 @@ public final class LedgerFiles {
             desk.notify(Notice.warning("No lots", "Add a sale first."));
             return;
         }
-        Optional<WebLinks> links = desk.phones().get().links();
+        Optional<WebLinks> links = desk.phones().get().forPhones();
 
         CompletableFuture<CardPage> cards = CompletableFuture.allOf(sales.toArray(CompletableFuture<?>[]::new))
                 .thenCombineAsync(
@@ -119,16 +127,29 @@ public final class LedgerFiles {
 
     /** Writes the cards, and tells an event which address they carry. */
     private void writeCards(Path file, CompletableFuture<CardPage> cards, Optional<WebLinks> links) {
+        String noCodes = desk.phones().get().links().isPresent()
+                ? "the cards have no QR codes, because " + loopbackNote()
+                : CardPage.NO_WEB_NODE;
         desk.notifyFailure(
-                cards.thenAcceptAsync(
-                        page -> {
-                            if (writePage(file, page.html(), page.notes())
-                                    && !desk.readOnly()
-                                    && desk.phones().get().directory().event().isEvent()) {
-                                links.ifPresent(printed -> PrintedAddress.record(desk.house(), printed));
-                            }
-                        },
-                        desk.ui()),
+                cards.thenCompose(page -> writePage(
+                                file,
+                                page::html,
+                                page.notes().stream()
+                                        .map(note -> note.equals(CardPage.NO_WEB_NODE) ? noCodes : note)
+                                        .toList()))
+                        .thenAcceptAsync(
+                                written -> {
+                                    if (written
+                                            && !desk.readOnly()
+                                            && desk.phones()
+                                                    .get()
+                                                    .directory()
+                                                    .event()
+                                                    .isEvent()) {
+                                        links.ifPresent(printed -> PrintedAddress.record(desk.house(), printed));
+                                    }
+                                },
+                                desk.ui()),
                 NOT_SAVED);
     }
 
@@ -143,7 +164,16 @@ public final class LedgerFiles {
                             : "No node serves phones. Start one with --web 8080."));
             return;
         }
+        if (phones.forPhones().isEmpty()) {
+            desk.notify(Notice.warning("No poster", LedgerModel.sentence(loopbackNote())));
+            return;
+        }
         WifiCodeDialog.ask(desk, phones.directory().event().get(EventField.WIFI), code -> poster(phones, code));
+    }
+
+    private String loopbackNote() {
+        return "no phone can open this computer's address; "
+                + (desk.event().isPresent() ? "connect it to the guests' Wi-Fi" : "start the nodes with --bind lan");
     }
 
     private void poster(PhoneStatus phones, Optional<WifiCode> wifiCode) {
@@ -152,7 +182,7 @@ public final class LedgerFiles {
         CompletableFuture<CardPage> poster = desk.house()
                 .ledger()
                 .handle((ledger, failure) -> failure == null ? ledger.title() : "")
-                .thenApply(title -> new CardPage(
+                .thenApplyAsync(title -> new CardPage(
                         new ScanPoster(words, title, "", phones.directory(), wifiCode)
                                 .html(
                                         links.event(),
@@ -183,32 +213,33 @@ public final class LedgerFiles {
     }
 
     private CompletableFuture<Void> saveResults(Path file) {
-        CompletableFuture<Void> saved = desk.house().ledger().thenCompose(ledger -> BidsSheet.read(
-                        desk.house(), ledger, null, file)
-                .thenAcceptBothAsync(
-                        desk.house().visibleContacts(),
-                        (bids, contacts) -> writeResults(
-                                file, ledger, Report.ofEvent(ledger).withContacts(contacts), bids),
+        AuctionHouse house = desk.house();
+        CompletableFuture<Void> saved = house.ledger().thenCompose(ledger -> BidsSheet.read(house, ledger, null, file)
+                .thenCombine(
+                        house.visibleContacts(),
+                        (bids, contacts) -> SaveDialog.save(desk, file, NOT_SAVED, target -> {
+                            Report report = Report.ofEvent(ledger).withContacts(contacts);
+                            ResultsFile.write(target, report, bids, Locale.getDefault(Locale.Category.FORMAT));
+                            return Notice.of("Saved", target.toString());
+                        }))
+                .thenCompose(saving -> saving)
+                .thenAcceptAsync(
+                        written -> {
+                            if (written && desk.event().isPresent() && !desk.readOnly()) {
+                                // It only ticks a step, so a failure is ignored.
+                                house.changeEvent(SavedResults.record(ledger));
+                            }
+                        },
                         desk.ui()));
         desk.notifyFailure(saved, NOT_SAVED);
         return saved;
-    }
-
-    private void writeResults(Path file, Ledger ledger, Report report, BidsSheet bids) {
-        boolean written = write(file, target -> {
-            ResultsFile.write(target, report, bids, Locale.getDefault(Locale.Category.FORMAT));
-            return Notice.of("Saved", target.toString());
-        });
-        if (written && desk.event().isPresent() && !desk.readOnly()) {
-            desk.house().changeEvent(SavedResults.record(ledger)); // It only ticks a step, so a failure is ignored.
-        }
     }
 
     private static GuestLanguage words(WebDirectory directory) {
         return GuestLanguage.of(directory.event().locale());
     }
 
-    private void page(String title, String name, String html) {
+    private void page(String title, String name, Supplier<String> html) {
         choose(title, name + ".html", file -> writePage(file, html, List.of()), pageFilter());
     }
 
@@ -216,21 +247,14 @@ public final class LedgerFiles {
         return new ExtensionFilter("Web page", "*.html");
     }
 
-    private boolean writePage(Path file, String html, List<String> notes) {
-        return write(file, target -> {
-            ExportFile.writePage(target, html);
+    private CompletableFuture<Boolean> writePage(Path file, Supplier<String> html, List<String> notes) {
+        return SaveDialog.save(desk, file, NOT_SAVED, target -> {
+            ExportFile.writePage(target, html.get());
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
             return Notice.of("Saved", "Open " + target + " in a browser to print it." + more)
                     .withAction("Open to print", () -> desk.openInBrowser(target));
         });
-    }
-
-    /** Returns true if the file was written. */
-    private boolean write(Path file, SaveDialog.Writing writing) {
-        Notice notice = SaveDialog.write(file, NOT_SAVED, writing);
-        desk.notify(notice);
-        return !notice.warning();
     }
 
     private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.timeline;
 
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,6 +21,11 @@ import org.gavel.protocol.monitor.TraceEvent;
 final class HappenedBefore {
     /** One message: from its sending to its receipt. */
     record Arrow(TimelineEntry sent, TimelineEntry received) { }
+
+    /** Receives the vector clocks one by one. */
+    interface ClockReader {
+        void accept(TimelineEntry entry, Map<Uid, Long> clock) throws IOException;
+    }
 
     /** Numbers begin anew with each start of a node, which takes longer than this: what is sent so long after its namesake is another message. */
     private static final long NAMESAKE_MS = 1_000;
@@ -90,14 +96,16 @@ final class HappenedBefore {
     }
 
     /**
-     * The vector clock of each event (Fidge 1988, Mattern 1989), and an order in which every sending stands before its receipt.
+     * Hands over the vector clock of each event (Fidge 1988, Mattern 1989), in an order in which every sending stands before its receipt.
      *
-     * @return event to the count of events of each node that happened before it, itself included; nodes by uid
+     * @param reader receives the event, and the count of events of each node that happened before it, itself included
      */
-    Map<TimelineEntry, Map<Uid, Long>> vectorClocks() {
+    void vectorClocks(ClockReader reader) throws IOException {
         Map<Uid, Deque<TimelineEntry>> queues = new LinkedHashMap<>();
         entries.forEach(entry -> queues.computeIfAbsent(entry.event().node(), node -> new ArrayDeque<>()).add(entry));
-        Map<TimelineEntry, Map<Uid, Long>> clocks = new LinkedHashMap<>();
+        // A sending's clock is kept only until its last receipt, because all clocks of a large ring would fill the heap.
+        Map<Long, Integer> awaited = new HashMap<>();
+        arrows.forEach(arrow -> awaited.merge(arrow.sent().number(), 1, Integer::sum));
         Map<Long, Map<Uid, Long>> byNumber = new HashMap<>();
         Map<Uid, Map<Uid, Long>> present = new HashMap<>();
         int left = entries.size();
@@ -116,11 +124,16 @@ final class HappenedBefore {
                     Map<Uid, Long> clock = new LinkedHashMap<>(present.getOrDefault(node.getKey(), Map.of()));
                     if (sent != null && byNumber.containsKey(sent.number())) {
                         byNumber.get(sent.number()).forEach((uid, count) -> clock.merge(uid, count, Math::max));
+                        if (awaited.merge(sent.number(), -1, Integer::sum) == 0) {
+                            byNumber.remove(sent.number());
+                        }
                     }
                     clock.merge(node.getKey(), 1L, Long::sum);
                     present.put(node.getKey(), clock);
-                    byNumber.put(entry.number(), clock);
-                    clocks.put(entry, clock);
+                    if (awaited.containsKey(entry.number())) {
+                        byNumber.put(entry.number(), clock);
+                    }
+                    reader.accept(entry, clock);
                     done++;
                     left--;
                 }
@@ -128,7 +141,6 @@ final class HappenedBefore {
             // Two recordings of a node that came back under its uid may contradict each other: one receipt then stands without its sending.
             forced = done == 0;
         }
-        return clocks;
     }
 
     /** Nodes in the order of their first event. */

@@ -1,6 +1,12 @@
 package org.gavel.desktop.screens.timeline;
 
 import com.google.gson.JsonObject;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,16 +23,16 @@ final class ShiVizLog {
 
     private ShiVizLog() { }
 
-    static String of(List<TimelineEntry> entries, Wording wording) {
+    static void write(List<TimelineEntry> entries, Wording wording, OutputStream file) throws IOException {
         Map<Uid, String> hosts = hosts(entries, wording);
-        StringBuilder log = new StringBuilder(EXPRESSION).append("\n\n");
-        new HappenedBefore(entries).vectorClocks().forEach((entry, clock) -> {
+        Writer log = new BufferedWriter(new OutputStreamWriter(file, StandardCharsets.UTF_8)).append(EXPRESSION).append("\n\n");
+        new HappenedBefore(entries).vectorClocks((entry, clock) -> {
             JsonObject json = new JsonObject();
             clock.forEach((uid, count) -> json.addProperty(hosts.get(uid), count));
             log.append(oneLine(entry.event().protocol() + " " + entry.event().kind() + ": " + wording.traced(entry))).append('\n')
-                .append(hosts.get(entry.event().node())).append(' ').append(json).append('\n');
+                .append(hosts.get(entry.event().node())).append(' ').append(json.toString()).append('\n');
         });
-        return log.toString();
+        log.flush();
     }
 
     /** Hosts there are names without white space; two nodes of one name must differ. */

@@ -54,6 +54,10 @@ final class SpaceTimePane extends Pane {
     private TimelineEntry selected;
     private Set<Long> lit = Set.of();
     private boolean arranging;
+    /** The canvas covers only this band of the pane, in pixels of the layout. */
+    private double bandTop;
+
+    private double bandHeight = Double.MAX_VALUE;
 
     /**
      * Creates an empty pane.
@@ -91,6 +95,14 @@ final class SpaceTimePane extends Pane {
         if (headers.show(next.lanes(), view, user)) {
             requestLayout();
         }
+    }
+
+    /** Paints only a band of the scene. At print resolution, a canvas of the whole pane would fill the heap. */
+    void paintOnly(double sceneTop, double height) {
+        double top = Math.floor(sceneToLocal(0, sceneTop).getY());
+        bandTop = Math.max(0, top);
+        bandHeight = top < getHeight() && top + height >= 0 ? height + 1 : 0;
+        requestLayout();
     }
 
     /** Marks an entry, or none if it is null, and dims everything outside its past. */
@@ -162,15 +174,23 @@ final class SpaceTimePane extends Pane {
     }
 
     private void paint(double left, double unit, List<Rectangle2D> covered) {
-        double scale = Math.min(sharpness, Math.max(1, CANVAS_MAX / (plot.height() * unit)));
+        double height = Math.min(bandHeight, plot.height() * unit - bandTop);
+        canvas.setVisible(height > 0);
+        if (height <= 0) {
+            canvas.setHeight(0);
+            return;
+        }
+        double scale = Math.min(sharpness, Math.max(1, CANVAS_MAX / height));
         shrink.setX(1 / scale);
         shrink.setY(1 / scale);
         canvas.setLayoutX(left);
+        canvas.setLayoutY(bandTop);
         canvas.setWidth(plot.width() * unit * scale);
-        canvas.setHeight(plot.height() * unit * scale);
+        canvas.setHeight(height * scale);
         GraphicsContext graphics = canvas.getGraphicsContext2D();
         graphics.clearRect(0, 0, canvas.getWidth(), canvas.getHeight());
         graphics.save();
+        graphics.translate(0, -bandTop * scale);
         graphics.scale(unit * scale, unit * scale);
         SpaceTimeDiagram.Mark mark =
                 selected == null ? null : diagram.place(selected).orElse(null);

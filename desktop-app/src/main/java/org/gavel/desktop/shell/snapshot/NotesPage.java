@@ -3,115 +3,170 @@ package org.gavel.desktop.shell.snapshot;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Rectangle2D;
+import javafx.scene.Node;
 import javafx.scene.SnapshotParameters;
+import javafx.scene.image.Image;
 import javafx.scene.layout.VBox;
 import javafx.scene.transform.Transform;
-import org.gavel.desktop.export.PackedPicture;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.NotesPart;
+import org.gavel.protocol.monitor.GroupAccount;
 
 /**
- * A printable page with the last election's summary, the current ring and the election's messages. It is as wide as an
- * A4 sheet and as long as it needs to be.
+ * A handout with an election's summary, the ring and the election's messages. It is as wide as an A4 sheet, and is
+ * broken into sheets between its parts.
  */
 public final class NotesPage extends VBox {
-    /** The size of an A4 sheet at 96 dots per inch. */
-    private static final double WIDTH = 794;
+    /** The width of an A4 sheet at 96 dots per inch. */
+    public static final int WIDTH = 794;
+    /** The number of rendered pixels per layout pixel. */
+    public static final int SCALE = 3;
 
-    private static final double HEIGHT = 1_123;
     /** The padding that the style sheet gives the page. */
-    private static final double MARGIN = 42;
+    private static final int MARGIN = 42;
 
+    private static final int HEIGHT_ON_SHEET = 1_123 - 2 * MARGIN;
     private static final double RING_HEIGHT = 380;
+    private static final double LARGE_RING_HEIGHT = 570;
+    private static final int FEW_NODES = 12;
     private static final double FONT_PX = 14;
-    /** The number of pixel rows that are rendered at a time. */
-    private static final int STRIP = 256;
+    private static final DateTimeFormatter WHEN =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
-    private static final DateTimeFormatter WHEN = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
-
-    private final RingPane ring = new RingPane(uid -> {});
-    private final ClusterView view;
-    private final List<BoardLine> board;
+    /** A part of the page from top to bottom, in layout pixels. */
+    public record Band(int top, int bottom) {}
 
     /**
-     * Builds the page.
+     * What the app knew when the export began.
      *
      * @param board the auctions as the app lists them
-     * @param recorder the events that the app has recorded
-     * @param scale the number of rendered pixels per layout pixel
+     * @param chosen the auction that the user looks at, or an empty string
      */
-    public NotesPage(
-            NotesPart part, String cluster, ClusterView view, List<BoardLine> board, Recorder recorder, double scale) {
-        this.view = view;
-        this.board = board;
-        getStyleClass().addAll("gavel", "notes-page");
-        setPrefWidth(WIDTH);
-        Election election = view.elections().latest().orElse(null);
-        getChildren()
-                .add(Labels.wrapping(
-                        "Cluster " + cluster + " · "
-                                + WHEN.format(Instant.ofEpochMilli(view.nowMs()).atZone(ZoneId.systemDefault())),
-                        "subtle"));
-        if (part != NotesPart.RING) {
-            getChildren()
-                    .add(Labels.wrapping(
-                            election == null ? "No election was recorded." : election.sentence(), "title"));
+    public record Content(NotesPart part, String cluster, ClusterView view, List<BoardLine> board, String chosen) {
+        /** Returns the election that the handout is about. */
+        public Optional<Election> election() {
+            return view.elections().latest().filter(any -> part != NotesPart.RING);
         }
-        if (part != NotesPart.DIAGRAM) {
-            ring.dress(FONT_PX, true);
-            ring.setMinHeight(RING_HEIGHT);
-            ring.setPrefHeight(RING_HEIGHT);
-            ring.show(view, "", board);
-            getChildren().add(ring);
-            getChildren()
-                    .add(Labels.wrapping(
-                            "Each arrow points to a node's successor. The hexagon is the Idle Node Manager"
-                                    + " (INM), and a square is an auctioneer.",
-                            "subtle"));
-        }
-        if (part != NotesPart.RING) {
-            PrintedDiagram diagram = PrintedDiagram.of(recorder.events(), election, view, WIDTH - 2 * MARGIN, scale);
-            getChildren().add(diagram.picture());
-            getChildren()
-                    .add(Labels.wrapping(
-                            "Time runs from left to right. Each line is a node, and each arrow is a message."
-                                    + (diagram.leftOut() == 0
-                                            ? ""
-                                            : " The first " + diagram.leftOut() + " events did not fit."),
-                            "subtle"));
-        }
-        if (part == NotesPart.PAGE) {
-            setMinHeight(HEIGHT);
+
+        /** Returns the running auction that the ring shows, or an empty string for the manager's group. */
+        String auctionId() {
+            return election()
+                    .map(election -> view.accounts().auctions().stream()
+                            .filter(auction ->
+                                    auction.group() == election.account().group())
+                            .map(GroupAccount::auctionId)
+                            .findFirst()
+                            .orElse(""))
+                    .orElse(chosen);
         }
     }
 
-    /** Renders the page. Its style sheets must already be applied. */
-    public PackedPicture draw(double scale) {
+    private final RingPane ring = new RingPane(uid -> {});
+    private final Content content;
+    private final Optional<PrintedDiagram> diagram;
+
+    /** Builds the page, with the diagram of the content's election if it has one. */
+    public NotesPage(Content content, Optional<PrintedDiagram> diagram) {
+        this.content = content;
+        this.diagram = diagram;
+        getStyleClass().addAll("gavel", "notes-page");
+        setPrefWidth(WIDTH);
+        long atMs = content.election().map(Election::atMs).orElse(content.view().nowMs());
+        add("Cluster " + content.cluster() + " · " + WHEN.format(Instant.ofEpochMilli(atMs)), "subtle");
+        if (content.part() != NotesPart.RING) {
+            add(content.election().map(Election::sentence).orElse("No election was recorded."), "title");
+        }
+        if (content.part() != NotesPart.DIAGRAM) {
+            addRing();
+        }
+        diagram.ifPresent(this::addDiagram);
+    }
+
+    private void add(String text, String style) {
+        getChildren().add(Labels.wrapping(text, style));
+    }
+
+    private void addRing() {
+        ClusterView view = content.view();
+        ring.dress(FONT_PX, true);
+        ring.setMinHeight(view.nodes().size() <= FEW_NODES ? RING_HEIGHT : LARGE_RING_HEIGHT);
+        ring.show(view, content.auctionId(), content.board());
+        if (content.election().isPresent() && view.group(content.auctionId()).isEmpty()) {
+            // The middle of the ring would describe an auction that has nothing to do with the election.
+            ring.getStyleClass().add("without-auction");
+        }
+        getChildren().add(ring);
+        add(
+                "The ring at " + WHEN.format(Instant.ofEpochMilli(view.nowMs()))
+                        + ". Each arrow points to a node's successor. The hexagon is the Idle Node Manager (INM), and a"
+                        + " square is an auctioneer.",
+                "subtle");
+    }
+
+    private void addDiagram(PrintedDiagram printed) {
+        if (printed.isEmpty()) {
+            add("The app has no messages of this election to draw.", "subtle");
+            return;
+        }
+        getChildren().addAll(printed.rows(WIDTH - 2 * MARGIN, HEIGHT_ON_SHEET, SCALE));
+        add(
+                "Time runs from left to right. Each line is a node, and each arrow is a message."
+                        + (printed.leftOut() == 0 ? "" : " The first " + printed.leftOut() + " events did not fit."),
+                "subtle");
+    }
+
+    /**
+     * Lays out the page, whose style sheets must already be applied.
+     *
+     * @param onSheets whether it is broken into A4 sheets, or stays one picture with margins
+     * @return the part of the page that is on each sheet
+     */
+    public List<Band> layOut(boolean onSheets) {
         resize(WIDTH, prefHeight(WIDTH));
         layout();
         // After the first layout the figures know their sizes, so the ring is placed again.
-        ring.show(view, "", board);
+        ring.show(content.view(), content.auctionId(), content.board());
         applyCss();
         layout();
         ring.requestLayout();
         layout();
-        int width = (int) (WIDTH * scale);
-        int height = (int) (getHeight() * scale);
-        PackedPicture.Packer packer = new PackedPicture.Packer(width);
-        SnapshotParameters strip = new SnapshotParameters();
-        strip.setTransform(Transform.scale(scale, scale));
-        for (int top = 0; top < height; top += STRIP) {
-            strip.setViewport(new Rectangle2D(0, top, width, Math.min(STRIP, height - top)));
-            packer.add(snapshot(strip, null));
+        // A large ring caches its bitmap for the animation, which at print resolution would fill the heap.
+        ring.getChildrenUnmodifiable().forEach(layer -> layer.setCache(false));
+        if (!onSheets) {
+            return List.of(new Band(0, (int) getHeight()));
         }
-        return packer.done();
+        List<Band> sheets = new ArrayList<>();
+        int top = MARGIN;
+        int bottom = MARGIN;
+        for (Node part : getChildren()) {
+            int end = (int) Math.ceil(part.getLayoutY() + part.getLayoutBounds().getHeight());
+            if (end - top > HEIGHT_ON_SHEET) {
+                sheets.add(new Band(top, bottom));
+                top = (int) part.getLayoutY();
+            }
+            bottom = end;
+        }
+        sheets.add(new Band(top, bottom));
+        return sheets;
+    }
+
+    /** Renders a band. A low one takes little time and memory. */
+    public Image draw(Band band) {
+        int height = band.bottom() - band.top();
+        diagram.ifPresent(printed -> printed.paintOnly(band.top(), height));
+        layout();
+        SnapshotParameters strip = new SnapshotParameters();
+        strip.setTransform(Transform.scale(SCALE, SCALE));
+        strip.setViewport(new Rectangle2D(0, band.top() * SCALE, WIDTH * SCALE, height * SCALE));
+        return snapshot(strip, null);
     }
 }

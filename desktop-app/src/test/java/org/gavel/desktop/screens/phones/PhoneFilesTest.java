@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
@@ -122,6 +123,23 @@ class PhoneFilesTest {
 
         assertThat(tokenRequests).isEmpty();
         assertThat(cancelling.notices).isEmpty();
+    }
+
+    @Test
+    void shouldOfferNoCodeForAnAddressThatNoPhoneCanOpen() {
+        app.serve(new WebLinks("http://127.0.0.1:8080", ""));
+        TestWindow.run(() -> new LedgerFiles(app.desk()).paddleCards(ledger));
+        assertThat(app.awaitNotice().sentence()).contains("no QR codes, because no phone can open");
+        assertThat(tokenRequests).isEmpty();
+
+        TestWindow.run(() -> {
+            new LedgerFiles(app.desk()).poster();
+            PhoneDialogs.invite(app.desk());
+            Button poster = app.find(Ids.yes(PhoneDialogs.INVITATION), Button.class);
+            assertThat(List.of(poster, poster.getScene().lookup(".qr-code"))).noneMatch(Node::isVisible);
+        });
+        assertThat(app.notices.get(1).title()).isEqualTo("No poster");
+        assertThat(copy()).isEqualTo("http://127.0.0.1:8080/");
     }
 
     @Test

@@ -65,7 +65,7 @@ class BidsWayTest {
     @Test
     void shouldKnowThatADeliveryHappenedAfterItsEntryWasHeld() {
         tellAll();
-        Map<TimelineEntry, Map<Uid, Long>> clocks = new HappenedBefore(model.traced()).vectorClocks();
+        Map<TimelineEntry, Map<Uid, Long>> clocks = HappenedBeforeTest.clocks(model.traced());
         assertThat(clocks.get(entry("delivered-received", TOVE))).containsEntry(TOVE, 2L).containsEntry(ACTIVE, 5L).containsEntry(FOLLOWER, 2L);
         assertThat(clocks.get(entry("append-received", FOLLOWER))).containsEntry(TOVE, 1L).containsEntry(ACTIVE, 2L).containsEntry(FOLLOWER, 1L);
         assertThat(clocks.get(entry("committed", FOLLOWER))).containsEntry(ACTIVE, 6L).containsEntry(FOLLOWER, 3L);
@@ -74,7 +74,7 @@ class BidsWayTest {
     @Test
     void shouldExportTheWholeWayToShiVizWithTheClientAsAHost() {
         tellAll();
-        String log = ShiVizLog.of(model.traced(), model.wording());
+        String log = HappenedBeforeTest.shiViz(model.traced(), model.wording());
         assertThat(log).contains("multicast delivered-received: ").contains("\ntove {\"tove\":1}\n").contains("\ntove {\"tove\":2,\"amber\":5,\"birch\":2}\n");
     }
 

@@ -1,8 +1,13 @@
 package org.gavel.desktop.screens.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
@@ -58,9 +63,21 @@ class HappenedBeforeTest {
         assertThat(new HappenedBefore(twice).arrows()).extracting(arrow -> arrow.sent().number() + ">" + arrow.received().number()).containsExactly("1>2", "9001>9000");
     }
 
+    static Map<TimelineEntry, Map<Uid, Long>> clocks(List<TimelineEntry> entries) {
+        Map<TimelineEntry, Map<Uid, Long>> clocks = new LinkedHashMap<>();
+        assertThatNoException().isThrownBy(() -> new HappenedBefore(entries).vectorClocks(clocks::put));
+        return clocks;
+    }
+
+    static String shiViz(List<TimelineEntry> entries, Wording wording) {
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        assertThatNoException().isThrownBy(() -> ShiVizLog.write(entries, wording, log));
+        return log.toString(StandardCharsets.UTF_8);
+    }
+
     @Test
     void shouldGiveVectorClocksThatGrowAlongEveryMessage() {
-        var clocks = new HappenedBefore(entries).vectorClocks();
+        var clocks = clocks(entries);
         assertThat(clocks).hasSize(entries.size());
         assertThat(clocks.get(entries.get(6))).containsEntry(A, 2L).containsEntry(B, 3L).containsEntry(C, 1L);
         assertThat(clocks.get(entries.get(5))).containsOnlyKeys(A).containsEntry(A, 3L);
@@ -68,7 +85,7 @@ class HappenedBeforeTest {
 
     @Test
     void shouldWriteWhatShiVizReadsWithTheDocumentedExpression() {
-        String log = ShiVizLog.of(entries, wording());
+        String log = shiViz(entries, wording());
         Matcher matcher = Pattern.compile(ShiVizLog.EXPRESSION.replace("{.*}", "\\{.*\\}")).matcher(log);
         int found = 0;
         while (matcher.find()) {
@@ -82,7 +99,7 @@ class HappenedBeforeTest {
     /** ShiViz takes an uploaded file's first line as the parser and its second as the delimiter of executions. */
     @Test
     void shouldLoseNoEventWhenTheFileIsUploadedToShiViz() {
-        String[] upload = ShiVizLog.of(entries, wording()).split("\n", 3);
+        String[] upload = shiViz(entries, wording()).split("\n", 3);
         assertThat(upload[0]).isEqualTo(ShiVizLog.EXPRESSION);
         assertThat(upload[1]).isEmpty();
         Pattern parser = Pattern.compile(upload[0].replace("{.*}", "\\{.*\\}"));
@@ -92,6 +109,6 @@ class HappenedBeforeTest {
     @Test
     void shouldNotStandStillOnRecordingsThatContradictThemselves() {
         List<TimelineEntry> circle = List.of(entry(1, A, "token-passed", B, 1), entry(2, A, "token-sent", B, 2), entry(3, B, "token-passed", A, 2), entry(4, B, "token-sent", A, 1));
-        assertThat(new HappenedBefore(circle).vectorClocks()).hasSize(4);
+        assertThat(clocks(circle)).hasSize(4);
     }
 }

@@ -3,58 +3,56 @@ package org.gavel.desktop.shell.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import org.gavel.desktop.export.PackedPicture;
-import org.gavel.desktop.feed.SimulatedFeed;
-import org.gavel.desktop.shell.MainWindow;
-import org.gavel.desktop.shell.NotesExport;
+import javafx.scene.text.Text;
+import org.assertj.core.api.SoftAssertions;
+import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.Election;
+import org.gavel.desktop.screens.timeline.PrintedDiagram;
+import org.gavel.desktop.testing.BusyLab;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesPart;
-import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.testfx.api.FxToolkit;
 
 @Tag("full")
 class NotesPageTest {
-    private static String words(NotesPage page) {
-        return page.getChildren().stream()
-                .filter(Label.class::isInstance)
-                .map(line -> ((Label) line).getText())
-                .collect(Collectors.joining("\n"));
+    private static List<String> words(Node node) {
+        return node.lookupAll("*").stream()
+                .map(part -> part instanceof Label label ? label.getText() : part instanceof Text t ? t.getText() : "")
+                .toList();
     }
 
+    /** The recording is empty, as it is when the election preceded the app, or when newer events have replaced it. */
     @Test
-    void shouldHoldTheSentenceTheRingAndTheMessagesOfTheLastElection() {
-        SimulatedFeed feed = SimulatedFeed.open(11, 5, new Uid(7), "mika");
-        feed.speed(SimulatedFeed.SPEED_MAX);
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withDark(true), false)) {
-            MainWindow desk = window.window();
-            TestWindow.await(
-                    "an election's sentence",
-                    () -> desk.view().get().elections().latest().isPresent());
-            TestWindow.run(() -> {
-                String sentence =
-                        desk.view().get().elections().latest().orElseThrow().sentence();
-                NotesPage page = new NotesPage(
-                        NotesPart.PAGE,
-                        "hall",
-                        desk.view().get(),
-                        List.of(),
-                        desk.past().recorder(),
-                        1);
-                assertThat(words(page)).contains(sentence);
-                assertThat(page.lookup("#" + Ids.Cluster.RING)).isNotNull();
-                assertThat(page.lookup("#" + Ids.Timeline.DIAGRAM).getAccessibleText())
-                        .startsWith("Space-time diagram: 5 nodes")
+    void shouldShowTheElectionThatItNamesAmongSevenAuctions() throws TimeoutException {
+        FxToolkit.registerPrimaryStage();
+        WatchedWorld watched = new WatchedWorld(3);
+        String auction = new BusyLab(watched.world()).auctions().get(6);
+        watched.run(2_000, tick -> {});
+        watched.world().active(auction).kill();
+        watched.run(5_000, tick -> {});
+        ClusterView view = watched.view();
+        Election election = view.elections().latest().orElseThrow();
+        assertThat(election.account().leader())
+                .isEqualTo(watched.world().active(auction).uid());
+
+        TestWindow.run(() -> {
+            NotesPage page = new NotesPage(
+                    new NotesPage.Content(NotesPart.PAGE, "hall", view, List.of(), ""),
+                    Optional.of(new PrintedDiagram(election, List.of(), view)));
+            SoftAssertions.assertSoftly(softly -> {
+                softly.assertThat(words(page)).contains(election.sentence());
+                softly.assertThat(words(page.lookup(".ring-middle"))).contains(auction);
+                softly.assertThat(page.lookup("#" + Ids.Timeline.DIAGRAM).getAccessibleText())
                         .doesNotContain(" 0 messages");
-                PackedPicture drawn = new NotesExport(desk).draw(NotesPart.RING);
-                assertThat(drawn.width()).as("at least 2x").isGreaterThan(2 * 794 - 1);
-                assertThat(desk.scene().getStylesheets())
-                        .as("the window stays dark")
-                        .anyMatch(sheet -> sheet.endsWith("colours-dark.css"));
             });
-        }
+        });
     }
 }

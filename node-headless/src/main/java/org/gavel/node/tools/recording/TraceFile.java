@@ -4,14 +4,16 @@ import com.google.gson.JsonObject;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.SavedText;
@@ -40,12 +42,14 @@ public final class TraceFile {
     private TraceFile() {}
 
     public static void write(Path file, String cluster, Iterable<Moment> moments) throws IOException {
-        try (BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.UTF_8)) {
+        AtomicFile.writeDocument(file, stream -> {
+            Writer out = new BufferedWriter(new OutputStreamWriter(stream, StandardCharsets.UTF_8));
             out.append(RecordingLines.head(cluster).toString()).append('\n');
             for (Moment moment : moments) {
                 out.append(line(moment)).append('\n');
             }
-        }
+            out.flush();
+        });
     }
 
     private static String line(Moment moment) {

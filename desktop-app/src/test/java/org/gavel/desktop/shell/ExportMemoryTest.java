@@ -1,0 +1,35 @@
+package org.gavel.desktop.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.gavel.desktop.testing.OwnProcess;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Runs {@link EveryExport} under the app's own heap limit. The files stay in target/exports, to be looked at. */
+@Tag("release")
+class ExportMemoryTest {
+    @Test
+    void shouldExportEverythingAfterALongLab() throws IOException, InterruptedException {
+        Path folder = Files.createDirectories(Path.of("target", "exports"));
+        Process process = OwnProcess.drawingIntoMemory(
+                        JvmFlags.WINDOW,
+                        EveryExport.class,
+                        List.of(folder.toString(), System.getProperty("gavel.minutes", "90")))
+                .redirectErrorStream(true)
+                .start();
+        try (BufferedReader out = process.inputReader()) {
+            assertThat(out.lines().peek(System.out::println).toList())
+                    .noneMatch(line -> line.contains("OutOfMemoryError"));
+            assertThat(process.waitFor()).isZero();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
