@@ -5,6 +5,8 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -62,17 +64,30 @@ final class ElectionRecorder {
 
     /** Learns the cause of a token, even of one that is discarded. */
     void learn(Trail trail) {
-        if (trail != null) {
-            merge(trail.cause());
-            tally.onCause(trail.cause());
+        if (trail != null && !isOutdated(trail)) {
+            tally.onCause(trail.cause(), formerEpoch());
             tally.onAge(trail.ageMs());
         }
+        merge(trail == null ? null : trail.cause());
+    }
+
+    /** A token whose senders have missed the last leader counts that leader's election too. */
+    private boolean isOutdated(Trail trail) {
+        return trail.cause().formerEpoch() < formerEpoch();
+    }
+
+    private long formerEpoch() {
+        return Stream.of(cause, listener.cause())
+                .filter(Objects::nonNull)
+                .mapToLong(ElectionCause::formerEpoch)
+                .max()
+                .orElse(0);
     }
 
     /** Continues the marks of a token. */
     void follow(Trail trail) {
         marks = trail == null ? "" : bounded(trail.marks());
-        effort = trail == null ? Effort.NONE : trail.effort();
+        effort = trail == null || isOutdated(trail) ? new Effort(0, 0, false, false) : trail.effort();
     }
 
     /** Takes the finished record as it is. */

@@ -38,10 +38,14 @@ final class ElectionTally {
         isWhole = true;
     }
 
-    /** Drops what this member spent while the others still had their leader, as it may behind a partition. */
-    void onCause(ElectionCause cause) {
-        if (cause.kind() == ElectionCause.Kind.FAILED && host.nowMs() - beganMs > cause.ledAgoMs()) {
-            isWhole = false;
+    /**
+     * Drops what this member spent before the others lost their last leader. It may have missed that leader, or have
+     * been behind a partition.
+     */
+    void onCause(ElectionCause cause, long ownFormerEpoch) {
+        boolean hasLedSince = cause.kind() == ElectionCause.Kind.FAILED && ageMs() > cause.ledAgoMs();
+        if (hasLedSince || cause.formerEpoch() > ownFormerEpoch) {
+            isWhole &= sent == 0;
             restart();
         }
     }
