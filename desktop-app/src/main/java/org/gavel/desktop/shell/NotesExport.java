@@ -23,7 +23,7 @@ import org.gavel.desktop.ui.SaveDialog;
 /** Exports pages for a student's notes, at print resolution and always in the light theme. */
 public final class NotesExport {
     /** The JavaFX thread draws this many rows of the layout at a time. */
-    private static final int STRIP = 96;
+    private static final int STRIP = 64;
 
     private final Desk desk;
 

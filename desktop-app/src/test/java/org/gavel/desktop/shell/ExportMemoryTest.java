@@ -7,15 +7,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Runs {@link EveryExport} under the app's own heap limit. The files stay in target/exports, to be looked at. */
 @Tag("release")
 class ExportMemoryTest {
     @Test
+    @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void shouldExportEverythingAfterALongLab() throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of("target", "exports"));
         Process process = OwnProcess.drawingIntoMemory(

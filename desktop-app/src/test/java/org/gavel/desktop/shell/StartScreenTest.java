@@ -242,6 +242,17 @@ class StartScreenTest {
     }
 
     @Test
+    void shouldPutStudentsFirstAndLinkToTheLessons() {
+        try (TestWindow window = open(FakeFeed.ringOf(0))) {
+            TestWindow.run(window.window()::startWithChoice);
+            TestWindow.await("the offers", () -> texts(window, ".start-offer .headline")
+                    .equals(List.of("See how it works", "Run an auction")));
+            press(window, "start-lessons");
+            TestWindow.await("the lessons", () -> shows(window, Ids.screen(ScreenId.LEARN)));
+        }
+    }
+
+    @Test
     void shouldOfferNoWayBackFromTheFirstScreen() {
         try (TestWindow window = open(FakeFeed.ringOf(0))) {
             TestWindow.run(window.window()::startWithChoice);

@@ -113,7 +113,8 @@ final class ElectionRecorder {
         StringBuilder all = new StringBuilder(marks);
         all.append(tag(self)).append((isCandidate ? Part.CANDIDATE : Part.RELAY).ordinal());
         ring.passedOver().forEach((uid, part) -> all.append(tag(uid)).append(part.ordinal()));
-        return new Trail(trail().cause(), bounded(all.toString()), tally.addedTo(effort, cause.former()), tally.ageMs());
+        return new Trail(
+                trail().cause(), bounded(all.toString()), tally.addedTo(effort, cause.former()), tally.ageMs());
     }
 
     /** Returns the trail as it stands, or null if no record is kept. */
@@ -141,8 +142,10 @@ final class ElectionRecorder {
         if (record == null) {
             return null;
         }
-        int lap = record.members(Part.CANDIDATE).size() + record.members(Part.RELAY).size();
-        Effort total = new Effort(effort.messages() + (lap > 1 ? lap : 0), effort.rounds() + 1, effort.isWhole(), effort.hadNoQuorum());
+        int lap = record.members(Part.CANDIDATE).size()
+                + record.members(Part.RELAY).size();
+        Effort total = new Effort(
+                effort.messages() + (lap > 1 ? lap : 0), effort.rounds() + 1, effort.isWhole(), effort.hadNoQuorum());
         return new ElectionResult(record, total, caller, tally.ageMs(), host.nowMs());
     }
 

@@ -28,7 +28,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 public final class Recorder {
     public static final int MOMENTS_MAX = 40_000;
     /** A status takes about 3 kB, which is ten times as much as an event. */
-    public static final int STATUSES_MAX = 12_000;
+    public static final int STATUSES_MAX = 6_000;
 
     private final Deque<Moment> moments = new ArrayDeque<>();
     private final Map<Uid, NodeStatus> newest = new HashMap<>();

@@ -39,7 +39,6 @@ final class SpaceTimePane extends Pane {
 
     private final Viewport viewport = new Viewport();
     private final Palette palette = new Palette(this::requestLayout);
-    private final Canvas canvas = new Canvas();
     private final Scale shrink = new Scale();
     private final LaneHeaders headers = new LaneHeaders();
     private final ScrollBar across = new ScrollBar();
@@ -48,6 +47,7 @@ final class SpaceTimePane extends Pane {
     private final List<Button> replayButtons = new ArrayList<>();
     private final double sharpness;
     private final Consumer<Election> onReplay;
+    private Canvas canvas = new Canvas();
     private Runnable onMoved = () -> {};
     private SpaceTimeDiagram diagram = SpaceTimeDiagram.EMPTY;
     private CanvasScale plot;
@@ -102,6 +102,14 @@ final class SpaceTimePane extends Pane {
         double top = Math.floor(sceneToLocal(0, sceneTop).getY());
         bandTop = Math.max(0, top);
         bandHeight = top < getHeight() && top + height >= 0 ? height + 1 : 0;
+        if (bandHeight == 0 && canvas.getHeight() > 0) {
+            // A canvas keeps its bitmaps for as long as it exists.
+            int place = getChildren().indexOf(canvas);
+            canvas = new Canvas();
+            canvas.getTransforms().add(shrink);
+            canvas.setManaged(false);
+            getChildren().set(place, canvas);
+        }
         requestLayout();
     }
 
@@ -175,9 +183,7 @@ final class SpaceTimePane extends Pane {
 
     private void paint(double left, double unit, List<Rectangle2D> covered) {
         double height = Math.min(bandHeight, plot.height() * unit - bandTop);
-        canvas.setVisible(height > 0);
         if (height <= 0) {
-            canvas.setHeight(0);
             return;
         }
         double scale = Math.min(sharpness, Math.max(1, CANVAS_MAX / height));

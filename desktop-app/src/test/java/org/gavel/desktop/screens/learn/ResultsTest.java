@@ -35,7 +35,9 @@ class ResultsTest {
         results.add(lesson.title(), new PlayedLesson(lesson, 1).predictions());
         results.add("Left before the question", List.of());
         results.add(lesson.title(), List.of(new Prediction("", "Who?", "amber", "amber", true)));
-        results.save(new FakeDesk(null, Optional.of(folder)).desk(), "Zoë <u>", LocalDate.of(2026, 3, 4));
+        FakeDesk app = new FakeDesk(null, Optional.of(folder));
+        results.save(app.desk(), "Zoë <u>", LocalDate.of(2026, 3, 4));
+        assertThat(app.awaitNotice().title()).isEqualTo("Results saved");
         assertThat(Files.readString(folder.resolve("gavel-results-2026-03-04.html")))
                 .containsSubsequence(
                         "Zoë &lt;u&gt;",
