@@ -128,7 +128,12 @@ final class ElectionEpisodes {
                     case FIRST -> account.isOfRing() ? " is the first manager" : " is the first auctioneer";
                     case ITSELF -> " was re-elected in " + took;
                     case UNKNOWN -> " took over";
-                    case ENDED, SILENT, YIELDED -> " took over in " + took;
+                    case YIELDED -> " took over in " + took;
+                    // The diagram may show a later crash, because a heartbeat before it was the last message.
+                    case ENDED, SILENT ->
+                        account.phases().silenceMs() > 0
+                                ? " took over " + took + " after it last heard " + wording.name(account.former())
+                                : " took over in " + took;
                 };
         if (account.messages() > 0) {
             detail += " · " + (account.isWhole() ? "" : "at least ") + account.messages()
