@@ -63,7 +63,7 @@ local truncated = ProtoExpert.new("gavel.truncated", "Truncated", expert.group.M
 gavel.experts = { truncated }
 
 -- These messages have binary fields, not JSON. The value is the offset of the epoch, or false if there is none.
-local BINARY = { Append = 0, Held = 0, Heartbeat = 24, Submit = false, Delivered = false }
+local BINARY = { Append = 0, Held = 0, Heartbeat = 24, TookOver = 0, Submit = false, Delivered = false, Status = false, Traces = false }
 
 local function has(flags, mask) return math.floor(flags / mask) % 2 == 1 end
 

@@ -83,9 +83,7 @@ final class NodeStatusPrinter {
         return names;
     }
 
-    /**
-     * Describes the elections since the last poll, in the same words as {@code explain}.
-     */
+    /** Describes the elections since the last poll, in the same words as {@code explain}. */
     List<String> elections(long nowMs) {
         List<ElectionAccount> accounts = elections.take(nowMs);
         // The election's line already names the new manager.

@@ -74,12 +74,16 @@ class ManyWatchersTest {
         cluster.await("a new manager", () -> election.stream().anyMatch(event -> event.is(TraceKind.SERVING)), 5_000);
         List<TraceEvent> untilServing = List.copyOf(election);
         cluster.run(ElectionAccounts.SETTLE_MS);
-        apps.forEach(app -> assertThat(app.events).map(event -> event.at(event.atMs(), 0)).containsAll(untilServing));
+        apps.forEach(app ->
+                assertThat(app.events).map(event -> event.at(event.atMs(), 0)).containsAll(untilServing));
         cluster.run(3_000);
 
         for (SimulatedApp app : apps) {
             assertThat(app.statuses.get(victim.uid()).details().faults()).hasSize(1);
-            assertThat(app.events).map(event -> event.at(event.atMs(), 0)).containsAll(election).anyMatch(event -> event.is(TraceKind.FAULT_INJECTED));
+            assertThat(app.events)
+                    .map(event -> event.at(event.atMs(), 0))
+                    .containsAll(election)
+                    .anyMatch(event -> event.is(TraceKind.FAULT_INJECTED));
             assertThat(app.polled.inm()).isEqualTo(cluster.inm().uid().toString());
         }
     }

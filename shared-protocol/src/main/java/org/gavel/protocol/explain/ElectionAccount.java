@@ -25,7 +25,7 @@ import org.gavel.protocol.wire.Succession.Phases;
  *     since the first suspicion
  * @param candidates the candidates that the winning token has passed; empty if there was no election
  * @param messages the tokens that the winning one has added up, and one announcement for each member
- * @param isWhole true if no member was lost during the election, so that the counts are exact
+ * @param isWhole true if the counts are exact, and false if they are lower bounds
  * @param rounds the number of elections needed; only the last one produced a leader
  * @param lost the number of entries that were known to be committed and that the new leader lacks
  * @param forgotten true if an operator removed replicas from the quorum. Entries that only they held are lost, and

@@ -51,8 +51,8 @@ public final class ElectionAccounts {
             Set.of(TraceKind.CANDIDATE, TraceKind.FOLLOWS, TraceKind.SERVING);
 
     /** The leader's own report has the exact time, unless its clock has jumped since. */
-    private static final Comparator<TraceEvent> BEST_DATED = Comparator.comparing(ElectionAccounts::isMisdated)
-            .thenComparing(event -> !event.is(TraceKind.SERVING));
+    private static final Comparator<TraceEvent> BEST_DATED =
+            Comparator.comparing(ElectionAccounts::isMisdated).thenComparing(event -> !event.is(TraceKind.SERVING));
 
     private final int eventsMax;
     private final long leaderReportWaitMs;
@@ -190,7 +190,8 @@ public final class ElectionAccounts {
 
     /** Returns when the leader began to serve. A replica knows only when the record arrived. */
     public static long servedAtMs(TraceEvent report) {
-        return report.atMs() - (report.is(TraceKind.SERVING) ? 0 : report.facts().recordedAgoMs());
+        return report.atMs()
+                - (report.is(TraceKind.SERVING) ? 0 : report.facts().recordedAgoMs());
     }
 
     /**
@@ -348,5 +349,4 @@ public final class ElectionAccounts {
         }
         return nodes;
     }
-
 }

@@ -70,7 +70,9 @@ public record HigherIds(Map<Uid, Reason> reasons) {
         }
         TraceEvent event = nomination.event();
         boolean ofRing = event.group() == Links.RING_GROUP || event.group() == Links.NODE_GROUP;
-        boolean lacksRelays = !event.is(TraceKind.ELECTED_SENT) && event.facts().parties() != null && event.facts().relays() == null;
+        boolean lacksRelays = !event.is(TraceKind.ELECTED_SENT)
+                && event.facts().parties() != null
+                && event.facts().relays() == null;
         Reason outside = ofRing ? Reason.OUTSIDE_RING : Reason.OUTSIDE_AUCTION;
         Map<Uid, Reason> reasons = new TreeMap<>();
         put(reasons, nodes, lacksRelays ? Reason.NO_CANDIDATE : outside);

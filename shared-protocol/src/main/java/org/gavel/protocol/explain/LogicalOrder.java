@@ -59,7 +59,10 @@ public final class LogicalOrder {
         List<TraceEvent> ordered = new ArrayList<>(events.size());
         while (!heads.isEmpty()) {
             // The head with the lowest logical time never waits.
-            int next = heads.stream().filter(head -> !waits(head, heads)).findFirst().orElseThrow();
+            int next = heads.stream()
+                    .filter(head -> !waits(head, heads))
+                    .findFirst()
+                    .orElseThrow();
             heads.remove(next);
             ordered.add(events.get(next));
             Integer following = queues.get(events.get(next).node()).poll();

@@ -5,7 +5,7 @@ import org.gavel.protocol.identity.NodeRef;
 
 /** One row of the {@link PeerTable}. */
 final class Peer {
-    private static final long NEVER = Long.MIN_VALUE / 2;
+    static final long NEVER = Long.MIN_VALUE / 2;
     private static final long HINT_PAUSE_MS_MAX = 3_200;
     private static final long HINTS_FORGIVEN_MS = 5_000;
 
@@ -29,8 +29,8 @@ final class Peer {
     /** Before the first message, this is when the monitoring began. */
     long lastHeardMs;
 
-    /** When its last message really arrived, whatever this node thought of it then; null before the first. */
-    Long lastMessageMs;
+    /** When its last message really arrived, whatever this node thought of it then. */
+    long lastMessageMs = NEVER;
 
     /** Whether the process that {@link #node} names has been running on this machine at every heartbeat. */
     boolean runsHere;

@@ -89,7 +89,7 @@ public final class PeerTable implements PeerHealth {
 
     /** Returns when the peer's last message arrived, by the monotonic clock. */
     public Optional<Long> lastMessageMs(PeerId peer) {
-        return Optional.ofNullable(find(peer)).map(row -> row.lastMessageMs);
+        return Optional.ofNullable(find(peer)).map(row -> row.lastMessageMs).filter(ms -> ms != Peer.NEVER);
     }
 
     Peer find(PeerId peer) {

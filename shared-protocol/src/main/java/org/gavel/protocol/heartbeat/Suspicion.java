@@ -126,8 +126,8 @@ final class Suspicion {
     }
 
     /**
-     * Notes that a relay has found the port closed too. Once all have, their reports show how quick the network is
-     * now, which an idle link's estimate may not. The round then lasts only twice as long as they took.
+     * Notes that a relay has found the port closed too. Once all have, their reports show how quick the network is now,
+     * which an idle link's estimate may not. The round then lasts only twice as long as they took.
      *
      * @return how much of the round remains, if that has changed
      */

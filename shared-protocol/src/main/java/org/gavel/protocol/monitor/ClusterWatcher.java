@@ -231,7 +231,10 @@ public final class ClusterWatcher {
     private void subscribe(Watched watched) {
         watched.subscribedMs = host.nowMs();
         watched.renewAtMs = host.nowMs() + watched.pace.renewMs();
-        links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(watched.pace.leaseMs(), traces, host.wallClockMs()));
+        links.send(
+                watched.node,
+                Links.NODE_GROUP,
+                new Message.Subscribe(watched.pace.leaseMs(), traces, host.wallClockMs()));
     }
 
     private void found(NodeRef node) {
@@ -344,7 +347,11 @@ public final class ClusterWatcher {
         watched.statusMs = host.nowMs();
         boolean first = !watched.clock.isKnown();
         watched.clock.onJumps(message.jumpedMs());
-        watched.clock.onStatus(message.askedAtMs(), watched.status.sentAtMs(), host.wallClockMs(), host.staysHere(watched.node.address()));
+        watched.clock.onStatus(
+                message.askedAtMs(),
+                watched.status.sentAtMs(),
+                host.wallClockMs(),
+                host.staysHere(watched.node.address()));
         listener.onStatus(watched.node, watched.status);
         if (first && recalls && watched.clock.isKnown()) {
             memories.call(watched.node);

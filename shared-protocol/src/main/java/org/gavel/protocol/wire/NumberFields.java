@@ -18,7 +18,9 @@ final class NumberFields {
 
     private NumberFields() {}
 
-    /** Returns the number of fields of this type (the minimum where that varies), or 0 if the type is encoded as JSON. */
+    /**
+     * Returns the number of fields of this type (the minimum where that varies), or 0 if the type is encoded as JSON.
+     */
     static int countOf(MessageType type) {
         return switch (type) {
             case TOOK_OVER, STATUS, TRACES -> 1;

@@ -35,7 +35,7 @@ public record Succession(
      *
      * @param messages the tokens and announcements of all attempts, each hop counted once
      * @param rounds the attempts that have nominated somebody
-     * @param isWhole false if a member was lost meanwhile, so that its messages may be missing
+     * @param isWhole false if some messages may be missing, such as those of a member that was lost meanwhile
      * @param hadNoQuorum true if an earlier nominee has asked for promises in vain
      */
     public record Effort(int messages, int rounds, boolean isWhole, boolean hadNoQuorum) {

@@ -63,7 +63,11 @@ class ElectionRecorderTest {
                             .containsEntry(silent.uid(), Part.SILENT);
                 });
         long wide = Long.MIN_VALUE;
-        Message.Trail trail = new Message.Trail(failed(SILENCE, 86_400_000, 86_400_000), marks.get(0), new Succession.Effort(99_999, 999, false, false), 86_400_000);
+        Message.Trail trail = new Message.Trail(
+                failed(SILENCE, 86_400_000, 86_400_000),
+                marks.get(0),
+                new Succession.Effort(99_999, 999, false, false),
+                86_400_000);
         Message token =
                 new Message.Token(new ViewId(wide, 1L << 40, 1L << 30), 1L << 40, FORMER, FORMER, 200, wide, trail);
         assertThat(new MessageCodec().encode(1, token)).hasSizeLessThan(DatagramCodec.WHOLE_MESSAGE_BYTES_MAX);

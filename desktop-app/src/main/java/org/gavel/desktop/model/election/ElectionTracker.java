@@ -44,6 +44,7 @@ public final class ElectionTracker {
 
     /** The leaders whose failure would begin an election. */
     private final Map<Long, Uid> leaders = new HashMap<>();
+
     private Map<Long, Office> offices = Map.of();
     private long lastId;
 

@@ -78,7 +78,8 @@ final class TrackedElection {
 
     /** Returns whether this event of the same group belongs to this finished election, and not to a later one. */
     boolean covers(TraceEvent event) {
-        boolean isOfLog = event.facts() != null && event.facts().log() == report.facts().log();
+        boolean isOfLog =
+                event.facts() != null && event.facts().log() == report.facts().log();
         return isOfLog ? event.epoch() <= report.epoch() : event.atMs() <= endedMs;
     }
 

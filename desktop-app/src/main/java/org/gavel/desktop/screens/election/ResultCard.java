@@ -52,9 +52,10 @@ final class ResultCard {
         close.setOnAction(event -> onClose.run());
         Tooltip.install(
                 figures,
-                new Tooltip("The new leader has recorded these figures. The time is the sum of the phases.\n"
+                new Tooltip("The new leader has recorded these figures.\n"
+                        + "The time is the sum of the phases. If one is unknown, it counts from the first suspicion.\n"
                         + "The messages are tokens and announcements, one for each hop.\n"
-                        + "\"At least\" means that a node was lost during the election."));
+                        + "\"At least\" means that some may not have been counted."));
     }
 
     Region root() {

@@ -18,6 +18,7 @@ final class EventOrder {
 
     /** Events this much older than a new batch are sorted again. The feed corrects larger clock differences. */
     private static final long SKEW_MS = 1_000;
+
     private final List<TimelineEntry> entries = new ArrayList<>();
     private long lastNumber;
 

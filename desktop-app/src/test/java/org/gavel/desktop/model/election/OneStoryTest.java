@@ -161,11 +161,15 @@ class OneStoryTest {
         app.elections().all().stream().map(Election::account).forEach(this::check);
         explain(app).forEach(this::check);
         for (ElectionScript script : app.scripts()) {
-            TraceEvent report = script.nomination() == null ? null : script.nomination().event();
-            if (report != null && epochs.containsKey(report.facts().log()) && !script.former().isNobody()) {
+            TraceEvent report =
+                    script.nomination() == null ? null : script.nomination().event();
+            if (report != null
+                    && epochs.containsKey(report.facts().log())
+                    && !script.former().isNobody()) {
                 assertThat(script.former())
                         .as("the card of epoch %d", report.epoch())
-                        .isEqualTo(winner(report.facts().log(), formerEpoch(report.facts().log(), report.epoch())));
+                        .isEqualTo(winner(
+                                report.facts().log(), formerEpoch(report.facts().log(), report.epoch())));
             }
         }
     }

@@ -77,7 +77,8 @@ final class StoryTruth {
                     .forEach(node -> messageTimes
                             .computeIfAbsent(List.of(from, node.uid()), pair -> new TreeSet<>())
                             .add(world.nowMs()));
-            boolean isToNode = world.nodes().stream().anyMatch(node -> node.uid().equals(header.receiver().uid()));
+            boolean isToNode = world.nodes().stream()
+                    .anyMatch(node -> node.uid().equals(header.receiver().uid()));
             if (isToNode && !header.has(DatagramHeader.FRAGMENT)) {
                 codec.decodeAll(sent.datagram(), sent.length()).forEach(envelope -> note(from, envelope));
             }
@@ -89,11 +90,25 @@ final class StoryTruth {
     private void note(Uid from, Envelope envelope) {
         if (envelope.message() instanceof Message.Token token) {
             hops.putIfAbsent(
-                    new Hop(envelope.group(), token.view(), token.epoch(), from, token.candidate(), true, token.number()),
+                    new Hop(
+                            envelope.group(),
+                            token.view(),
+                            token.epoch(),
+                            from,
+                            token.candidate(),
+                            true,
+                            token.number()),
                     world.nowMs());
         } else if (envelope.message() instanceof Message.Elected elected) {
             hops.putIfAbsent(
-                    new Hop(envelope.group(), elected.view(), elected.epoch(), from, elected.leader(), false, elected.number()),
+                    new Hop(
+                            envelope.group(),
+                            elected.view(),
+                            elected.epoch(),
+                            from,
+                            elected.leader(),
+                            false,
+                            elected.number()),
                     world.nowMs());
         }
     }
@@ -121,9 +136,8 @@ final class StoryTruth {
 
     Stream<Traced> all(long log, Predicate<TraceEvent> isWanted) {
         return traced.stream()
-                .filter(one -> one.event().facts() != null
-                        && one.event().facts().log() == log
-                        && isWanted.test(one.event()));
+                .filter(one ->
+                        one.event().facts() != null && one.event().facts().log() == log && isWanted.test(one.event()));
     }
 
     /** Lists the events of an election, for the message of a failure. */
@@ -158,11 +172,15 @@ final class StoryTruth {
                 .filter(hop -> hops.get(hop) <= nominated.atMs() && (hop.isToken() || hop.epoch() < epoch))
                 .toList();
         List<Hop> winning = own.stream()
-                .filter(hop -> hop.epoch() == epoch && hop.candidate().equals(nominated.event().node()))
+                .filter(hop -> hop.epoch() == epoch
+                        && hop.candidate().equals(nominated.event().node()))
                 .toList();
         long lap = winning.stream().map(Hop::from).distinct().count();
         Set<ViewId> views = winning.stream().map(Hop::view).collect(Collectors.toSet());
-        return own.stream().filter(hop -> ofAllViews || views.contains(hop.view())).count() + (lap > 1 ? lap : 0);
+        return own.stream()
+                        .filter(hop -> ofAllViews || views.contains(hop.view()))
+                        .count()
+                + (lap > 1 ? lap : 0);
     }
 
     /** Returns whether one node has sent the other a datagram in this period. */

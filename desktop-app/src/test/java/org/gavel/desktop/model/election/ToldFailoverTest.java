@@ -85,7 +85,8 @@ class ToldFailoverTest {
 
         assertThat(events).extracting(TraceEvent::atMs).isSorted();
         assertThat(events)
-                .filteredOn(event -> event.is(TraceKind.TOKEN_PASSED) && event.subject().equals(account.leader()))
+                .filteredOn(event ->
+                        event.is(TraceKind.TOKEN_PASSED) && event.subject().equals(account.leader()))
                 .map(event -> Integer.parseInt(event.sentence().replaceAll(".*hop ", "")))
                 .hasSize(NODES - 2)
                 .isSorted();

@@ -16,6 +16,7 @@ import org.gavel.desktop.screens.election.SimulationTruth.Term;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.HigherIds;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.Uid;
 
 /** Compares the steps and result cards that the player shows with the changes of leader in the simulation. */
@@ -170,7 +171,7 @@ final class ElectionChecks {
         });
     }
 
-    /** The time runs from the first suspicion, which follows the failure by no more than the detector needs. */
+    /** A failure's time runs from the leader's last message, which precedes the failure by at most a heartbeat. */
     private void checkDuration(String figure, Cause cause, Term term, long formerMs) {
         Uid former = term.former();
         double number = Double.parseDouble(figure.substring(0, figure.indexOf(' ')));
@@ -189,7 +190,7 @@ final class ElectionChecks {
                 term.atMs(),
                 then -> then.isMember(term.leader())
                         && (!then.runs(former) || cause != Cause.ENDED && then.separates(former, term.leader())));
-        long longestMs = term.atMs() - troubledMs;
+        long longestMs = term.atMs() - troubledMs + (cause.isFailure() ? HeartbeatSettings.DEFAULT.periodMs() : 0);
         long shortestMs = term.atMs() - Math.max(formerMs, goneMs) - FrameChecks.VERDICT_MS;
         if (shownMs > longestMs + roundingMs || shownMs < shortestMs - roundingMs) {
             complain.accept("a failover of " + shortestMs + " to " + longestMs + " ms is shown as " + figure);

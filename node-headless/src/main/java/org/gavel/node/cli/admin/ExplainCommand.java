@@ -71,7 +71,10 @@ public final class ExplainCommand extends ClientCommand {
     @Option(names = "--last", paramLabel = "N", description = "show only the last N elections")
     Integer last;
 
-    @Option(names = "--events", description = "also show what each node did during the election, with the real time and the Lamport time (L)")
+    @Option(
+            names = "--events",
+            description =
+                    "also show what each node did during the election, with the real time and the Lamport time (L)")
     boolean events;
 
     @Option(names = "--watch", description = "keep printing new elections until Ctrl-C")
@@ -140,10 +143,7 @@ public final class ExplainCommand extends ClientCommand {
                 where.admission(context.in()))) {
             recall(cluster, status);
             // Every node has sent its history, so no election has to be held back for late events.
-            print(elections(
-                    ofCluster(status, cluster.newEvents()),
-                    Long.MAX_VALUE,
-                    selected));
+            print(elections(ofCluster(status, cluster.newEvents()), Long.MAX_VALUE, selected));
             if (watch) {
                 follow(cluster, house, status, selected);
             }

@@ -72,10 +72,7 @@ final class SuccessionWriter {
                 new Effort(effort.messages(), effort.rounds(), effort.isWhole() && isAboutFormer, effort.hadNoQuorum()),
                 new Phases(silenceMs, nomination.durationMs(), recoveryMs),
                 cause.kind() == ElectionCause.Kind.NONE ? ageMs : Math.max(ageMs, cause.ageMs()),
-                new Occasion(
-                        nomination.caller(),
-                        occasion.confirmedDead(),
-                        occasion.isForgetting()));
+                new Occasion(nomination.caller(), occasion.confirmedDead(), occasion.isForgetting()));
     }
 
     private ElectionCause ownCause(long epoch) {

@@ -25,6 +25,9 @@ import org.gavel.protocol.wire.Succession.Phases;
 final class Successions {
     private static final int EPOCHS_MAX = 8;
 
+    /** The record of the largest ring has about 2 kB. */
+    private static final int RECORD_BYTES_MAX = 16 << 10;
+
     private final long group;
     private final Uid self;
     private final Host host;
@@ -103,8 +106,10 @@ final class Successions {
     }
 
     void onRecord(Uid author, Message.TookOver message) {
-        leaders.putIfAbsent(message.epoch(), author);
-        pending.putIfAbsent(message.epoch(), new Kept(message.bytes(), host.nowMs()));
+        if (message.bytes().length <= RECORD_BYTES_MAX) {
+            leaders.putIfAbsent(message.epoch(), author);
+            pending.putIfAbsent(message.epoch(), new Kept(message.bytes(), host.nowMs()));
+        }
     }
 
     /** Reports the first committed entry of an epoch whose leader this node follows, or whose record it has. */
@@ -138,7 +143,8 @@ final class Successions {
     private TraceEvent withRecord(TraceEvent event, Kept kept) {
         try {
             Succession record = MonitorJson.readSuccession(Compression.expand(kept.bytes(), ""));
-            boolean isOfEvent = record.epoch() == event.epoch() && record.leader().equals(event.subject());
+            boolean isOfEvent =
+                    record.epoch() == event.epoch() && record.leader().equals(event.subject());
             return isOfEvent ? event.with(record, host.nowMs() - kept.sinceMs()) : event;
         } catch (MalformedException e) {
             return event; // The other replicas report their copies.

@@ -185,9 +185,11 @@ public final class InferredElections {
                                 .filter(e -> e.atMs() >= sinceMs
                                         && (e.group() == serving.group() || e.group() == Links.NODE_GROUP))
                                 .toList());
-        Map<Uid, Part> parts =
-                nomination == null ? Map.of() : nomination.event().facts().election().parts();
-        long adoptedIndex = promised == null ? Succession.UNKNOWN : promised.facts().index();
+        Map<Uid, Part> parts = nomination == null
+                ? Map.of()
+                : nomination.event().facts().election().parts();
+        long adoptedIndex =
+                promised == null ? Succession.UNKNOWN : promised.facts().index();
         List<TraceEvent> sinceTerm = cause == Cause.ITSELF ? sinceTerm(group, before) : List.of();
         Succession record = new Succession(
                 epoch,
@@ -196,7 +198,11 @@ public final class InferredElections {
                 first ? 0 : formerEpoch,
                 first ? 0 : adoptedIndex == 0 ? Succession.UNKNOWN : adoptedIndex,
                 new ElectionRecord(recorded, parts),
-                new Succession.Effort(messages.size(), rounds, whole, first(sinceTerm, TraceKind.TAKE_OVER_FAILED).isPresent()),
+                new Succession.Effort(
+                        messages.size(),
+                        rounds,
+                        whole,
+                        first(sinceTerm, TraceKind.TAKE_OVER_FAILED).isPresent()),
                 Succession.Phases.NONE,
                 serving.atMs() - sinceMs,
                 occasion(own, sinceTerm));

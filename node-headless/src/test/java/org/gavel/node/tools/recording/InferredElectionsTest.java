@@ -66,7 +66,8 @@ class InferredElectionsTest {
 
     private void verdict(Uid witness, Uid on, Finding finding) {
         cause = new ElectionCause(Kind.FAILED, on, 1, witness, finding, -nowMs, 0);
-        recording.add(new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead").with(finding));
+        recording.add(
+                new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead").with(finding));
     }
 
     private void stepsDown(Uid leader) {
@@ -381,7 +382,8 @@ class InferredElectionsTest {
     @Test
     void shouldIgnoreASuspicionThatWasClearedLongBefore() {
         amberLeadsFirst();
-        recording.add(new TraceEvent(nowMs, CEDAR, "heartbeat", "suspected", Links.NODE_GROUP, AMBER, "suspects amber"));
+        recording.add(
+                new TraceEvent(nowMs, CEDAR, "heartbeat", "suspected", Links.NODE_GROUP, AMBER, "suspects amber"));
         recording.add(
                 new TraceEvent(nowMs + 200, CEDAR, "heartbeat", "cleared", Links.NODE_GROUP, AMBER, "amber was heard"));
         nowMs += 600_000;
@@ -480,8 +482,6 @@ class InferredElectionsTest {
         happens(CEDAR, "election", "elected", FJORD, FJORD, 1, 0, FJORD, CEDAR);
         happens(CEDAR, "replication", "led", FJORD, Uid.NOBODY, 0, 13);
 
-        assertThat(newAccounts())
-                .extracting(ElectionAccount::rounds)
-                .containsExactly(1);
+        assertThat(newAccounts()).extracting(ElectionAccount::rounds).containsExactly(1);
     }
 }

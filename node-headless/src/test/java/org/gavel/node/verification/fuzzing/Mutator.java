@@ -21,7 +21,8 @@ import org.gavel.protocol.wire.MessageType;
 /** Changes bytes, frames and JSON, from a seed. */
 final class Mutator {
     private static final int FRAME_PREFIX_BYTES = 13;
-    private static final Set<MessageType> OF_NUMBERS = EnumSet.of(MessageType.APPEND, MessageType.HELD, MessageType.SUBMIT, MessageType.DELIVERED, MessageType.HEARTBEAT);
+    private static final Set<MessageType> OF_NUMBERS = EnumSet.of(MessageType.APPEND, MessageType.HELD, MessageType.SUBMIT, MessageType.DELIVERED, MessageType.HEARTBEAT,
+        MessageType.TOOK_OVER, MessageType.STATUS, MessageType.TRACES);
     private static final byte[] SIGNS = "{}[]\",:-0123456789eE.ntf\\u".getBytes(StandardCharsets.US_ASCII);
     private static final String[] TEXTS = {"", "\u0000", "x".repeat(400), "{}", "[[[[", "null", "\ud800", "lamp-1", "-1", "127.0.0.1:99999", "0000000000000000", "ffffffffffffffff"};
     private static final String[] NUMBERS = {"0", "1", "-1", "2", "3", "7", "9223372036854775807", "-9223372036854775808", "9223372036854775808", "1e400", "1.5", "-0",

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 class ElectionExplanationTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(10, 40));
 
-
     private record LogEpoch(long log, long epoch) {}
 
     /** One cluster, with the ground truth that an all-seeing observer has about it. */

@@ -47,10 +47,25 @@ final class ElectionTap {
             DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
             String link = sent.from() + "@" + sent.from().process() + ">" + header.receiver();
             if (envelope.message() instanceof Message.Token token) {
-                hops.add(new TimedHop(new Hop(envelope.group(), token.epoch(), link, token.number(), header.sender().uid(), token.candidate()), world.nowMs()));
+                hops.add(new TimedHop(
+                        new Hop(
+                                envelope.group(),
+                                token.epoch(),
+                                link,
+                                token.number(),
+                                header.sender().uid(),
+                                token.candidate()),
+                        world.nowMs()));
             } else if (envelope.message() instanceof Message.Elected elected) {
                 hops.add(new TimedHop(
-                        new Hop(envelope.group(), elected.epoch(), link, elected.number(), header.sender().uid(), null), world.nowMs()));
+                        new Hop(
+                                envelope.group(),
+                                elected.epoch(),
+                                link,
+                                elected.number(),
+                                header.sender().uid(),
+                                null),
+                        world.nowMs()));
             }
         } catch (MalformedException e) {
             throw new AssertionError(e);

@@ -169,9 +169,7 @@ class SlowMachinesTest {
             world.run(FAILOVER_MS_MAX);
 
             assertThat(first).isSameAs(heir);
-            assertThat(world.isSettled())
-                    .as("settled afterwards")
-                    .isTrue();
+            assertThat(world.isSettled()).as("settled afterwards").isTrue();
             assertThat(world.manager()).isSameAs(heir);
             assertThat(elections).as("the epochs of the elections").hasSize(1);
         });
