@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.StoryTruth.Traced;
-import org.gavel.node.TestProfile;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -37,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("full")
 class OneStoryTest {
     private static final String LAMP = "lamp-1";
+    private static final int SEEDS = Boolean.getBoolean("gavel.full") ? 60 : 7;
     private static final int NODES = 7;
     private static final int FAULTS = 3;
     private static final int CROWD = 10;
@@ -60,7 +60,7 @@ class OneStoryTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.seed", 1);
-        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(7, 60)));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", SEEDS));
     }
 
     @ParameterizedTest(name = "seed {0}")
