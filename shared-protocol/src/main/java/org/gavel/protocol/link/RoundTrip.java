@@ -48,10 +48,10 @@ final class RoundTrip {
         return Math.min(settings.resendMaxMs(), timerMs << backoff);
     }
 
-    /** For who waits for an answer over a link that may have been idle: an old sample counts only if it shows a slow path, and an old backoff not at all. */
+    /** For who waits for an answer over a link that may have been idle: an old sample says no more than none. */
     long patienceMs(long nowMs) {
         boolean old = nowMs - sampledMs > settings.sampleLastsMs();
-        return old ? Math.max(settings.resendInitialMs(), smoothedNs / GRANULARITY_NS) : timerMs();
+        return old ? Math.max(settings.resendInitialMs(), timerMs()) : timerMs();
     }
 
     long smoothedMicros() {

@@ -168,7 +168,16 @@ public sealed interface Message {
     }
 
     /** The record that a token has collected so far. {@code ElectionRecorder} writes and reads the members' marks. {@code ageMs} is that of the election. */
-    record Trail(ElectionCause cause, String marks, Succession.Effort effort, long ageMs) { }
+    record Trail(ElectionCause cause, String marks, int sent, int rounds, boolean isWhole, boolean hadNoQuorum, long ageMs) {
+        /** The effort is not nested, so that the token of the largest ring fits one datagram. */
+        public Trail(ElectionCause cause, String marks, Succession.Effort effort, long ageMs) {
+            this(cause, marks, effort.messages(), effort.rounds(), effort.isWhole(), effort.hadNoQuorum(), ageMs);
+        }
+
+        public Succession.Effort effort() {
+            return new Succession.Effort(sent, rounds, isWhole, hadNoQuorum);
+        }
+    }
 
     record TokenAck(long number) implements Message { }
 

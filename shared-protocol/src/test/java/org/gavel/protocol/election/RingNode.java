@@ -82,7 +82,7 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
         }
         detector.heard(from);
         switch (message.type()) {
-            case PROBE, PROBE_REPLY, PROBE_REQUEST, GOODBYE -> detector.onMessage(from, address, message);
+            case PROBE, PROBE_REPLY, PROBE_REQUEST, UNREACHABLE, GOODBYE -> detector.onMessage(from, address, message);
             case HEARTBEAT -> serves(from.uid(), ((Message.Heartbeat) message).epoch());
             default -> election.onMessage(from, message);
         }

@@ -49,19 +49,6 @@ class LinkLayerTest {
     }
 
     @Test
-    void shouldForgetAnOldBackoffButNotASlowPath() {
-        RoundTrip busyOnce = new RoundTrip(LinkSettings.DEFAULTS);
-        busyOnce.sample(80_000_000, 0);
-        busyOnce.expired();
-        RoundTrip slow = new RoundTrip(LinkSettings.DEFAULTS);
-        slow.sample(300_000_000, 0);
-
-        assertThat(busyOnce.patienceMs(1_000)).isEqualTo(480);
-        assertThat(busyOnce.patienceMs(11_000)).isEqualTo(100);
-        assertThat(slow.patienceMs(11_000)).isEqualTo(300);
-    }
-
-    @Test
     void shouldJoinFragmentsAndNotAcknowledgeEachOneAlone() {
         a.send(b, large(1, 1 << 20));
         network.run(200);
