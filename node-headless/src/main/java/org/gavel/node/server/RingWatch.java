@@ -10,6 +10,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.wire.Message;
@@ -127,6 +128,19 @@ final class RingWatch {
                 || auctions.isMember(peer.peer())
                 || !participant.view().contains(peer.peer());
         return isUrgent ? 1 : factor;
+    }
+
+    /**
+     * Returns true for a large ring's new manager that may still be reading the promises. Its acknowledgements wait
+     * behind those, and everybody's probes would only lengthen that queue.
+     */
+    boolean isSettlingManager(PeerId peer) {
+        NodeRef manager = participant.leader();
+        return manager != null
+                && manager.peer().equals(peer)
+                && isMember()
+                && participant.ring().election().isLeaderSettlingIn(ringNodes().size())
+                && !auctions.isMember(peer);
     }
 
     /** Returns the group that has a say on a suspect (protocol.md section 5, rule 4). */

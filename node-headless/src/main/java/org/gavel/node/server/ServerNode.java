@@ -271,7 +271,9 @@ public final class ServerNode {
 
         @Override
         public void onOverdue(PeerId peer) {
-            detector.hint(peer, FailureCause.UNACKNOWLEDGED);
+            if (!participant.watch().isSettlingManager(peer)) {
+                detector.hint(peer, FailureCause.UNACKNOWLEDGED);
+            }
         }
 
         @Override
