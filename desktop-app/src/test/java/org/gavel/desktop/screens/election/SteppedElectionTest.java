@@ -102,7 +102,8 @@ class SteppedElectionTest {
             }
             assertThat(captions).containsSubsequence("birch asks for promises", "amber promises to follow birch");
             assertThat(crowned(window)).containsExactly("birch");
-            assertThat(TestWindow.call(() -> text(window, Ids.LEADER_BADGE))).isEqualTo("Manager: birch");
+            TestWindow.await("the header follows the ring", () -> text(window, Ids.LEADER_BADGE)
+                    .equals("Manager: birch"));
             assertThat(press(window, KeyCode.COMMA)).isEqualTo("amber promises to follow birch");
 
             robot.clickOn("#election-skip");

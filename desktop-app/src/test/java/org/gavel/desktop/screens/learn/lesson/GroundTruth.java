@@ -25,7 +25,6 @@ final class GroundTruth implements OperationObserver {
         private long epoch;
         private long formerEpoch;
         private long firstEpoch;
-        private long sinceMs;
 
         Uid uid() {
             return uid;
@@ -38,23 +37,31 @@ final class GroundTruth implements OperationObserver {
                     .count();
         }
 
-        /** Counts the tokens and announcements that were sent up to the millisecond in which it began to serve. */
+        /**
+         * Counts the hops of its election, with a whole lap for its own announcement. A new view may overtake that
+         * announcement, so the lap is that of its token.
+         */
         long messages() {
-            return sent.stream()
+            List<TraceEvent> own = sent.stream()
+                    .filter(event -> event.epoch() > formerEpoch && event.epoch() <= firstEpoch)
+                    .filter(event -> event.epoch() < firstEpoch || !event.kind().equals("elected-sent"))
+                    .toList();
+            long lap = own.stream()
                     .filter(event ->
-                            event.epoch() > formerEpoch && event.epoch() <= firstEpoch && event.atMs() <= sinceMs)
-                    .map(event -> event.node() + ">" + event.peer() + " " + event.epoch() + " " + event.message())
+                            event.epoch() == firstEpoch && event.subject().equals(uid))
+                    .map(TraceEvent::node)
                     .distinct()
                     .count();
+            return own.size() + lap;
         }
 
-        private void observe(SimulatedNode node, ReplicatedGroup group, long nowMs) {
+        private void observe(SimulatedNode node, ReplicatedGroup group) {
             if (group != null && group.status().role() == GroupStatus.Role.SERVING) {
-                leads(node.uid(), group.epoch(), nowMs);
+                leads(node.uid(), group.epoch());
             }
         }
 
-        private void leads(Uid node, long itsEpoch, long nowMs) {
+        private void leads(Uid node, long itsEpoch) {
             if (itsEpoch <= epoch) {
                 return;
             }
@@ -62,7 +69,6 @@ final class GroundTruth implements OperationObserver {
                 uid = node;
                 formerEpoch = epoch;
                 firstEpoch = itsEpoch;
-                sinceMs = nowMs;
             }
             epoch = itsEpoch;
         }
@@ -80,15 +86,15 @@ final class GroundTruth implements OperationObserver {
         world.observe(this);
         world.traces(this::note);
         world.afterStepOfNode(node -> {
-            ring.observe(node, node.inside().ringGroup(), world.nowMs());
-            auction.observe(node, node.inside().auctionGroup(), world.nowMs());
+            ring.observe(node, node.inside().ringGroup());
+            auction.observe(node, node.inside().auctionGroup());
         });
     }
 
     private void note(TraceEvent event) {
         if (event.protocol().equals("replication") && event.kind().equals("serving")) {
             // A node may lead for less than one step if the next election has already begun.
-            (event.group() == Links.RING_GROUP ? ring : auction).leads(event.node(), event.epoch(), world.nowMs());
+            (event.group() == Links.RING_GROUP ? ring : auction).leads(event.node(), event.epoch());
         }
         if (event.protocol().equals("election") && event.isSending()) {
             (event.group() == Links.RING_GROUP ? ring : auction).sent.add(event.at(world.nowMs()));
