@@ -247,7 +247,10 @@ public final class LcrElection {
     }
 
     private void onElected(NodeRef sender, Message.Elected elected) {
-        if (!gate.admit(sender, elected.view(), elected.epoch(), Math.max(epoch, concludedEpoch), elected.number(), elected.hops())) {
+        // The leader's first view may overtake its announcement, which still finishes its lap in the view in which it began.
+        boolean isOvertaken = !isRunning() && elected.epoch() == concludedEpoch && ring.selfIsMember() && ring.view().isNewerThan(elected.view());
+        ViewId view = isOvertaken ? ring.view() : elected.view();
+        if (!gate.admit(sender, view, elected.epoch(), Math.max(epoch, concludedEpoch), elected.number(), elected.hops())) {
             return;
         }
         boolean running = isRunning() && elected.epoch() == epoch;
@@ -266,7 +269,7 @@ public final class LcrElection {
         if (isRunning()) {
             becomeDecided(sender.uid(), elected.number());
         }
-        sendElected(elected.hops() + 1, false);
+        sendElected(elected.view(), elected.hops() + 1, false);
         listener.onElected(epoch, leader);
         if (isRunning() && ring.isNamedThoughDead(leader)) {
             // The verdict on the nominee overtook its announcement: without this nothing would happen for takeOverMs.
@@ -357,7 +360,7 @@ public final class LcrElection {
         expectResultIn(settings.takeOverMs());
         recorder.tally().onNomination();
         trace.nominated(sender, number, recorder);
-        sendElected(1, false);
+        sendElected(ring.view(), 1, false);
         listener.onNominated(epoch);
     }
 
@@ -392,7 +395,7 @@ public final class LcrElection {
     /** What a lost successor may have taken with it is sent to the next one; who has seen it before swallows it. */
     private void repair() {
         if (!leader.isNobody()) {
-            sendElected(1, true);
+            sendElected(ring.view(), 1, true);
         } else if (isRunning() && best != null) {
             sendBest(true);
         }
@@ -420,11 +423,11 @@ public final class LcrElection {
         }
     }
 
-    private void sendElected(int hopCount, boolean repair) {
+    private void sendElected(ViewId view, int hopCount, boolean repair) {
         NodeRef next = ring.successor();
         if (next != null) {
             recorder.tally().onSent();
-            Message.Elected elected = new Message.Elected(ring.view(), epoch, leader, hopCount, hops.nextNumber(), recorder.trail());
+            Message.Elected elected = new Message.Elected(view, epoch, leader, hopCount, hops.nextNumber(), recorder.trail());
             trace.announced(next.uid(), elected, recorder);
             hops.sendElected(next, elected, repair);
         }

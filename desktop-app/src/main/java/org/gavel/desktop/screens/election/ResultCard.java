@@ -54,7 +54,7 @@ final class ResultCard {
                 figures,
                 new Tooltip("The new leader has recorded these figures.\n"
                         + "The time is the sum of the phases. If one is unknown, it counts from the first suspicion.\n"
-                        + "The messages are the tokens' hops, and one announcement for each member.\n"
+                        + "The messages are tokens and announcements, one for each hop.\n"
                         + "\"At least\" means that some may not have been counted."));
     }
 

@@ -112,6 +112,24 @@ class ToldFailoverTest {
     }
 
     @Test
+    void shouldSendEveryCountedAnnouncementAlthoughTheNextViewIsQuicker() {
+        for (long i = 1; i <= 13; i++) {
+            world.startNode(new Uid(i << 50), "laptop-" + i);
+        }
+        run(8_000);
+        List<TraceEvent> sent = new ArrayList<>();
+        world.traces(sent::add);
+        world.manager().kill();
+        run(8_000);
+
+        ElectionAccount account = explain(event -> true);
+        assertThat(account.isWhole()).isTrue();
+        assertThat(sent)
+                .filteredOn(event -> event.protocol().equals("election") && event.isSending())
+                .hasSize(account.messages());
+    }
+
+    @Test
     void shouldElectAndExplainAfterAWildLogicalTime() {
         world.livingNodes().get(0).host().logicalClock().onReceived(Long.MAX_VALUE);
         world.livingNodes().get(1).host().logicalClock().onReceived(Long.MIN_VALUE);

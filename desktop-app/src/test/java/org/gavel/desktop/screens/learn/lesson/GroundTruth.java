@@ -37,22 +37,11 @@ final class GroundTruth implements OperationObserver {
                     .count();
         }
 
-        /**
-         * Counts the hops of its election, with a whole lap for its own announcement. A new view may overtake that
-         * announcement, so the lap is that of its token.
-         */
+        /** Counts the tokens and announcements that were sent for its election. */
         long messages() {
-            List<TraceEvent> own = sent.stream()
+            return sent.stream()
                     .filter(event -> event.epoch() > formerEpoch && event.epoch() <= firstEpoch)
-                    .filter(event -> event.epoch() < firstEpoch || !event.kind().equals("elected-sent"))
-                    .toList();
-            long lap = own.stream()
-                    .filter(event ->
-                            event.epoch() == firstEpoch && event.subject().equals(uid))
-                    .map(TraceEvent::node)
-                    .distinct()
                     .count();
-            return own.size() + lap;
         }
 
         private void observe(SimulatedNode node, ReplicatedGroup group) {
