@@ -6,10 +6,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
@@ -19,6 +17,9 @@ import org.gavel.protocol.monitor.TraceEvent;
 final class CausalOrder {
     /** Message numbers repeat after a restart, so a long recording is ordered in overlapping windows. */
     private static final int WINDOW = 1_500;
+
+    /** A sending that is dated later than a receipt by more than this is another message with the same number. */
+    private static final long SKEW_MS_MAX = 2_000;
 
     private CausalOrder() {}
 
@@ -36,13 +37,13 @@ final class CausalOrder {
     }
 
     private static List<TraceEvent> withSendingsFirst(List<TraceEvent> byClock) {
-        Set<MessageKey> unsent = new HashSet<>();
+        Map<MessageKey, Long> unsent = new HashMap<>();
         Map<Uid, Deque<Integer>> queues = new HashMap<>();
         TreeMap<Integer, Uid> heads = new TreeMap<>();
         for (int i = 0; i < byClock.size(); i++) {
             TraceEvent event = byClock.get(i);
             if (event.isSending()) {
-                unsent.add(MessageKey.of(event));
+                unsent.putIfAbsent(MessageKey.of(event), event.atMs());
             }
             Deque<Integer> queue = queues.computeIfAbsent(event.node(), node -> new ArrayDeque<>());
             if (queue.isEmpty()) {
@@ -53,7 +54,7 @@ final class CausalOrder {
         List<TraceEvent> ordered = new ArrayList<>(byClock.size());
         while (!heads.isEmpty()) {
             int next = heads.keySet().stream()
-                    .filter(i -> !byClock.get(i).isReceipt() || !unsent.contains(MessageKey.of(byClock.get(i))))
+                    .filter(i -> !awaitsSending(byClock.get(i), unsent))
                     .findFirst()
                     .orElse(heads.firstKey());
             TraceEvent event = byClock.get(next);
@@ -68,5 +69,10 @@ final class CausalOrder {
             }
         }
         return ordered;
+    }
+
+    private static boolean awaitsSending(TraceEvent event, Map<MessageKey, Long> unsent) {
+        Long sentMs = event.isReceipt() ? unsent.get(MessageKey.of(event)) : null;
+        return sentMs != null && sentMs - event.atMs() <= SKEW_MS_MAX;
     }
 }

@@ -63,10 +63,10 @@ public final class InferredElections {
         for (TraceKind kind : List.of(TraceKind.SERVING, TraceKind.LED)) {
             for (int i = 0; i < evidence.size(); i++) {
                 TraceEvent report = evidence.get(i);
-                if (report.is(kind) && (isServing(report) || isLed(report))) {
+                if (report.is(kind) && namesLeader(report)) {
                     Leading leading = new Leading(report.facts().log(), report.epoch());
                     List<TraceEvent> near = done.contains(leading) ? List.of() : around(i, evidence);
-                    if ((isServing(report) || sawElection(report, near)) && done.add(leading)) {
+                    if ((kind == TraceKind.SERVING || sawElection(report, near)) && done.add(leading)) {
                         completed.put(report, withRecord(report, near));
                     }
                 }
@@ -84,12 +84,11 @@ public final class InferredElections {
         return evidence.subList(Math.max(0, end - ElectionAccounts.EVENTS_MAX), end);
     }
 
-    private static boolean isServing(TraceEvent event) {
-        return event.protocol().equals("replication") && event.is(TraceKind.SERVING) && event.epoch() > 0;
-    }
-
-    private static boolean isLed(TraceEvent event) {
-        return event.protocol().equals("replication") && event.is(TraceKind.LED) && event.epoch() > 0;
+    private static boolean namesLeader(TraceEvent event) {
+        return event.protocol().equals("replication")
+                && (event.is(TraceKind.SERVING) || event.is(TraceKind.LED))
+                && event.epoch() > 0
+                && !event.subject().isNobody();
     }
 
     /**
@@ -268,7 +267,7 @@ public final class InferredElections {
      * that node's events were lost with it, the previous leader is unknown.
      */
     private static TraceEvent before(List<TraceEvent> group, long epoch) {
-        TraceEvent before = newest(group, e -> (isServing(e) || isLed(e)) && e.epoch() < epoch);
+        TraceEvent before = newest(group, e -> namesLeader(e) && e.epoch() < epoch);
         long known = before == null ? 0 : before.epoch();
         boolean doubtful = group.stream()
                 .anyMatch(e -> e.is(TraceKind.FOLLOWS)

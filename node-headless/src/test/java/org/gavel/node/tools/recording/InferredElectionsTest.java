@@ -131,6 +131,27 @@ class InferredElectionsTest {
         assertThat(CausalOrder.of(recording)).containsExactlyInAnyOrderElementsOf(recording);
     }
 
+    /** Cedar's last events were lost when it crashed, and it numbers its messages anew after its restart. */
+    @Test
+    void shouldNotDelayAReceiptUntilItsNumberIsUsedAgain() {
+        happens(FJORD, "election", "token-passed", CEDAR, CEDAR, 1, 0);
+        leads(FJORD, 0);
+        nowMs += 60_000;
+        hop(CEDAR, FJORD, CEDAR, "token-swallowed");
+
+        assertThat(InferredElections.complete(recording))
+                .map(TraceEvent::atMs)
+                .isEqualTo(recording.stream().map(TraceEvent::atMs).toList());
+    }
+
+    @Test
+    void shouldIgnoreADamagedReportThatNamesNoLeader() {
+        epoch = 2;
+        happens(FJORD, "replication", "serving", Uid.NOBODY, Uid.NOBODY, 0, 13);
+
+        assertThat(newAccounts()).isEmpty();
+    }
+
     @Test
     void shouldSayWhoCrashedWhoTookOverAndWhy() {
         amberLeadsFirst();
