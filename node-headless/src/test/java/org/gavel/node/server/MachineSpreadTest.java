@@ -15,6 +15,7 @@ import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.MachineRisk;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class MachineSpreadTest {
     private static final long LIMIT_MS = 30_000;
+    private static final long HEARTBEAT_MS = HeartbeatSettings.DEFAULT.periodMs();
 
     private final World world = new World(1, WorldSettings.DEFAULTS.withLasting(true));
     private final List<String> moves = new ArrayList<>();
@@ -107,6 +109,33 @@ class MachineSpreadTest {
         assertThat(acceptorMachines()).containsExactly("a", "b", "c");
         assertThat(world.followers(auctionId)).hasSize(3);
         bid();
+    }
+
+    @Test
+    void shouldNotWaitAgainForTheSecondOfTwoMoves() {
+        startAuction("aaaaa");
+        List<SimulatedNode> followers = world.followers(auctionId);
+        world.startNode(new Uid(1), "b");
+        world.startNode(new Uid(2), "c");
+        await(() -> followers.stream()
+                .anyMatch(node -> node.inside().auction(auctionId).isEmpty()));
+
+        world.run(2 * HEARTBEAT_MS);
+        assertThat(moves).hasSize(2);
+    }
+
+    @Test
+    void shouldNotWaitAgainUnderANewManager() {
+        startAuction("aaabbb");
+        world.startNode(new Uid(1), "c");
+        await(world::isSettled);
+        world.run(5 * HEARTBEAT_MS / 2);
+        assertThat(moves).isEmpty();
+        world.manager().kill();
+        await(world::isSettled);
+
+        world.run(5 * HEARTBEAT_MS / 2);
+        assertThat(moves).hasSize(1);
     }
 
     @Test

@@ -64,7 +64,6 @@ final class LabStaffing implements RingStaffing {
     @Override
     public void stop() {
         timers.cancelAll();
-        rebalancer.stop();
     }
 
     /** The events of version 0.4 were labs whose nodes could serve several auctions. */

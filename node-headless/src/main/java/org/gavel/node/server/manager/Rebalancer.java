@@ -1,9 +1,7 @@
 package org.gavel.node.server.manager;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeContext;
@@ -22,17 +20,13 @@ import org.gavel.protocol.wire.Message;
  * that node has caught up, as in any replacement.
  */
 final class Rebalancer {
-    /** A move must have been the right one for this many heartbeats, so a machine that comes and goes causes none. */
-    private static final int STEADY_HEARTBEATS = 3;
-
-    private record Pending(Placement.Move move, long sinceMs) {}
+    /** A node must have been a member for this many heartbeats, so a machine that comes and goes causes no move. */
+    private static final int STAY_HEARTBEATS = 3;
 
     private final NodeContext context;
     private final RingGroup ring;
     private final IdleNodes idle;
     private final Placement placement;
-    /** The move that each running auction is waiting for. */
-    private final Map<String, Pending> pending = new LinkedHashMap<>();
 
     Rebalancer(NodeContext context, RingGroup ring, IdleNodes idle) {
         this.context = context;
@@ -42,36 +36,26 @@ final class Rebalancer {
     }
 
     void onReport(DirectoryEntry auction, Message.ActiveReport report) {
-        pending.keySet().removeIf(id -> !isRunning(id));
-        Pending before = pending.remove(auction.auctionId());
-        if (!isSteady(auction, report)) {
-            return;
+        if (isSteady(auction, report)) {
+            placement
+                    .nextMove(
+                            auction.group().members(),
+                            report.active(),
+                            idle.candidatesFor(auction).stream()
+                                    .filter(this::hasStayed)
+                                    .toList(),
+                            ring.view().nodes())
+                    .ifPresent(move -> propose(auction, move));
         }
-        long nowMs = context.host().nowMs();
-        placement
-                .nextMove(
-                        auction.group().members(),
-                        report.active(),
-                        idle.candidatesFor(auction),
-                        ring.view().nodes())
-                .ifPresent(move -> {
-                    long sinceMs = before != null && before.move().equals(move) ? before.sinceMs() : nowMs;
-                    if (nowMs - sinceMs < STEADY_HEARTBEATS * context.settings().heartbeatMs()) {
-                        pending.put(auction.auctionId(), new Pending(move, sinceMs));
-                    } else {
-                        propose(auction, move);
-                    }
-                });
     }
 
-    void stop() {
-        pending.clear();
-    }
-
-    private boolean isRunning(String auctionId) {
-        return ring.state()
-                .auction(auctionId)
-                .filter(auction -> auction.stage() == AuctionStage.RUNNING)
+    /** The time counts from the node's joining, so neither an earlier move nor a new manager restarts it. */
+    private boolean hasStayed(NodeRef node) {
+        long stayedAtMs = ring.memberSinceMs(node.peer())
+                + STAY_HEARTBEATS * context.settings().heartbeatMs();
+        return context.health()
+                .lastMessageMs(node.peer())
+                .filter(heardMs -> heardMs >= stayedAtMs)
                 .isPresent();
     }
 

@@ -1,6 +1,8 @@
 package org.gavel.node.server.membership;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.gavel.node.server.context.NodeContext;
@@ -61,6 +63,7 @@ public final class RingGroup {
     private final RingState state = new RingState();
     private final ReplicatedGroup group;
     private final ManagerElection election;
+    private final Map<PeerId, Long> memberSinceMs = new HashMap<>();
     private ViewId installed = ViewId.NONE;
     /** Why it stands still; empty while it does not. */
     private String pausedSentence = "";
@@ -160,6 +163,11 @@ public final class RingGroup {
     public boolean isMember(PeerId peer) {
         RingView view = view();
         return view != null && view.contains(peer);
+    }
+
+    /** Returns since when this node has seen a member in every view, by the monotonic clock. */
+    public long memberSinceMs(PeerId member) {
+        return memberSinceMs.getOrDefault(member, context.host().nowMs());
     }
 
     /**
@@ -281,6 +289,8 @@ public final class RingGroup {
             return;
         }
         installed = view.id();
+        memberSinceMs.keySet().removeIf(peer -> !view.contains(peer));
+        view.nodes().forEach(node -> memberSinceMs.putIfAbsent(node.peer(), context.host().nowMs()));
         election.awaitLeader();
         listener.onView(view);
     }
