@@ -16,6 +16,7 @@ import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Asks one node for one page of a log, on a connection of its own. It runs on its host's thread. */
 final class LogPageReader implements LinkListener {
@@ -45,10 +46,7 @@ final class LogPageReader implements LinkListener {
             host.schedule(
                     TIMEOUT_MS,
                     () -> result.completeExceptionally(new NoAnswerException(node.name() + " does not answer")));
-            links.send(
-                    node,
-                    Links.NODE_GROUP,
-                    new Message.Request(host.random(), self.uid(), LogPage.REQUEST, query.encode()));
+            links.send(node, Links.NODE_GROUP, RequestKind.LOG_PAGE.request(host.random(), self.uid(), query.encode()));
         });
         return result;
     }

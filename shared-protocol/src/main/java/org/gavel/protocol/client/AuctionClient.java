@@ -44,6 +44,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * The one client of the auction house, used by terminal, window, benchmark and tests. Every call returns a future; any number may be
@@ -146,7 +147,7 @@ public final class AuctionClient {
 
     /** The ring in order, every node's role, every auction. */
     public CompletableFuture<ClusterStatus> status() {
-        return calls.call("status", "{}").thenApply(body -> read(body, ClusterStatus.class).withWarning(warning()));
+        return calls.call(RequestKind.STATUS, "{}").thenApply(body -> read(body, ClusterStatus.class).withWarning(warning()));
     }
 
     /** Starts an auction; idempotent by its request id, which every repetition carries: an item is never started twice by one call. */
@@ -169,7 +170,7 @@ public final class AuctionClient {
     }
 
     private CompletableFuture<StartResult> start(JsonObject argument) {
-        return calls.call("start", leftMs -> {
+        return calls.call(RequestKind.START, leftMs -> {
             argument.addProperty("leftMs", leftMs);
             return argument.toString();
         }).thenApply(body -> started(read(body, StartResult.class)));
@@ -241,7 +242,7 @@ public final class AuctionClient {
 
     /** Returns the running auctions and those that ended last. One running node is enough. */
     public CompletableFuture<RecentAuctions> recentAuctions() {
-        return calls.call("auctions", "{}").thenApply(body -> read(body, RecentAuctions.class));
+        return calls.call(RequestKind.AUCTIONS, "{}").thenApply(body -> read(body, RecentAuctions.class));
     }
 
     /**
@@ -313,17 +314,17 @@ public final class AuctionClient {
 
     /** The same for a node already resolved: that start of it, as the request is repeated until it is answered, and must not meet the next one. */
     public CompletableFuture<NodeInfo> forget(NodeInfo node) {
-        return calls.call("forget", Json.object("node", node.uid(), "incarnation", node.incarnation()).toString()).thenApply(body -> node);
+        return calls.call(RequestKind.FORGET, Json.object("node", node.uid(), "incarnation", node.incarnation()).toString()).thenApply(body -> node);
     }
 
     /** The operator's word that this name is of whoever was last refused it. */
     public CompletableFuture<Void> moveName(String whose) {
-        return calls.call("move-name", Json.object("name", whose).toString()).thenApply(body -> null);
+        return calls.call(RequestKind.MOVE_NAME, Json.object("name", whose).toString()).thenApply(body -> null);
     }
 
     /** The operator's word that no auction of this item is alive: it may be sold again. */
     public CompletableFuture<Void> release(String itemId) {
-        return calls.call("release", Json.object("itemId", itemId).toString()).thenApply(body -> null);
+        return calls.call(RequestKind.RELEASE, Json.object("itemId", itemId).toString()).thenApply(body -> null);
     }
 
     /** Returns the best reachable replica of each auction or sale that has no quorum. The ring needs none for this. */
@@ -354,7 +355,7 @@ public final class AuctionClient {
     /** Asks what a hosted event would keep if it continued with these nodes alone, or has it do so. */
     public CompletableFuture<Continuation> continueEvent(Continuation.Request request) {
         NodeInfo writer = request.copies().get(0).node();
-        return direct.ask(writer.ref(), Continuation.KIND, new Gson().toJson(request), Continuation.REPLY_WAIT_MS)
+        return direct.ask(writer.ref(), RequestKind.CONTINUE, new Gson().toJson(request), Continuation.REPLY_WAIT_MS)
                 .thenApply(body -> ReplyJson.parse(body, in -> Continuation.fromJson(in, writer)));
     }
 

@@ -9,6 +9,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Sends the requests that search and change the catalogue. Each change takes effect exactly once. */
 public final class ItemCalls {
@@ -31,7 +32,7 @@ public final class ItemCalls {
 
     /** Returns a page of the available items, and every running auction. */
     public CompletableFuture<AuctionList> list(ItemQuery query) {
-        return calls.call("list", query.equals(ItemQuery.ALL) ? "{}" : GSON.toJson(query))
+        return calls.call(RequestKind.LIST, query.equals(ItemQuery.ALL) ? "{}" : GSON.toJson(query))
                 .thenApply(body -> ReplyJson.read(body, AuctionList.class)
                         .withWarning(calls.warning().current()));
     }
@@ -39,20 +40,22 @@ public final class ItemCalls {
     /** Adds an item, and returns it with its ID. */
     public CompletableFuture<ItemInfo> add(NewItem item) {
         return item.complaint().map(ItemCalls::<ItemInfo>refused).orElseGet(() -> calls.call(
-                        "item-add", item.toJson().toString())
+                        RequestKind.ITEM_ADD, item.toJson().toString())
                 .thenApply(body -> ItemInfo.of(
                         item.withId(ReplyJson.read(body, Added.class).id()))));
     }
 
     /** Changes an available item. */
     public CompletableFuture<Void> edit(String itemId, ItemEdit edit) {
-        return calls.call("item-edit", Json.add(edit.toJson(), "itemId", itemId).toString())
+        return calls.call(
+                        RequestKind.ITEM_EDIT,
+                        Json.add(edit.toJson(), "itemId", itemId).toString())
                 .thenApply(body -> null);
     }
 
     /** Withdraws an available item. */
     public CompletableFuture<Void> remove(String itemId) {
-        return calls.call("item-remove", Json.object("itemId", itemId).toString())
+        return calls.call(RequestKind.ITEM_REMOVE, Json.object("itemId", itemId).toString())
                 .thenApply(body -> null);
     }
 
@@ -72,7 +75,8 @@ public final class ItemCalls {
         if (!fitsInMessage(argument)) {
             return refused("these items have too much text for one import; split the list");
         }
-        return calls.call("item-import", argument).thenApply(body -> ReplyJson.read(body, ImportResult.class));
+        return calls.call(RequestKind.ITEM_IMPORT, argument)
+                .thenApply(body -> ReplyJson.read(body, ImportResult.class));
     }
 
     /** Returns true if a request or a reply can carry this JSON, which it escapes once more. */

@@ -35,6 +35,7 @@ import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.web.WebLimits;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * The calls that read and change the web directory. Reading, checking in and announcing are a web node's calls, so they
@@ -78,13 +79,16 @@ public final class WebCalls {
     /** Checks a guest in, and keeps the contact details of a new one for the staff. */
     public CompletableFuture<WebGuest> checkIn(String guestName, String token, GuestContact contact) {
         return callWithToken(
-                "check-in", token, Json.object("name", guestName, "contact", contact.toJson()), WebGuest::fromJson);
+                RequestKind.CHECK_IN,
+                token,
+                Json.object("name", guestName, "contact", contact.toJson()),
+                WebGuest::fromJson);
     }
 
     /** Adds a token to a paddle, and returns its guest. It returns nothing if the short code is not that paddle's. */
     public CompletableFuture<Optional<WebGuest>> signIn(int paddle, ShortCode code, String token) {
         return callWithToken(
-                "sign-in",
+                RequestKind.SIGN_IN,
                 token,
                 Json.object("paddle", paddle, "shortCode", code.digits()),
                 in -> in.has("uid") ? Optional.of(WebGuest.fromJson(in)) : Optional.empty());
@@ -97,14 +101,14 @@ public final class WebCalls {
      */
     public CompletableFuture<Optional<ShortCode>> ownShortCode(String token, ShortCode proposed) {
         return callWithToken(
-                "own-code",
+                RequestKind.OWN_CODE,
                 token,
                 Json.object("shortCode", proposed.digits()),
                 in -> in.has("shortCode") ? Optional.of(ShortCode.within(in)) : Optional.empty());
     }
 
     private <T> CompletableFuture<T> callWithToken(
-            String kind, String token, JsonObject argument, JsonFields.Reader<T> reader) {
+            RequestKind kind, String token, JsonObject argument, JsonFields.Reader<T> reader) {
         if (!Tokens.isWellFormed(token)) {
             return CompletableFuture.failedFuture(
                     new RefusedException("a token must be 22 to 128 characters of base64url"));
@@ -115,7 +119,8 @@ public final class WebCalls {
 
     /** Returns the contact details of all guests. It needs no quorum, and is refused unless the client may be clerk. */
     public CompletableFuture<GuestContacts> contacts() {
-        return call("contacts", new JsonObject()).thenApply(body -> ReplyJson.parse(body, GuestContacts::within));
+        return call(RequestKind.CONTACTS, new JsonObject())
+                .thenApply(body -> ReplyJson.parse(body, GuestContacts::within));
     }
 
     /** Replaces the contact details of these paddles. An empty contact removes them. */
@@ -123,12 +128,12 @@ public final class WebCalls {
         return name.afterClaim(() -> inBatches(
                 byPaddle,
                 WebLimits.CONTACTS_PER_REQUEST_MAX,
-                batch -> call("set-contacts", Json.object("contacts", new GuestContacts(batch).toJson()))));
+                batch -> call(RequestKind.SET_CONTACTS, Json.object("contacts", new GuestContacts(batch).toJson()))));
     }
 
     /** Publishes the address at which a node serves phones, until it announces another or leaves the ring. */
     public CompletableFuture<Void> announce(Uid node, String url) {
-        return call("web-address", Json.object("node", node.toString(), "url", url))
+        return call(RequestKind.WEB_ADDRESS, Json.object("node", node.toString(), "url", url))
                 .thenApply(body -> null);
     }
 
@@ -161,7 +166,7 @@ public final class WebCalls {
     private CompletableFuture<String> sendTokens(Map<Integer, String> batch) {
         JsonArray tokens = Json.array(
                 batch.entrySet(), one -> Json.object("paddle", one.getKey(), "tokenHash", Tokens.hash(one.getValue())));
-        return call("add-tokens", Json.object("tokens", tokens));
+        return call(RequestKind.ADD_TOKENS, Json.object("tokens", tokens));
     }
 
     /**
@@ -187,9 +192,9 @@ public final class WebCalls {
                             proposed,
                             WebLimits.TOKENS_PER_REQUEST_MAX,
                             batch -> call(
-                                    "issue-codes",
+                                    RequestKind.ISSUE_CODES,
                                     Json.object("shortCodes", ShortCode.toJson(batch), "replace", replace)))
-                    .thenCompose(nothing -> call("short-codes", Json.object("paddles", asked)))
+                    .thenCompose(nothing -> call(RequestKind.SHORT_CODES, Json.object("paddles", asked)))
                     .thenCompose(body -> {
                         Map<Integer, ShortCode> codes = ReplyJson.parse(body, ShortCode::allWithin);
                         if (codes.isEmpty() && !paddles.isEmpty()) {
@@ -244,13 +249,13 @@ public final class WebCalls {
 
     /** Bars the holder of a paddle from bidding by phone, or lifts the bar. A bar ends maxima, but bids stand. */
     public CompletableFuture<Void> block(int paddle, boolean blocked) {
-        return name.afterClaim(() -> call("block", Json.object("paddle", paddle, "blocked", blocked)))
+        return name.afterClaim(() -> call(RequestKind.BLOCK, Json.object("paddle", paddle, "blocked", blocked)))
                 .thenApply(body -> null);
     }
 
     /** Revokes a paddle's tokens and short code, which signs out its phones and invalidates its printed cards. */
     public CompletableFuture<Void> signOut(int paddle) {
-        return name.afterClaim(() -> call("sign-out", Json.object("paddle", paddle)))
+        return name.afterClaim(() -> call(RequestKind.SIGN_OUT, Json.object("paddle", paddle)))
                 .thenApply(body -> null);
     }
 
@@ -266,12 +271,12 @@ public final class WebCalls {
         return name.afterClaim(() -> inBatches(
                 pictures,
                 WebLimits.PICTURES_PER_REQUEST_MAX,
-                batch -> call("pictures", Json.object("pictures", Json.array(batch, LotPicture::toJson)))));
+                batch -> call(RequestKind.PICTURES, Json.object("pictures", Json.array(batch, LotPicture::toJson)))));
     }
 
     /** Changes the profile of a hosted event. */
     public CompletableFuture<Void> changeEvent(EventChange change) {
-        return call("event", change.toJson()).thenApply(body -> null);
+        return call(RequestKind.EVENT, change.toJson()).thenApply(body -> null);
     }
 
     private static <V> CompletableFuture<Void> inBatches(
@@ -294,7 +299,7 @@ public final class WebCalls {
         return sent.thenApply(body -> null);
     }
 
-    private CompletableFuture<String> call(String kind, JsonObject argument) {
+    private CompletableFuture<String> call(RequestKind kind, JsonObject argument) {
         return calls.call(kind, argument.toString());
     }
 }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
@@ -16,6 +15,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Authenticates commands that only a cluster's operator may issue. A node that receives one challenges the sender to
@@ -23,9 +23,6 @@ import org.gavel.protocol.wire.MessageCodec;
  * command, and the protocols receive it as if there had been no challenge.
  */
 final class OperatorAuthenticator {
-    /** These requests stop waiting for missing nodes, reassign a user's name or erase all names. */
-    private static final Set<String> REQUESTS = Set.of("forget", "release", "recover", "move-name", "erase-names");
-
     private static final byte[] PURPOSE = "gavel operator's word ".getBytes(StandardCharsets.UTF_8);
     /** The number of recently sent commands that are kept in case a node asks for a signature. */
     private static final int SENT_MAX = 256;
@@ -52,7 +49,8 @@ final class OperatorAuthenticator {
 
     static boolean isOperatorCommand(Message message) {
         return message instanceof Message.Fault
-                || message instanceof Message.Request request && REQUESTS.contains(request.kind());
+                || message instanceof Message.Request request
+                        && RequestKind.of(request).needsSignature();
     }
 
     // ---------------------------------------------------------------- sender

@@ -8,7 +8,6 @@ import java.util.List;
  * @param lines the entries of the stretch that the replica has, oldest first
  */
 public record LogPage(long commitIndex, List<LogLine> lines) {
-    public static final String REQUEST = "log-page";
     public static final int ENTRIES = 100;
 
     /** Asks for the {@link #ENTRIES} entries from this index on. */

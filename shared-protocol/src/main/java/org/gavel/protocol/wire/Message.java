@@ -339,7 +339,7 @@ public sealed interface Message {
 
     // ---------------------------------------------------------------- client
 
-    /** {@code kind}: list, status, start, forget, release, name, move-name. {@code argument}: JSON of the kind's own record in protocol.client. */
+    /** {@code kind}: the wire name of a {@link RequestKind}. {@code argument}: JSON of the kind's own record in protocol.client. */
     record Request(long requestId, Uid client, String kind, String argument) implements Message { }
 
     /** {@code code}: ok, refused, not-inm, read-only, undecided (it may yet take effect). {@code body}: JSON on ok, else a sentence. */

@@ -37,6 +37,7 @@ import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Answers clients' questions about the history of an auction, from its replica or from the ring's archive. */
 final class HistoryRequests {

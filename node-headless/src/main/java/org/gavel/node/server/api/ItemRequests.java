@@ -21,6 +21,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Validates the requests that change items, passes them to the manager's catalogue, and replies with its answer. */
 final class ItemRequests {

@@ -15,6 +15,7 @@ import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Records in the ring's log which operator gave which command. Every node receives an operator's command and keeps it

@@ -21,6 +21,7 @@ import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Answers the requests that clients send to the manager (protocol.md section 8). Without a manager, the read-only
@@ -162,7 +163,8 @@ public final class RequestHandler {
                 context.links().send(client, Links.NODE_GROUP, histories.answer(kind, client, request));
             case LOG_PAGE -> reply(client, request, ReplyCode.OK, logPage(request));
             case BACKUP -> backups.onRequest(client, request);
-            case UNKNOWN -> reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
+            case CENSUS, CONTINUE, HANDOVER, UNKNOWN ->
+                reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
         }
     }
 

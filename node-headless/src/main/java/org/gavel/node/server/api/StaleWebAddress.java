@@ -5,6 +5,7 @@ import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Withdraws the web address of an earlier start. A node that restarts from its disk keeps its incarnation and stays in

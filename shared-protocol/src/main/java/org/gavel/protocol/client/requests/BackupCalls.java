@@ -19,6 +19,7 @@ import org.gavel.protocol.client.requests.BackupStep.Outline;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Reads a consistent snapshot of an event while it keeps running (protocol.md section 8).
@@ -141,6 +142,6 @@ public final class BackupCalls {
     }
 
     private CompletableFuture<String> ask(NodeRef node, BackupStep step) {
-        return direct.ask(node, "backup", GSON.toJson(step), REPLY_WAIT_MS);
+        return direct.ask(node, RequestKind.BACKUP, GSON.toJson(step), REPLY_WAIT_MS);
     }
 }

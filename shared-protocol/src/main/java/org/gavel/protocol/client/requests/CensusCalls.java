@@ -21,6 +21,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Asks every node of an event about its own copy. A broadcast finds those that no ring lists. */
 public final class CensusCalls {
@@ -93,7 +94,7 @@ public final class CensusCalls {
 
     /** One request to all nodes. */
     private final class Round {
-        private final Message.Request request = new Message.Request(host.random(), bidder, KIND, "");
+        private final Message.Request request = RequestKind.CENSUS.request(host.random(), bidder, "");
         private final Optional<ClusterStatus> cluster;
         private final Map<Uid, CopyStatus> copies = new TreeMap<>();
         private final Set<Address> otherVersions = new LinkedHashSet<>();

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Sends requests to single nodes, and matches their replies. A node that does not reply is not asked again. */
 public final class DirectCalls {
@@ -26,6 +27,11 @@ public final class DirectCalls {
     }
 
     /** Returns the body of the reply. It fails with a {@link RefusedException} or a {@link NoAnswerException}. */
+    public CompletableFuture<String> ask(NodeRef node, RequestKind kind, String argument, long waitMs) {
+        return ask(node, kind.wireName(), argument, waitMs);
+    }
+
+    /** Asks by the wire name of the request's kind. */
     public CompletableFuture<String> ask(NodeRef node, String kind, String argument, long waitMs) {
         long id = host.random();
         CompletableFuture<String> answer = new CompletableFuture<>();

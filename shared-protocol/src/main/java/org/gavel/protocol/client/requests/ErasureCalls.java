@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Asks the ring to erase names, and then asks each member whether it has rewritten its own logs. */
 public final class ErasureCalls {
@@ -50,8 +51,8 @@ public final class ErasureCalls {
     public CompletableFuture<Erasure> erase(Supplier<CompletableFuture<ClusterStatus>> status) {
         long id = host.random();
         String argument = Json.object("erasure", Long.toHexString(id)).toString();
-        return status.get()
-                .thenCompose(before -> calls.call("erase-names", argument).thenCompose(body -> {
+        return status.get().thenCompose(before -> calls.call(RequestKind.ERASE_NAMES, argument)
+                .thenCompose(body -> {
                     Poll poll = new Poll(id, before.nodes(), new HashSet<>(), new CompletableFuture<>());
                     polls.put(id, poll);
                     ask(poll, host.nowMs() + CONFIRM_MS);
@@ -65,7 +66,7 @@ public final class ErasureCalls {
             return;
         }
         for (NodeInfo node : poll.members(false)) {
-            links.send(node.ref(), Links.NODE_GROUP, new Message.Request(poll.id(), settings.bidder(), "erased", "{}"));
+            links.send(node.ref(), Links.NODE_GROUP, RequestKind.ERASED.request(poll.id(), settings.bidder(), "{}"));
         }
         host.schedule(POLL_MS, () -> ask(poll, deadlineMs));
     }

@@ -27,6 +27,7 @@ import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Finds the node that has an auction's history. The ring either answers itself or names the auction's nodes. Later
@@ -93,7 +94,7 @@ public final class HistoryCalls implements AuctionHistories {
 
     @Override
     public CompletableFuture<Void> reportLate(LateBid bid) {
-        return ring.call("late-bid", bid.toJson().toString()).thenAccept(body -> {});
+        return ring.call(RequestKind.LATE_BID, bid.toJson().toString()).thenAccept(body -> {});
     }
 
     private CompletableFuture<String> ask(String auctionId, JsonObject question) {
@@ -106,7 +107,7 @@ public final class HistoryCalls implements AuctionHistories {
 
     private CompletableFuture<String> askRing(String auctionId, JsonObject question, int attempts) {
         auctioneers.remove(auctionId);
-        return ring.call("history", question.toString()).thenCompose(body -> {
+        return ring.call(RequestKind.HISTORY, question.toString()).thenCompose(body -> {
             List<Route> routes = parse(
                     body,
                     json -> json.has(GROUP)
@@ -164,7 +165,7 @@ public final class HistoryCalls implements AuctionHistories {
 
     private CompletableFuture<Answer> askOne(Route route, JsonObject question) {
         question.addProperty(GROUP, new Uid(route.group).toString());
-        return direct.ask(route.node, "replica-history", question.toString(), WAIT_MS)
+        return direct.ask(route.node, RequestKind.REPLICA_HISTORY, question.toString(), WAIT_MS)
                 .thenApply(body -> parse(
                         body,
                         json -> new Answer(

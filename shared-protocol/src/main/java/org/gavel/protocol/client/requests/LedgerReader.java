@@ -26,6 +26,7 @@ import org.gavel.protocol.text.SaleTitles;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Assembles the ledger from the ring's entries and the results of the sales. It keeps the entries and the finished
@@ -111,7 +112,7 @@ public final class LedgerReader {
     /** Reads the entries alone. It has a copy of its own, so that a full reading still notices an erasure. */
     public CompletableFuture<String> title() {
         Copy before = titleCopy;
-        return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
+        return calls.call(RequestKind.LEDGER, GSON.toJson(before.next())).thenCompose(body -> {
             LedgerPage page = ReplyJson.read(body, LedgerPage.class);
             titleCopy = extend(before, page);
             return page.more() ? title() : CompletableFuture.completedFuture(Ledger.titleIn(titleCopy.entries()));
@@ -125,7 +126,7 @@ public final class LedgerReader {
 
     /** Each reading extends the copy that it started with, so several may be in flight at once. */
     private CompletableFuture<Ledger> readFrom(Copy before, long minEntries, int attempts) {
-        return calls.call("ledger", GSON.toJson(before.next())).thenCompose(body -> {
+        return calls.call(RequestKind.LEDGER, GSON.toJson(before.next())).thenCompose(body -> {
             LedgerPage page = ReplyJson.read(body, LedgerPage.class);
             Copy after = extend(before, page);
             if (!after.next().erasure().equals(before.next().erasure())) {

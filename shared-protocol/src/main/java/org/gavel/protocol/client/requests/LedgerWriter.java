@@ -20,6 +20,7 @@ import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleAmendments;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Sends the requests that change the ledger, or that change who may write to it. */
 public final class LedgerWriter {
@@ -52,7 +53,7 @@ public final class LedgerWriter {
         CompletableFuture<String> recorded = CompletableFuture.completedFuture("{}");
         for (Change change : changes) {
             JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
-            recorded = recorded.thenCompose(previous -> calls.call("record", argument.toString()));
+            recorded = recorded.thenCompose(previous -> calls.call(RequestKind.RECORD, argument.toString()));
         }
         CompletableFuture<Ledger> read = recorded.thenCompose(
                 last -> reader.readUpTo(Outcome.of(last).number("entry")).exceptionally(failure -> {
@@ -98,7 +99,7 @@ public final class LedgerWriter {
         }
         String argument = Json.object("auctionId", saleId, "action", command.type(), "clerk", command.text())
                 .toString();
-        CompletableFuture<String> applied = calls.call("desk", argument);
+        CompletableFuture<String> applied = calls.call(RequestKind.DESK, argument);
         if (isOver) {
             String accepted =
                     Json.object("type", command.type(), "result", "accepted").toString();

@@ -8,6 +8,7 @@ import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Claims the client's name before its first command. In a secured cluster, a name belongs to the key that used it
@@ -64,7 +65,7 @@ public final class NameClaim {
                 proceed();
             }
         });
-        calls.call("name", Json.object("name", name).toString()).whenComplete((nothing, failure) -> {
+        calls.call(RequestKind.NAME, Json.object("name", name).toString()).whenComplete((nothing, failure) -> {
             timeout.cancel();
             if (failure instanceof RefusedException || failure instanceof NoClusterException) {
                 takeAll().forEach(pending -> pending.answer().completeExceptionally(failure));

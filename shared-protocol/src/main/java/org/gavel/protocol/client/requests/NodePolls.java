@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Sends one request to every reachable node of the cluster, and collects the replies. Each node gets one request at a
@@ -53,9 +54,9 @@ public final class NodePolls {
     }
 
     /** Asks the nodes that the status lists as present. The result is complete after {@code waitMs} at the latest. */
-    CompletableFuture<Replies> ask(ClusterStatus status, String kind, String argument, long waitMs) {
+    CompletableFuture<Replies> ask(ClusterStatus status, RequestKind kind, String argument, long waitMs) {
         long id = host.random();
-        Poll poll = new Poll(new Message.Request(id, bidder, kind, argument), host.nowMs() + waitMs);
+        Poll poll = new Poll(kind.request(id, bidder, argument), host.nowMs() + waitMs);
         polls.put(id, poll);
         for (NodeInfo node : status.nodes()) {
             if (!node.isMissing()) {

@@ -20,6 +20,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.text.Sellers;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Holds a clerk's command back until the ring has reserved the paddles that it brings into a sale. A guest who checks
@@ -87,7 +88,7 @@ public final class PaddleReservations {
                         .id()
                         .toString()))
                 .toString();
-        calls.call("reserve", leftMs -> argument, WAIT_MS).whenComplete((body, failure) -> {
+        calls.call(RequestKind.RESERVE, leftMs -> argument, WAIT_MS).whenComplete((body, failure) -> {
             if (failure == null) {
                 confirmed.addAll(paddles);
                 cleared.complete(null);

@@ -19,6 +19,7 @@ import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Finds the auctions that have lost their quorum, and continues them from a replica (protocol.md section 9). */
 public final class RecoveryCalls {
@@ -39,7 +40,8 @@ public final class RecoveryCalls {
 
     /** Returns the best reachable replica of each auction that has no quorum, in the order of the auctions' IDs. */
     public CompletableFuture<List<SurvivingReplica>> find(ClusterStatus status) {
-        return polls.ask(status, "survivor", "{}", WAIT_MS).thenApply(replies -> bestOfEachAuction(replies, status));
+        return polls.ask(status, RequestKind.SURVIVOR, "{}", WAIT_MS)
+                .thenApply(replies -> bestOfEachAuction(replies, status));
     }
 
     public CompletableFuture<Void> recover(SurvivingReplica replica) {
@@ -49,7 +51,7 @@ public final class RecoveryCalls {
                         "incarnation", replica.node().incarnation(),
                         "epoch", replica.epoch())
                 .toString();
-        return calls.call("recover", argument).thenApply(body -> null);
+        return calls.call(RequestKind.RECOVER, argument).thenApply(body -> null);
     }
 
     private static List<SurvivingReplica> bestOfEachAuction(NodePolls.Replies replies, ClusterStatus status) {

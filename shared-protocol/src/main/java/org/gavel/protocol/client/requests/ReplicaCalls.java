@@ -13,6 +13,7 @@ import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Reads a sale that has no quorum from the replicas that still run. The result may lack the latest entries. */
 public final class ReplicaCalls {
@@ -43,8 +44,8 @@ public final class ReplicaCalls {
         long deadlineMs = host.nowMs() + WAIT_MS;
         host.schedule(WAIT_MS, () -> cluster.cancel(false));
         // The directory may be out of date, so the nodes that it does not list for this sale are asked too.
-        return cluster.thenCompose(
-                        nodes -> polls.ask(nodes, "replica", question, Math.max(0, deadlineMs - host.nowMs())))
+        return cluster.thenCompose(nodes ->
+                        polls.ask(nodes, RequestKind.REPLICA, question, Math.max(0, deadlineMs - host.nowMs())))
                 .handle((replies, failure) -> failure == null ? saleIn(best(replies)) : Optional.empty());
     }
 

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -23,6 +22,7 @@ import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 import org.gavel.protocol.wire.Worded;
 
 /**
@@ -46,12 +46,6 @@ public final class ServerCalls {
     public static final long TURNED_AWAY_MS = 100;
     /** An error message names this many other clusters. */
     private static final int NAMED_MAX = 5;
-    /** Requests that may safely go to a second ring. */
-    private static final Set<String> READS = Set.of("list", "status", "ledger", "paddle", "web", "auctions", "contacts", "short-codes", "history");
-    /** The reads that every web node repeats all evening. */
-    private static final Set<String> POLLS = Set.of("ledger", "web", "auctions", "history");
-    /** The reads that every app repeats. */
-    private static final Set<String> APP_POLLS = Set.of("list", "status");
     /** For this long after a {@link Message.CrowdReply}, all polls go straight to its sender. It exceeds an app's longest interval. */
     private static final long CROWD_MS = 10_000;
 
@@ -99,7 +93,7 @@ public final class ServerCalls {
 
     private static final class Call {
         final long id;
-        final String kind;
+        final RequestKind kind;
         final LongFunction<String> argument;
         final long sinceMs;
         final CompletableFuture<String> answer = new CompletableFuture<>();
@@ -125,7 +119,7 @@ public final class ServerCalls {
         Host.Cancellable discovery;
         Host.Cancellable deadline;
 
-        Call(long id, String kind, LongFunction<String> argument, long sinceMs) {
+        Call(long id, RequestKind kind, LongFunction<String> argument, long sinceMs) {
             this.id = id;
             this.kind = kind;
             this.argument = argument;
@@ -134,21 +128,20 @@ public final class ServerCalls {
     }
 
     /**
-     * @param kind     the request's name, such as list, status or start
      * @param argument JSON
      * @return the answer's JSON
      */
-    public CompletableFuture<String> call(String kind, String argument) {
+    public CompletableFuture<String> call(RequestKind kind, String argument) {
         return call(kind, leftMs -> argument);
     }
 
     /** @param argument JSON, given how many ms are left for the answer each time that the question is sent */
-    public CompletableFuture<String> call(String kind, LongFunction<String> argument) {
+    public CompletableFuture<String> call(RequestKind kind, LongFunction<String> argument) {
         return call(kind, argument, settings.timeoutMs());
     }
 
     /** @param timeoutMs how long to wait for the answer; 0 means no limit */
-    public CompletableFuture<String> call(String kind, LongFunction<String> argument, long timeoutMs) {
+    public CompletableFuture<String> call(RequestKind kind, LongFunction<String> argument, long timeoutMs) {
         Call call = new Call(host.random(), kind, argument, host.nowMs());
         if (calls.size() >= CALLS_MAX) {
             call.answer.completeExceptionally(new RefusedException(CALLS_MAX + " requests are pending; wait for their answers"));
@@ -170,11 +163,11 @@ public final class ServerCalls {
         return call.answer;
     }
 
-    private boolean needsNoLookup(String kind) {
+    private boolean needsNoLookup(RequestKind kind) {
         if (lastInm.peer().equals(crowdedManager) && host.nowMs() - crowdedAtMs < CROWD_MS) {
-            return POLLS.contains(kind) || APP_POLLS.contains(kind);
+            return kind.isPolledByWebNodes() || kind.isPolledByApps();
         }
-        return POLLS.contains(kind) && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS + 4 * lookup.latenessMs();
+        return kind.isPolledByWebNodes() && host.nowMs() - lastInmNamedMs < MANAGER_KNOWN_MS + 4 * lookup.latenessMs();
     }
 
     public List<NodeRef> servers() {
@@ -220,7 +213,7 @@ public final class ServerCalls {
     /** A change that was requested from one ring may still take effect there, and must not go to a second one. */
     private boolean staysWithOwnRing() {
         return foundation != 0 && (preference.trustsOwnRing()
-                || calls.values().stream().anyMatch(call -> !READS.contains(call.kind) && !call.asked.isEmpty()));
+                || calls.values().stream().anyMatch(call -> !call.kind.mayGoToSecondRing() && !call.asked.isEmpty()));
     }
 
     /** An auction is followed in the ring of this reply. */
@@ -254,7 +247,7 @@ public final class ServerCalls {
         boolean allPlaced = true;
         boolean used = false;
         for (Call call : calls.values()) {
-            if (quorum && isOfOwnRing(reply) && POLLS.contains(call.kind) && !reply.inm().peer().equals(call.heldBy)) {
+            if (quorum && isOfOwnRing(reply) && call.kind.isPolledByWebNodes() && !reply.inm().peer().equals(call.heldBy)) {
                 call.placed = false; // It may have gone to the former manager alone.
             }
             if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply) && !(isOfOwnRing(reply) && preference.isFromMinority(reply))) {
@@ -295,12 +288,12 @@ public final class ServerCalls {
             call.placed = true;
             return;
         }
-        Message message = new Message.Request(call.id, settings.bidder(), call.kind, call.argument.apply(leftMs(call)));
+        Message message = call.kind.request(call.id, settings.bidder(), call.argument.apply(leftMs(call)));
         for (NodeRef server : receivers) {
             call.placed |= links.send(server, Links.NODE_GROUP, message);
             call.asked.put(server.peer(), ring);
         }
-        call.holdMs = again && READS.contains(call.kind) ? Math.min(REREAD_MS_MAX, 2 * call.holdMs) : REPEAT_MS;
+        call.holdMs = again && call.kind.mayGoToSecondRing() ? Math.min(REREAD_MS_MAX, 2 * call.holdMs) : REPEAT_MS;
         call.heldBy = call.placed ? holder : PeerId.UNKNOWN;
         call.heldUntilMs = host.nowMs() + call.holdMs - REPEAT_MS / 2; // The next copy is due with one of the lookups that follow each second.
     }
@@ -331,10 +324,10 @@ public final class ServerCalls {
         if (call == null) {
             return;
         }
-        if (POLLS.contains(call.kind) && call.expected != null && call.expected.peer().equals(from)) {
+        if (call.kind.isPolledByWebNodes() && call.expected != null && call.expected.peer().equals(from)) {
             lookup.onAnswerAfter(host.nowMs() - call.sinceMs);
         }
-        if (APP_POLLS.contains(call.kind)) {
+        if (call.kind.isPolledByApps()) {
             crowdedManager = null;
         }
         call.formingReason = reply.code().equals("forming") ? reply.body() : null;
@@ -416,7 +409,7 @@ public final class ServerCalls {
             onTurnedAway(call);
         } else {
             finish(call, null, new NoAnswerException(notice + "; your request may still take effect when there is a manager again, so check with '"
-                + (call.kind.equals("record") ? "ledger" : "list") + "'"));
+                + (call.kind == RequestKind.RECORD ? "ledger" : "list") + "'"));
         }
     }
 

@@ -5,6 +5,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Keeps a copy of the web directory, and asks the cluster only for what has changed. The copy goes back only if the
@@ -71,7 +72,7 @@ public final class WebDirectoryReader {
     private CompletableFuture<WebDirectory> readFrom(WebDirectory first, WebDirectory before, boolean fromAnyNode) {
         String argument =
                 Json.add(before.position().toJson(), "anyNode", fromAnyNode).toString();
-        return calls.call("web", argument).thenCompose(body -> {
+        return calls.call(RequestKind.WEB, argument).thenCompose(body -> {
             DirectoryPage page = ReplyJson.parse(body, DirectoryPage::fromJson);
             WebDirectory after = before.with(page);
             if (before != first && after == before) {

@@ -5,6 +5,7 @@ import java.util.List;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.requests.ServerCalls;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Builds a session's join commands. A join to a sale of many lots carries the paddle that the ring allots to the bidder
@@ -70,7 +71,7 @@ final class JoinCommands {
             incomplete.clear();
         } else if (stage == Stage.NEEDS_PADDLE && !incomplete.isEmpty()) {
             stage = Stage.AWAITING_PADDLE;
-            calls.call("paddle", leftMs -> "{}", TIMEOUT_MS).whenComplete((body, failure) -> {
+            calls.call(RequestKind.PADDLE, leftMs -> "{}", TIMEOUT_MS).whenComplete((body, failure) -> {
                 paddle = failure == null ? (int) Outcome.of(body).number("paddle") : NOT_ALLOTTED;
                 stage = Stage.READY;
                 advance();
