@@ -74,7 +74,7 @@ final class MessageDispatcher {
         LossResponder losses = new LossResponder(context, participant, auctions);
 
         // Discovery and membership
-        on(Message.Hello.class, (from, hello) -> border.onHello(from.peer(), hello));
+        on(Message.Hello.class, (from, hello) -> border.onHello(hello));
         on(Message.Hello.class, (from, hello) -> api.leftovers().onHello(hello, participant.view()));
         on(Message.Hello.class, (from, hello) -> api.health().views().onHello(hello));
         on(Message.HelloReply.class, (from, reply) -> border.onHelloReply(reply));

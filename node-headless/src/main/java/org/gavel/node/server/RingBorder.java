@@ -57,8 +57,8 @@ final class RingBorder {
         }
     }
 
-    void onHello(PeerId from, Message.Hello hello) {
-        seat.membership().onHello(from, hello);
+    void onHello(Message.Hello hello) {
+        seat.membership().discovery().onHello(hello);
         checkForRestart(hello.node());
         if (seat.isManager()) {
             seat.manager().otherRings().onHello(hello);
@@ -71,7 +71,7 @@ final class RingBorder {
     }
 
     void onHelloReply(Message.HelloReply reply) {
-        seat.membership().onHelloReply(reply);
+        seat.membership().discovery().onHelloReply(reply);
         if (reply.member() != null) {
             checkForRestart(reply.member());
         }
@@ -93,7 +93,7 @@ final class RingBorder {
         if (context.isSelf(announce.inm())) {
             return;
         }
-        seat.membership().onAnnounce(announce);
+        seat.membership().discovery().onAnnounce(announce);
         RingGroup ring = seat.ring();
         if (ring == null || ring.view() == null || seat.membership().phase() != Membership.Phase.MEMBER) {
             return;
@@ -106,7 +106,7 @@ final class RingBorder {
                 return; // nothing is lost with this ring, and there is another one
             }
             // A member may have been started again, and be with the other ring: it does not know that this one waits for its older start. All who hear this answer.
-            context.links().broadcast(Links.NODE_GROUP, seat.membership().hello(ring.view().id()));
+            context.links().broadcast(Links.NODE_GROUP, seat.membership().discovery().hello(ring.view().id()));
         } else if (foreign && from.equals(announce.inm().peer())) {
             // Where only seeds hear each other, the INMs of two rings may not: a member that hears the other's itself tells its own. What was passed on is not
             // passed on again: two members that take each other for the INM would do so for ever.
@@ -114,7 +114,7 @@ final class RingBorder {
         }
         if (announce.view().isNewerThan(ring.view().id())) {
             // Perhaps we are only late, perhaps it goes on without us: the INM knows.
-            context.links().sendUnreliable(announce.inm(), Links.NODE_GROUP, seat.membership().hello(ring.view().id()));
+            context.links().sendUnreliable(announce.inm(), Links.NODE_GROUP, seat.membership().discovery().hello(ring.view().id()));
         }
     }
 

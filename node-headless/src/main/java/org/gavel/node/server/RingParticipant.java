@@ -78,10 +78,10 @@ final class RingParticipant implements CurrentRing {
         openSession(stored, null);
         session.resume();
         if (membership.phase() == Membership.Phase.MEMBER) {
-            membership.sayWhereItIs();
+            membership.discovery().start(); // The others may look for this node at an earlier address.
             watch.beat();
         } else {
-            membership.goOnJoining(stored.logId(), stored.foundation());
+            membership.resumeJoining(stored.logId(), stored.foundation());
         }
     }
 
@@ -303,7 +303,7 @@ final class RingParticipant implements CurrentRing {
         }
 
         @Override
-        public void onFound(long logId, long instanceId, ElectionResult election) {
+        public void onBootstrap(long logId, long instanceId, ElectionResult election) {
             context.doubt().onRefilled(logId);
             Configuration initial = new Configuration(0, 0, List.of(new Acceptor(context.self(), logId)), "");
             openSession(new PersistentState.Ring(instanceId, logId), initial);
@@ -316,7 +316,7 @@ final class RingParticipant implements CurrentRing {
          * a ring that wrongly evicts nodes must not cost the auction two replicas at once.
          */
         @Override
-        public void onReset(String reason) {
+        public void onLeft() {
             closeSession();
             onRolesChanged();
         }
@@ -328,7 +328,7 @@ final class RingParticipant implements CurrentRing {
         }
 
         @Override
-        public NodeRef inm() {
+        public NodeRef manager() {
             return leader();
         }
 
@@ -343,7 +343,7 @@ final class RingParticipant implements CurrentRing {
         }
 
         @Override
-        public boolean keepsAuction() {
+        public boolean servesOtherGroup() {
             return auctions.current() != null;
         }
 
@@ -353,7 +353,7 @@ final class RingParticipant implements CurrentRing {
         }
 
         @Override
-        public boolean mayCount() {
+        public boolean hasUsersData() {
             return session != null && session.ring().state().sold();
         }
 

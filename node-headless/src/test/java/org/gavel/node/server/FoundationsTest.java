@@ -300,7 +300,7 @@ class FoundationsTest {
         cluster.start(3).settle();
         NodeRef inm = cluster.inm().node.self();
         Running late = cluster.startNode(0x0500L << 48);
-        late.host.execute(() -> late.node.membership().onHelloReply(new Message.HelloReply(inm, new ViewId(4711, 1, 1), inm)));
+        late.host.execute(() -> late.node.membership().discovery().onHelloReply(new Message.HelloReply(inm, new ViewId(4711, 1, 1), inm)));
 
         cluster.settle();
         assertThat(cluster.inm().node.ring().view().size()).isEqualTo(4);

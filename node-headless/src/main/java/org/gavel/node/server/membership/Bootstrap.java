@@ -1,11 +1,11 @@
 package org.gavel.node.server.membership;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.discovery.Discovery;
 import org.gavel.protocol.election.ElectionListener;
 import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.election.ElectionSettings;
@@ -20,23 +20,18 @@ import org.gavel.protocol.wire.Message;
 
 /** Elects the node that creates a ring where there is none: the highest node ID among the searching nodes in reach. */
 final class Bootstrap {
-    /** This many searching nodes take part in the election. Any others join the ring afterwards. */
-    static final int MAX_SEARCHING = 200;
-
-    /** A node that knows this many others does not greet every further one. */
-    private static final int MANY = 8;
-
     private final NodeContext context;
+    private final Discovery discovery;
     private final Consumer<ElectionResult> onNominated;
     private final LcrElection election;
-    private final Map<Uid, NodeRef> searching = new TreeMap<>();
 
     /**
      * Creates the election.
      *
      * @param onNominated runs when this node wins
      */
-    Bootstrap(NodeContext context, Consumer<ElectionResult> onNominated) {
+    Bootstrap(NodeContext context, Discovery discovery, Consumer<ElectionResult> onNominated) {
+        this.discovery = discovery;
         this.context = context;
         this.onNominated = onNominated;
         election = new LcrElection(
@@ -46,41 +41,6 @@ final class Bootstrap {
                 context.links(),
                 new Result(),
                 ElectionSettings.DEFAULT);
-    }
-
-    /** Forgets all other searching nodes. */
-    void reset() {
-        searching.clear();
-        searching.put(context.self().uid(), context.self());
-    }
-
-    int others() {
-        return searching.size() - 1;
-    }
-
-    boolean hearsMany() {
-        return others() >= MANY;
-    }
-
-    /**
-     * Records another node that is searching for a ring.
-     *
-     * @param electionRunning true if the election has started, in which case the node takes part from now on
-     * @return true if the node needs a direct answer, in case broadcasts do not reach it. Among many nodes, that is one
-     *     that says again that it hears few.
-     */
-    boolean add(Message.Hello hello, boolean electionRunning) {
-        NodeRef node = hello.node();
-        if (searching.size() >= MAX_SEARCHING) {
-            return false;
-        }
-        boolean heardMany = hearsMany();
-        NodeRef previous = searching.put(node.uid(), node);
-        boolean isNew = previous == null || !previous.sameStart(node);
-        if (isNew && electionRunning) {
-            installRing();
-        }
-        return heardMany ? !isNew && !hello.hearsMany() : isNew;
     }
 
     void start() {
@@ -96,8 +56,10 @@ final class Bootstrap {
         election.onMessage(from, message);
     }
 
-    private void installRing() {
-        election.installRing(ViewId.NONE, new ArrayList<>(searching.values()), new LinkedHashSet<>(searching.keySet()));
+    /** Lets all searching nodes that have been heard so far take part. */
+    void installRing() {
+        List<NodeRef> nodes = discovery.searchers();
+        election.installRing(ViewId.NONE, nodes, nodes.stream().map(NodeRef::uid).collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     private final class Result implements ElectionListener {

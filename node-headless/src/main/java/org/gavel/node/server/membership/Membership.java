@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
-import org.gavel.protocol.discovery.BroadcastSchedule;
+import org.gavel.protocol.discovery.Discovery;
+import org.gavel.protocol.discovery.DiscoveryListener;
 import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -15,342 +16,323 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.MessageType;
 
 /**
- * How a node gets into a ring and stays in one (protocol.md section 4): it says Hello until admitted, asks the INM that it hears of to take it
- * in, and founds a ring together with the nodes heard so far when no member answers.
+ * Gets this node into a ring (protocol.md section 4). If {@link Discovery} finds a manager, the node asks it for
+ * admission until a view includes the node. If it finds no ring, the searching nodes elect one of them to bootstrap it.
+ * {@code ManagerRole} is the manager's side of the admission.
  */
 public final class Membership {
-    /** An INM is asked again after this. */
-    static final long JOIN_PERIOD_MS = 1_000;
-    /** A node that has heard no member for this long founds. */
-    static final long FOUNDING_AFTER_MS = 1_000;
+    /** A joining node repeats its request after this time. */
+    private static final long JOIN_PERIOD_MS = 1_000;
+
+    /** A node that has heard no member for this long bootstraps a ring. */
+    private static final long BOOTSTRAP_AFTER_MS = 1_000;
 
     /**
-     * A ring of which no member is heard for this long is looked for no longer: its founder may have died before it took anybody in. Members answer every
-     * Hello and the INM announces itself at each heartbeat, so that much silence means that nobody of it is left here.
+     * A ring that is silent for this long is gone, perhaps before it admitted anybody. Its members would answer every
+     * Hello, and its manager would announce it with every heartbeat.
      */
-    static final long SILENCE_MS = 5_000;
+    private static final long SILENCE_MS = 5_000;
 
-    /** Members of the ring that this node comes from are asked as well, so many with each Hello: broadcasts may not get through just now. */
-    static final int FORMER_ASKED = 5;
-
-    /** Where a node stands with its ring. */
+    /** How far the node is on its way into a ring. Statuses contain these names. */
     public enum Phase {
-        /** Says Hello; has heard of no installed view. */
+        /** It broadcasts, and knows no manager. */
         SEARCHING,
-        /** Heard nobody with a view: elects, among those heard, the one that founds. */
+        /** No ring has answered, so the searching nodes elect the one that bootstraps it. */
         FOUNDING,
-        /** Knows an INM and waits to be taken in. */
+        /** It has asked a manager for admission. */
         JOINING,
-        /** Part of the installed view. */
+        /** The installed view includes it. */
         MEMBER
     }
 
-    /** What membership asks of the node. */
+    /** Holds the node's replica of the ring's log, which comes and goes with the phases. */
     public interface Listener {
-        /** Make a ring group as a newcomer with this fresh log id, in place of any earlier one. */
+        /** Replaces the replica with an empty one of this ring. */
         void onJoining(long logId, long foundation);
 
-        /** Found a ring: nobody has one. */
-        void onFound(long logId, long foundation, ElectionResult election);
+        /** Creates a new ring, whose only member is this node. */
+        void onBootstrap(long logId, long foundation, ElectionResult election);
 
-        /** Drop the ring group: this node is nobody's member any more. */
-        void onReset(String reason);
+        /** Drops the replica, because this node has left its ring. */
+        void onLeft();
 
-        /** The view and the INM to name to others; NONE and null if there is none. */
+        /** Reports that a later incarnation has taken the place of this node, which still has another group's replica. */
+        void onReplaced(NodeRef refuser);
+
+        /** Returns the installed view, or {@link ViewId#NONE}. */
         ViewId view();
 
-        NodeRef inm();
+        /** Returns the manager, or null if this node knows of none. */
+        NodeRef manager();
 
-        /** All of that view, or empty. */
+        /** Returns the members of the last view that included this node. */
         List<NodeRef> members();
 
-        /** Returns the ring whose users' data this node stores, or 0. Such a node neither bootstraps a ring nor joins another one. */
+        /** Returns the ring whose users' data this node stores, or 0. Such a node bootstraps and joins no other. */
         long boundTo();
 
-        /** Returns true if this node has a replica of an auction, which its group may still need. */
-        boolean keepsAuction();
+        /** Returns true if the replica has users' data. A view that this node has not heard of may depend on it. */
+        boolean hasUsersData();
+
+        /** Returns true if this node has a replica of another group, which that group may still need. */
+        boolean servesOtherGroup();
 
         /** Returns true if this node has left its ring, and would resume from that ring's log if it were restarted. */
         boolean hasLeftLog();
-
-        /** This node's copy is of a ring that has sold, and may be counted by a view that it has not heard of. */
-        boolean mayCount();
-
-        /** A later start has this node's place, which keeps a copy: is that still needed? */
-        void onReplaced(NodeRef refuser);
     }
 
-    private enum Timer { FOUND, JOIN, JOIN_PATIENCE, SILENCE }
+    private enum Timer {
+        BOOTSTRAP,
+        JOIN,
+        JOIN_PATIENCE,
+        SILENCE
+    }
 
     private final NodeContext context;
     private final Listener listener;
     private final NodeControl control;
     private final Timers<Timer> timers;
-    private final Bootstrap founding;
+    private final Discovery discovery;
+    private final Bootstrap bootstrap;
+
     private Phase phase = Phase.SEARCHING;
-    private final BroadcastSchedule hellos;
+
+    /** The replica with which this node joins, its ring, and the manager that it asks. */
     private long logId;
+
     private long foundation;
-    private NodeRef inm;
-    /** While searching: members of a ring answer, though none names an INM. */
-    private boolean ringHeard;
-    /** While searching: a node that stores users' data of a ring that cannot admit this one; or null. */
+    private NodeRef manager;
+
+    /** True if members of a ring have answered the search, although none has named a manager. */
+    private boolean isRingHeard;
+
+    /** True if this node is bound to a ring, and no member of it has answered the search for a while. */
+    private boolean isOwnRingSilent;
+
+    /** A node that stores users' data of a ring that cannot admit this one yet, or null. */
     private NodeRef awaited;
+
     private long awaitedHeardMs;
-    private ViewId lastView = ViewId.NONE;
-    /** Of the ring that this node was a member of last; at most as many as a view has. */
-    private List<NodeRef> former = List.of();
-    private int formerAsked;
-    private long nextDirectHelloMs = Long.MIN_VALUE;
-    /** While searching: this node is bound to a ring, and no member of it has answered for a while. */
-    private boolean ownRingSilent;
-    private boolean replaced;
-    private boolean otherVersionHeard;
+    private boolean isReplaced;
+    private boolean isOtherVersionReported;
 
     public Membership(NodeContext context, Listener listener, NodeControl control) {
         this.context = context;
         this.listener = listener;
         this.control = control;
         timers = new Timers<>(context.host(), this::onTimer);
-        hellos = new BroadcastSchedule(context.host(), this::sayHello);
-        founding = new Bootstrap(context, this::found);
+        discovery = new Discovery(context.self(), context.host(), context.links(), new Finds());
+        bootstrap = new Bootstrap(context, discovery, this::onBootstrapWon);
+    }
+
+    public Discovery discovery() {
+        return discovery;
     }
 
     public Phase phase() {
         return phase;
     }
 
-    /** Returns the last view that this process was a member of. */
-    public ViewId lastView() {
-        return lastView;
-    }
-
-    /** The phase for people. A searching node that keeps a copy is 'bound': it waits for that copy's ring, and may do so for ever (docs/internals/decisions/0006). */
+    /** Returns the phase for a status. A searching node with users' data is "bound", and may stay so for ever. */
     public String phaseWord() {
-        return phase == Phase.SEARCHING && listener.boundTo() != 0 ? "bound" : phase.name().toLowerCase(Locale.ROOT);
+        return isWaitingForOwnRing() ? "bound" : phase.name().toLowerCase(Locale.ROOT);
     }
 
-    /** True of a start that keeps a copy, and has a later one in its place: the ring takes it in only if it puts that one out. */
+    private boolean isWaitingForOwnRing() {
+        return phase == Phase.SEARCHING && listener.boundTo() != 0;
+    }
+
+    /** Returns true if a later incarnation has this node's place in the ring. */
     public boolean isReplaced() {
-        return replaced;
+        return isReplaced;
     }
 
     /** Says why this node stays out of every ring and what a person can do about it, or returns an empty string. */
     public String waitingNotice() {
-        if (phase == Phase.SEARCHING && listener.boundTo() != 0 && ownRingSilent) {
-            String ifGone = !context.self().process().isLasting() ? "stop this node, which discards what it has in memory"
-                : listener.hasLeftLog() ? "restart this node to read what it has" : "keep its data folder, and use another --cluster name";
-            return "this node has data of an event whose other nodes do not answer; start them. If they are gone permanently, " + ifGone;
+        if (isWaitingForOwnRing() && isOwnRingSilent) {
+            return "this node has data of an event whose other nodes do not answer; start them. If they are gone"
+                    + " permanently, " + remedyForLostRing();
         }
-        return phase == Phase.SEARCHING && awaited != null ? awaited.name() + " at " + awaited.address() + " holds an earlier event of this cluster, and its terminal "
-            + "says what it is waiting for. For a new event, stop that node or use another --cluster name" : "";
+        return phase == Phase.SEARCHING && awaited != null
+                ? awaited.name() + " at " + awaited.address() + " holds an earlier event of this cluster, and its"
+                        + " terminal says what it is waiting for. For a new event, stop that node or use another"
+                        + " --cluster name"
+                : "";
     }
 
-    /** Returns the Hello with which this node makes itself known. */
-    public Message.Hello hello(ViewId view) {
-        return new Message.Hello(context.self(), view, listener.boundTo(), founding.hearsMany());
+    private String remedyForLostRing() {
+        if (!context.self().process().isLasting()) {
+            return "stop this node, which discards what it has in memory";
+        }
+        return listener.hasLeftLog()
+                ? "restart this node to read what it has"
+                : "keep its data folder, and use another --cluster name";
     }
+
+    // ---------------------------------------------------------------- phases
 
     public void start() {
         becomeSearching("started");
     }
 
-    // ---------------------------------------------------------------- states
-
-    private void becomeSearching(String why) {
-        phase = Phase.SEARCHING;
-        ringHeard = false;
-        ownRingSilent = false;
-        awaited = null;
-        inm = null;
-        founding.reset();
-        timers.cancelAll();
-        hellos.start();
-        timers.set(Timer.FOUND, FOUNDING_AFTER_MS);
-        context.trace("discovery", TraceKind.SEARCHING, Links.NODE_GROUP, Uid.NOBODY, "searches for a ring: " + why);
+    /** Continues the join of an earlier process, because a view may count its replica by now. */
+    public void resumeJoining(long storedLogId, long storedFoundation) {
+        phase = Phase.JOINING;
+        logId = storedLogId;
+        foundation = storedFoundation;
+        discovery.start();
+        timers.set(Timer.SILENCE, SILENCE_MS);
     }
 
-    private void becomeFounding() {
+    /** Leaves the ring and searches again, as after an eviction or a dissolution. */
+    public void reset(String reason) {
+        if (phase == Phase.MEMBER) {
+            discovery.onLeaving(listener.members());
+        }
+        listener.onLeft();
+        becomeSearching(reason);
+    }
+
+    private void becomeSearching(String reason) {
+        phase = Phase.SEARCHING;
+        isRingHeard = false;
+        isOwnRingSilent = false;
+        awaited = null;
+        manager = null;
+        discovery.forgetSearchers();
+        timers.cancelAll();
+        discovery.start();
+        timers.set(Timer.BOOTSTRAP, BOOTSTRAP_AFTER_MS);
+        trace(TraceKind.SEARCHING, "searches for a ring: " + reason);
+    }
+
+    private void becomeBootstrapping() {
         phase = Phase.FOUNDING;
         awaited = null;
-        context.trace("discovery", TraceKind.FOUNDING, Links.NODE_GROUP, Uid.NOBODY,
-            "no ring responded; bootstraps a new one with " + founding.others() + (founding.others() == 1 ? " other node" : " other nodes"));
-        founding.start();
-        timers.set(Timer.FOUND, FOUNDING_AFTER_MS * 3);
+        int others = discovery.searchers().size() - 1;
+        trace(
+                TraceKind.FOUNDING,
+                "no ring responded; bootstraps a new one with " + others + (others == 1 ? " other node" : " other nodes"));
+        bootstrap.start();
+        timers.set(Timer.BOOTSTRAP, BOOTSTRAP_AFTER_MS * 3);
     }
 
-    private void becomeJoining(NodeRef newInm, long newFoundation) {
-        boolean fresh = phase != Phase.JOINING || newFoundation != foundation;
-        foundation = newFoundation;
+    private void becomeJoining(NodeRef newManager, long newFoundation) {
+        boolean needsReplica = phase != Phase.JOINING || newFoundation != foundation;
         phase = Phase.JOINING;
-        inm = newInm;
-        founding.stop();
-        timers.cancel(Timer.FOUND);
-        if (fresh) {
+        foundation = newFoundation;
+        manager = newManager;
+        bootstrap.stop();
+        timers.cancel(Timer.BOOTSTRAP);
+        if (needsReplica) {
             logId = context.randomId();
             listener.onJoining(logId, foundation);
         }
         timers.set(Timer.JOIN_PATIENCE, context.settings().timeouts().joinPatienceMs());
         timers.set(Timer.SILENCE, SILENCE_MS);
-        onTimer(Timer.JOIN);
+        askToJoin();
     }
 
-    /** The installed view names this very start. */
+    /** Ends the search or the join, because the installed view includes this node. */
     public void becomeMember(ViewId view) {
         if (phase != Phase.MEMBER) {
             context.trace("discovery", TraceKind.JOINED, Links.RING_GROUP, Uid.NOBODY, "is a member of view " + view);
         }
         phase = Phase.MEMBER;
-        replaced = false;
-        lastView = view;
-        founding.stop();
-        hellos.stop();
+        isReplaced = false;
+        bootstrap.stop();
+        discovery.onJoined(view);
         timers.cancelAll();
     }
 
-    /** An earlier process waited to be taken in with this copy: views that it has not heard of may count it by now. */
-    public void goOnJoining(long itsLogId, long itsFoundation) {
-        phase = Phase.JOINING;
-        logId = itsLogId;
-        foundation = itsFoundation;
-        hellos.start();
-        timers.set(Timer.SILENCE, SILENCE_MS);
+    private void trace(TraceKind kind, String sentence) {
+        context.trace("discovery", kind, Links.NODE_GROUP, Uid.NOBODY, sentence);
     }
 
-    /** Back in the ring that an earlier process was in: the others may look for it elsewhere. */
-    public void sayWhereItIs() {
-        hellos.start();
-    }
+    // ---------------------------------------------------------------- joining
 
-    /** A view without this node, an 'over', a dissolved ring: start again. */
-    public void reset(String reason) {
-        if (phase == Phase.MEMBER) {
-            former = listener.members().stream().filter(n -> !context.isSelf(n)).toList();
-        }
-        listener.onReset(reason);
-        becomeSearching(reason);
-    }
-
-    // ---------------------------------------------------------------- messages
-
-    public void onHello(PeerId from, Message.Hello hello) {
-        NodeRef node = hello.node();
-        if (node.uid().equals(context.self().uid())) {
-            refuseTwin(node);
-            return;
-        }
-        if (phase == Phase.MEMBER) {
-            context.links().sendUnreliable(node, Links.NODE_GROUP,
-                new Message.HelloReply(context.self(), listener.view(), listener.inm()));
-        } else if (hello.boundTo() != 0) {
-            if (listener.boundTo() == 0) {
-                noteAwaited(node);
-                waitForInm();
-            }
-        } else if (listener.boundTo() != 0 || founding.add(hello, phase == Phase.FOUNDING)) {
-            // Where broadcast is blocked it reached us as a seed: the sender must hear of us, too, or each of us founds a ring of its own.
-            context.links().sendUnreliable(node, Links.NODE_GROUP, hello(lastView));
-        }
-    }
-
-    /** Keeps naming the same node for as long as it responds, so that the notice does not change with every Hello. */
-    private void noteAwaited(NodeRef node) {
-        if (awaited == null || awaited.sameStart(node) || context.host().nowMs() - awaitedHeardMs > SILENCE_MS) {
-            awaited = node;
-            awaitedHeardMs = context.host().nowMs();
-        }
-    }
-
-    /** protocol.md section 1: the older start stays, the newer is told who has its uid. */
-    private void refuseTwin(NodeRef node) {
-        if (node.incarnation() > context.self().incarnation()) {
-            context.links().sendUnreliable(node, Links.NODE_GROUP, Message.Refused.uidTaken(context.self()));
-        }
-    }
-
-    public void onHelloReply(Message.HelloReply reply) {
-        long bound = listener.boundTo();
-        if (reply.view().isNone()) {
-            return;
-        }
-        if (bound != 0 && bound != reply.view().foundation()) {
-            // That manager may not receive this node's broadcasts. The pause ends an exchange between two nodes that name each other.
-            if (reply.inm() != null && !reply.inm().sameStart(reply.member()) && context.host().nowMs() >= nextDirectHelloMs) {
-                nextDirectHelloMs = context.host().nowMs() + JOIN_PERIOD_MS;
-                context.links().sendUnreliable(reply.inm(), Links.NODE_GROUP, hello(lastView));
-            }
-            return;
-        }
-        if (phase == Phase.MEMBER) {
-            return;
-        }
-        ownRingSilent = false;
-        if (context.isSelf(reply.inm())) {
-            sayWhoIsHere(reply.member(), reply.view().foundation());
-            return;
-        }
-        if (phase == Phase.JOINING && !listener.view().isNone() && !EpochGeneration.isPlausible(reply.view().epoch(), listener.view().epoch())) {
-            // Its unfinished replica would ignore that manager for ever, whereas an empty one accepts any epoch.
-            reset("the ring has gone through many generations since this node began to join it");
+    private void onRingFound(NodeRef member, ViewId view, NodeRef itsManager) {
+        isOwnRingSilent = false;
+        if (context.isSelf(itsManager)) {
+            correct(member, view.foundation());
             return;
         }
         if (phase == Phase.JOINING) {
+            ViewId own = listener.view();
+            if (!own.isNone() && !EpochGeneration.isPlausible(view.epoch(), own.epoch())) {
+                // Its unfinished replica would ignore that manager for ever, whereas an empty one accepts any epoch.
+                reset("the ring has gone through many generations since this node began to join it");
+                return;
+            }
             timers.set(Timer.SILENCE, SILENCE_MS);
         }
-        if (reply.inm() == null) {
-            waitForInm();
+        if (itsManager == null) {
+            awaitManager();
             return;
         }
-        // An INM may be another ring's by now: the one that it led has dissolved.
-        boolean another = inm != null && (!inm.sameStart(reply.inm()) || reply.view().foundation() != foundation);
-        if (phase != Phase.JOINING || inm == null || another && !timers.isRunning(Timer.JOIN_PATIENCE)) {
-            becomeJoining(reply.inm(), reply.view().foundation());
+        // The same manager may lead another ring by now, if its first one has dissolved.
+        boolean isAnother = manager != null && (!manager.sameStart(itsManager) || view.foundation() != foundation);
+        if (phase != Phase.JOINING || manager == null || isAnother && !timers.isRunning(Timer.JOIN_PATIENCE)) {
+            becomeJoining(itsManager, view.foundation());
         }
     }
 
-    /** One that takes this node for its INM would wait for ever, and send all who look for a ring here. */
-    private void sayWhoIsHere(NodeRef misled, long itsFoundation) {
+    /** A member that takes this node for its manager would wait for ever, and would send all searching nodes here. */
+    private void correct(NodeRef member, long itsFoundation) {
         if (phase == Phase.JOINING && itsFoundation == foundation) {
-            context.links().send(misled, Links.RING_GROUP, new Message.JoinRequest(context.self(), logId));
+            sendJoinRequest(member);
         } else {
-            context.links().sendUnreliable(misled, itsFoundation, new Message.Over(ViewId.NONE, "this node has no replica of that ring"));
+            Message over = new Message.Over(ViewId.NONE, "this node has no replica of that ring");
+            context.links().sendUnreliable(member, itsFoundation, over);
         }
     }
 
-    /** Whoever looks for an INM, or takes itself for one, may count on a copy that this node has given up: it learns that another one is being made here. */
-    public void onRingMessage(NodeRef sender, Message message) {
-        boolean toAMember = message.type() == MessageType.TOKEN || message.type() == MessageType.PREPARE || message.type() == MessageType.HEARTBEAT;
-        if (phase == Phase.JOINING && toAMember && (inm == null || !sender.sameStart(inm))) {
-            context.links().send(sender, Links.RING_GROUP, new Message.JoinRequest(context.self(), logId));
-        }
-    }
-
-    /** A member without an INM: its ring elects one, or needs the operator. Whoever has heard of it founds no other (protocol.md section 4). */
-    private void waitForInm() {
+    /** Bootstraps no second ring while one that was heard is electing a manager, or is waiting for an operator. */
+    private void awaitManager() {
         if (phase == Phase.FOUNDING) {
-            founding.stop();
+            bootstrap.stop();
             phase = Phase.SEARCHING;
         }
         if (phase == Phase.SEARCHING) {
-            ringHeard = true;
-            timers.set(Timer.FOUND, SILENCE_MS);
+            isRingHeard = true;
+            timers.set(Timer.BOOTSTRAP, SILENCE_MS);
         }
     }
 
-    public void onAnnounce(Message.Announce announce) {
-        onHelloReply(new Message.HelloReply(announce.inm(), announce.view(), announce.inm()));
+    private void askToJoin() {
+        if (phase == Phase.JOINING && manager != null) {
+            sendJoinRequest(manager);
+            timers.set(Timer.JOIN, JOIN_PERIOD_MS);
+        }
     }
 
+    private void sendJoinRequest(NodeRef node) {
+        context.links().send(node, Links.RING_GROUP, new Message.JoinRequest(context.self(), logId));
+    }
+
+    /** Tells a member that still counts on this node's former replica that the node now joins with another one. */
+    public void onRingMessage(NodeRef sender, Message message) {
+        boolean isForMembers = message instanceof Message.Token
+                || message instanceof Message.Prepare
+                || message instanceof Message.Heartbeat;
+        if (phase == Phase.JOINING && isForMembers && (manager == null || !sender.sameStart(manager))) {
+            sendJoinRequest(sender);
+        }
+    }
+
+    /** Handles another node's refusal of this node's ID, name or version. */
     public void onRefused(NodeRef refuser, Message.Refused refused) {
         boolean isTwin = phase != Phase.MEMBER && refused.code().equals("uid-taken");
-        if (context.policy().recoversByItself() && (refused.code().equals(Message.Refused.SUPERSEDED) || isTwin && listener.boundTo() != 0)) {
-            // Its data may have been rolled back to an earlier incarnation. A new one is refused only if the other node runs.
+        boolean isSuperseded = refused.code().equals(Message.Refused.SUPERSEDED) || isTwin && listener.boundTo() != 0;
+        if (context.policy().recoversByItself() && isSuperseded) {
+            // Its data may have been rolled back to an earlier incarnation. A new one is refused only if the other node
+            // runs.
             context.restarts().startOver("the event counts another incarnation of this node");
-        } else if (isTwin && listener.keepsAuction()) {
-            replaced = true; // the older start, which slept: its copy may be needed, so it ends only once it has been let go
+        } else if (isTwin && listener.servesOtherGroup()) {
+            // This is the older incarnation, which has slept. It ends only once its group can do without its replica.
+            isReplaced = true;
             listener.onReplaced(refuser);
         } else if (isTwin) {
             control.onTwin(refused.sentence());
@@ -365,53 +347,26 @@ public final class Membership {
         String sentence = mismatch + ": stop all nodes, upgrade them and start them again; no stored data is lost";
         if (phase != Phase.MEMBER && !context.policy().recoversByItself()) {
             control.onRefused(sentence);
-        } else if (!otherVersionHeard) {
-            otherVersionHeard = true;
+        } else if (!isOtherVersionReported) {
+            isOtherVersionReported = true;
             control.onIncompatibleVersion(sentence);
         }
     }
 
-    /** A founding token: whoever gets one takes part with whom it has heard. */
+    // ---------------------------------------------------------------- bootstrapping
+
+    /** Handles a message of the bootstrap election. A searching node that gets a token takes part. */
     public void onElection(PeerId from, Message message) {
-        if (phase == Phase.SEARCHING && !ringHeard && mayBootstrap() && message instanceof Message.Token) {
-            becomeFounding();
+        if (phase == Phase.SEARCHING && !isRingHeard && mayBootstrap() && message instanceof Message.Token) {
+            becomeBootstrapping();
         }
-        boolean election = switch (message.type()) {
-            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE -> true;
-            default -> false; // nothing else of the node's own group concerns a founding
-        };
-        if (phase == Phase.FOUNDING && election) {
-            founding.onMessage(from, message);
-        }
-    }
-
-    // ---------------------------------------------------------------- timers
-
-    private void onTimer(Timer timer) {
-        switch (timer) {
-            case FOUND -> foundOrTryAgain();
-            case JOIN -> askToJoin();
-            case JOIN_PATIENCE -> context.trace("discovery", TraceKind.UNANSWERED, Links.RING_GROUP, inm == null ? Uid.NOBODY : inm.uid(),
-                "the manager has not admitted this node; listens for another manager");
-            case SILENCE -> {
-                if (listener.mayCount()) {
-                    timers.set(Timer.SILENCE, SILENCE_MS); // those who are left may need its copy; should another ring be heard, it joins that one
-                } else {
-                    reset("the ring that it was joining has stopped responding");
-                }
-            }
-        }
-    }
-
-    private void sayHello() {
-        if (phase == Phase.MEMBER && listener.inm() != null) {
-            hellos.stop();
-            return;
-        }
-        Message.Hello hello = hello(lastView);
-        context.links().broadcast(Links.NODE_GROUP, hello);
-        for (int i = 0; i < Math.min(FORMER_ASKED, former.size()); i++) {
-            context.links().sendUnreliable(former.get(formerAsked++ % former.size()), Links.NODE_GROUP, hello);
+        boolean isOfElection =
+                switch (message.type()) {
+                    case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE -> true;
+                    default -> false;
+                };
+        if (phase == Phase.FOUNDING && isOfElection) {
+            bootstrap.onMessage(from, message);
         }
     }
 
@@ -419,32 +374,92 @@ public final class Membership {
         return context.settings().bootstraps() && listener.boundTo() == 0;
     }
 
-    private void foundOrTryAgain() {
-        if (phase == Phase.SEARCHING && listener.boundTo() != 0) {
-            context.trace("discovery", TraceKind.BOUND, Links.NODE_GROUP, Uid.NOBODY, "stores users' data and waits for the ring that it belongs to");
-            ownRingSilent = true;
-            timers.set(Timer.FOUND, SILENCE_MS);
+    private void onBootstrapDue() {
+        if (isWaitingForOwnRing()) {
+            trace(TraceKind.BOUND, "stores users' data and waits for the ring that it belongs to");
+            isOwnRingSilent = true;
+            timers.set(Timer.BOOTSTRAP, SILENCE_MS);
         } else if (phase == Phase.SEARCHING && mayBootstrap()) {
-            becomeFounding();
+            becomeBootstrapping();
         } else if (phase == Phase.FOUNDING) {
-            // The winner may have died or never heard us: forget whom we heard and listen again.
-            founding.stop();
+            // The winner may have died, or may never have heard this node.
+            bootstrap.stop();
             becomeSearching("the bootstrap failed");
         }
     }
 
-    private void askToJoin() {
-        if (phase == Phase.JOINING && inm != null) {
-            context.links().send(inm, Links.RING_GROUP, new Message.JoinRequest(context.self(), logId));
-            timers.set(Timer.JOIN, JOIN_PERIOD_MS);
+    private void onBootstrapWon(ElectionResult election) {
+        if (phase == Phase.FOUNDING) {
+            bootstrap.stop();
+            logId = context.randomId();
+            listener.onBootstrap(logId, context.randomId(), election);
         }
     }
 
-    private void found(ElectionResult election) {
-        if (phase == Phase.FOUNDING) {
-            founding.stop();
-            logId = context.randomId();
-            listener.onFound(logId, context.randomId(), election);
+    // ---------------------------------------------------------------- timers and finds
+
+    private void onTimer(Timer timer) {
+        switch (timer) {
+            case BOOTSTRAP -> onBootstrapDue();
+            case JOIN -> askToJoin();
+            case JOIN_PATIENCE ->
+                context.trace(
+                        "discovery",
+                        TraceKind.UNANSWERED,
+                        Links.RING_GROUP,
+                        manager == null ? Uid.NOBODY : manager.uid(),
+                        "the manager has not admitted this node; listens for another manager");
+            case SILENCE -> {
+                if (listener.hasUsersData()) {
+                    timers.set(Timer.SILENCE, SILENCE_MS); // The remaining members may need its replica.
+                } else {
+                    reset("the ring that it was joining has stopped responding");
+                }
+            }
+        }
+    }
+
+    private final class Finds implements DiscoveryListener {
+        @Override
+        public void onRingFound(NodeRef member, ViewId view, NodeRef itsManager) {
+            Membership.this.onRingFound(member, view, itsManager);
+        }
+
+        /** Keeps naming the same node for as long as it responds, so that the notice does not change with every Hello. */
+        @Override
+        public void onBoundNodeFound(NodeRef node) {
+            if (awaited == null || awaited.sameStart(node) || context.host().nowMs() - awaitedHeardMs > SILENCE_MS) {
+                awaited = node;
+                awaitedHeardMs = context.host().nowMs();
+            }
+            awaitManager();
+        }
+
+        @Override
+        public void onSearcherFound() {
+            if (phase == Phase.FOUNDING) {
+                bootstrap.installRing();
+            }
+        }
+
+        @Override
+        public boolean isMember() {
+            return phase == Phase.MEMBER;
+        }
+
+        @Override
+        public ViewId view() {
+            return listener.view();
+        }
+
+        @Override
+        public NodeRef manager() {
+            return listener.manager();
+        }
+
+        @Override
+        public long boundTo() {
+            return listener.boundTo();
         }
     }
 }

@@ -179,7 +179,7 @@ public final class Continuations {
                     .sendUnreliable(
                             current.ring().leader(),
                             Links.NODE_GROUP,
-                            current.membership().hello(view));
+                            current.membership().discovery().hello(view));
         }
         long boundTo = new PersistentState(context.host().store()).boundTo();
         if (current.view() != null || auctions.current() != null || boundTo != 0 && boundTo != view.foundation()) {
@@ -206,7 +206,7 @@ public final class Continuations {
             context.links()
                     .broadcast(
                             Links.NODE_GROUP,
-                            current.membership().hello(current.view().id()));
+                            current.membership().discovery().hello(current.view().id()));
         }
     }
 
@@ -237,7 +237,7 @@ public final class Continuations {
     /** Without a log of the ring, this is the epoch of the last view that the node was a member of, or 0. */
     private long highestEpoch() {
         return Math.max(
-                current.membership().lastView().epoch(),
+                current.membership().discovery().lastView().epoch(),
                 current.ring() == null ? 0 : current.ring().group().highestEpoch());
     }
 

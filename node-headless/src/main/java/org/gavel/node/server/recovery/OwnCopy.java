@@ -169,7 +169,7 @@ public final class OwnCopy {
                 computer.isNobody() ? "" : computer.toString(),
                 state(),
                 logs().mapToLong(ReplicatedGroup::highestEpoch)
-                        .reduce(current.membership().lastView().epoch(), Math::max),
+                        .reduce(current.membership().discovery().lastView().epoch(), Math::max),
                 isWorking() ? 0 : nowMs - workedMs,
                 nowMs - startedMs,
                 isMember() ? null : setAsideProfile().orElse(null),
