@@ -15,8 +15,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -137,6 +141,23 @@ class ArchitectureTest {
             }
         }
         assertThat(sourcesWith(".fixedVoters()")).as("NodeSettings alone chooses the policy").isEmpty();
+    }
+
+    /** A student who reads how a ring forms and elects meets no bid, bill or guest, however many imports they follow. */
+    @Test
+    void shouldKeepMoneyOutOfTheRing() {
+        Pattern ring = Pattern.compile(".*\\.(membership|discovery|link|heartbeat|election|multicast|replication)(\\..*)?");
+        Pattern money = Pattern.compile(".*\\.(auction|ledger|web)(\\..*)?");
+        Map<JavaClass, String> paths = new HashMap<>();
+        CLASSES.stream().filter(c -> ring.matcher(c.getPackageName()).matches()).forEach(c -> paths.put(c, c.getName()));
+        assertThat(paths.values()).contains(PROTOCOL + "discovery.Discovery", "org.gavel.node.server.membership.RingNode");
+        for (Deque<JavaClass> toVisit = new ArrayDeque<>(paths.keySet()); !toVisit.isEmpty();) {
+            JavaClass from = toVisit.remove();
+            assertThat(from.getPackageName()).as(paths.get(from)).doesNotMatch(money);
+            from.getDirectDependenciesFromSelf().stream().map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                .filter(to -> to.getName().startsWith("org.gavel.") && paths.putIfAbsent(to, paths.get(from) + " -> " + to.getSimpleName()) == null)
+                .forEach(toVisit::add);
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package org.gavel.node.server;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.store.StoreExecutor;
+import org.gavel.node.server.api.CurrentRing;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
@@ -11,60 +12,51 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.NodeSummary;
-import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.manager.AuctionDesk;
-import org.gavel.node.server.manager.ManagerRole;
+import org.gavel.node.server.membership.ManagerDuties;
 import org.gavel.node.server.membership.Membership;
+import org.gavel.node.server.membership.Origin;
+import org.gavel.node.server.membership.RingApplication;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.membership.RingNode;
+import org.gavel.node.server.membership.RingParticipant;
 import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.replication.CommandMeter;
-import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.server.state.CatalogueItem;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.NodeNameIndex;
-import org.gavel.protocol.heartbeat.Death;
-import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;
-import org.gavel.protocol.heartbeat.Health;
-import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
-import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
-import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.link.LinkLayer;
-import org.gavel.protocol.link.LinkListener;
-import org.gavel.protocol.link.LinkSettings;
-import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message;
 
 /**
- * One server node. It constructs the protocols of a process and connects them; {@link MessageDispatcher} delivers the
- * incoming messages. All methods must be called on the host's thread.
+ * One server node: a {@link RingNode} with the auction house on top. All methods must be called on the host's thread.
  *
  * <p>The node does not store its role. The ring's log records which node serves which auction, and each group knows its
  * leader.
  */
 public final class ServerNode {
+    private final RingNode<RingState> ringNode;
     private final NodeContext context;
-    private final LinkLayer links;
-    private final InboundGate gate;
-    private final FailureDetector detector;
+    private final RingParticipant<RingState> participant;
+    private final CurrentRing current;
     private final Auctions auctions;
-    private final RingParticipant participant;
     private final NodeApi api;
     private final OwnCopy ownCopy;
     private final Continuations continuations;
     private final MessageDispatcher dispatcher;
     private final NodeControl control;
-
+    private final List<Item> items;
+    private final StoreExecutor database;
     private CommandMeter meter = CommandMeter.NONE;
 
     /** Builds the node, which does nothing until {@link #start}. The host delivers datagrams to {@link #receiver}. */
@@ -78,25 +70,23 @@ public final class ServerNode {
      * @param database the way to that catalogue, or null for the built-in one
      */
     public ServerNode(NodeSettings settings, Host host, List<Item> items, NodeControl control, StoreExecutor database) {
-        NodeRef self = new NodeRef(
-                settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
         this.control = control;
-        HeartbeatSettings timeouts = settings.timeouts();
-        LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
-        links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
-        detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
-        context = new NodeContext(settings, self, host, links, detector, database, control);
+        this.items = List.copyOf(items);
+        this.database = database;
+        ringNode = new RingNode<>(settings, host, control, RingState::new);
+        context = ringNode.context();
+        participant = ringNode.participant();
+        current = new CurrentRing(participant);
         auctions = new Auctions(context, new AuctionsListener());
-        participant = new RingParticipant(context, auctions, items, control, this::onStatusChanged);
-        api = NodeApi.create(context, participant, auctions, links, control);
-        gate = new InboundGate(links, api.health()::listing, context);
-        ownCopy = new OwnCopy(context, participant, auctions, control.computer());
-        continuations = new Continuations(context, participant, auctions, ownCopy);
-        dispatcher = new MessageDispatcher(participant, auctions, detector, api, context, ownCopy, continuations);
+        api = NodeApi.create(context, current, auctions, ringNode.links(), control);
+        ownCopy = new OwnCopy(context, current, auctions, control.computer());
+        continuations = new Continuations(context, current, auctions, ownCopy);
+        dispatcher = new MessageDispatcher(ringNode, current, auctions, api, ownCopy, continuations);
+        participant.attach(new Application(), new AuctionGroups(auctions, participant.membership(), api.lookups(), ownCopy));
     }
 
     public DatagramReceiver receiver() {
-        return gate;
+        return ringNode.receiver();
     }
 
     public NodeRef self() {
@@ -110,35 +100,12 @@ public final class ServerNode {
 
     /** Resumes from the stored state, or starts to search for a ring. */
     public void start() {
-        context.trace(
-                "discovery",
-                TraceKind.START,
-                Links.NODE_GROUP,
-                context.self().uid(),
-                "starts as " + context.self().name() + " at " + context.self().address());
-        if (new PersistentState(context.host().store()).hasMoved(context.self().address())) {
-            links.onMoved();
-        }
-        detector.start();
-        auctions.resume();
-        participant.start();
-        gate.open();
+        ringNode.start();
     }
 
     /** Announces a graceful shutdown, so that the others need not wait for a timeout. The process exits afterwards. */
     public void announceShutdown() {
-        detector.leave();
-        api.watchers().sayGoodbye(context.self().peer());
-        if (participant.view() != null) {
-            for (NodeRef node : participant.view().nodes()) {
-                if (!context.isSelf(node)) {
-                    links.sendUnreliable(
-                            node,
-                            Links.NODE_GROUP,
-                            new Message.Goodbye(context.self().peer()));
-                }
-            }
-        }
+        ringNode.announceShutdown();
     }
 
     /** Injects a fault as if a console had asked for it. */
@@ -177,7 +144,7 @@ public final class ServerNode {
     public Optional<String> catalogueMismatch() {
         return summary().members().isEmpty()
                 ? Optional.empty()
-                : ExternalCatalogue.mismatch(context, participant.ring().state());
+                : ExternalCatalogue.mismatch(context, database, participant.ring().state());
     }
 
     // ---------------------------------------------------------------- for NodeInspection and tests
@@ -186,12 +153,12 @@ public final class ServerNode {
         return context;
     }
 
-    RingParticipant participant() {
+    RingParticipant<RingState> participant() {
         return participant;
     }
 
     LinkLayer linkLayer() {
-        return links;
+        return ringNode.links();
     }
 
     Membership membership() {
@@ -199,16 +166,12 @@ public final class ServerNode {
     }
 
     /** Returns null unless this node is a member of a ring or is joining one. */
-    RingGroup ring() {
+    RingGroup<RingState> ring() {
         return participant.ring();
     }
 
-    ManagerRole manager() {
-        return participant.manager();
-    }
-
     AuctionDesk desk() {
-        return participant.desk();
+        return current.desk();
     }
 
     Auctions auctions() {
@@ -216,7 +179,7 @@ public final class ServerNode {
     }
 
     FailureDetector detector() {
-        return detector;
+        return context.detector();
     }
 
     NodeApi api() {
@@ -231,163 +194,44 @@ public final class ServerNode {
         return participant.isManager();
     }
 
-    // ---------------------------------------------------------------- messages
+    // ---------------------------------------------------------------- events of the ring
 
-    private final class LinkEvents implements LinkListener {
+    private final class Application implements RingApplication<RingState> {
         @Override
-        public void onMessage(PeerId from, Address address, long group, Message message) {
-            // Only a rollback or a clone revives such an incarnation. It would start elections that it cannot win,
-            // because the others send nothing to a dead node.
-            if (context.policy().recoversByItself()
-                    && group != Links.NODE_GROUP
-                    && context.health().of(from) == Health.CONFIRMED_DEAD) {
-                links.sendUnreliable(
-                        address,
-                        from,
-                        Links.NODE_GROUP,
-                        new Message.Refused(
-                                Message.Refused.SUPERSEDED, "a later incarnation has used this node's data folder"));
-                return;
-            }
-            detector.heard(from);
-
-            try {
-                dispatcher.dispatch(from, address, group, message);
-            } catch (InvariantViolation contradiction) {
-                control.onTwoHistories(contradiction);
-                startOverInSameRing(contradiction.getMessage());
-            }
+        public ManagerDuties dutiesIn(RingGroup<RingState> ring) {
+            AuctionDesk desk = new AuctionDesk(context, ring, items, database);
+            current.onEntered(desk);
+            return desk;
         }
 
         @Override
-        public int waitFactor(NodeRef peer) {
-            return participant.watch().waitFactor(peer);
+        public boolean intercept(Origin from, Message message) {
+            return dispatcher.handleContinuation(from, message);
         }
 
         @Override
-        public void onAnswer(PeerId peer) {
-            detector.answered(peer);
+        public void onHeartbeat(Origin from, Message.Heartbeat heartbeat) {
+            dispatcher.onHeartbeat(from, heartbeat);
         }
 
         @Override
-        public void onOverdue(PeerId peer) {
-            if (!participant.watch().isSettlingManager(peer)) {
-                detector.hint(peer, FailureCause.UNACKNOWLEDGED);
-            }
-        }
-
-        @Override
-        public void onUnacknowledged(PeerId peer) {
-            onOverdue(peer);
-            if (!participant.isKnownServer(peer)) {
-                dropNonMember(peer);
-            }
-        }
-
-        @Override
-        public void onCrashHint(PeerId peer) {
-            detector.hint(peer, FailureCause.PORT_UNREACHABLE);
-            if (!participant.isKnownServer(peer)) {
-                dropNonMember(peer);
-            }
-        }
-
-        @Override
-        public void onUndelivered(NodeRef peer, long group, Message message) {
-            // Senders recover from their own state: logs resend at once, the rest with heartbeats and requests.
-            if (participant.isRingGroup(group)) {
-                participant.ring().group().onUndelivered(peer);
-            } else {
-                auctions.onUndelivered(peer, group);
-            }
-        }
-
-        @Override
-        public void onTwin(Address at, boolean isSenior) {
-            if (!isSenior) {
-                control.onTwin(
-                        "the node at " + at + " runs on a copy of this node's data folder, or on its original, and was"
-                                + " started first; delete the folder that is the copy");
-            }
-        }
-
-        @Override
-        public void onOperatorsWord(String operator, Message command) {
+        public void onOperatorsCommand(String operator, Message command) {
             api.audit().onCommand(operator, command);
         }
 
         @Override
-        public void onRoom(NodeRef peer) {
-            if (participant.ring() != null) {
-                participant.ring().group().onRoom(peer);
-            }
-            auctions.onRoom(peer);
-        }
-    }
-
-    /** The node stays bound to its ring, so that it does not bootstrap another one if it is started alone. */
-    private void startOverInSameRing(String reason) {
-        long boundTo = new PersistentState(context.host().store()).boundTo();
-        context.restarts().startOver(reason, store -> new PersistentState(store).bindTo(boundTo));
-    }
-
-    /** Drops the state kept for a client or a joining node that has stopped responding. */
-    private void dropNonMember(PeerId peer) {
-        api.watchers().remove(peer);
-        api.queries().remove(peer);
-        auctions.onPeerGone(peer);
-        NodeRef node = new NodeRef(peer.uid(), peer.incarnation(), Address.NONE, "", ProcessIdentity.UNKNOWN);
-        participant.onPeerGone(node);
-        links.close(node);
-    }
-
-    // ---------------------------------------------------------------- failures and heartbeats
-
-    private final class DetectorEvents implements DetectorListener {
-        @Override
-        public List<NodeRef> witnesses(NodeRef node) {
-            return participant.watch().witnesses(node);
-        }
-
-        /**
-         * A slow manager is not worth replacing, because the highest node ID gets that role back. An event's computers
-         * all have the same work.
-         */
-        @Override
-        public boolean couldReplace(NodeRef node) {
-            return !context.policy().keepsSilentVoters()
-                    && auctions.all().stream().anyMatch(auction -> auction.isLedBy(node));
+        public void onRingChanged() {
+            auctions.onRingChanged();
+            control.onRingChanged();
         }
 
         @Override
-        public void onSuspicionChanged(NodeRef node) {
-            onStatusChanged();
-        }
-
-        @Override
-        public void announce(Message.Verdict notice) {
-            participant.announceFailure(notice);
-        }
-
-        @Override
-        public void onDead(Death death) {
-            auctions.onDead(death);
-            participant.onDead(death);
-            onStatusChanged();
-        }
-
-        @Override
-        public void onAlive(NodeRef node) {
-            ownCopy.onPeerReturned();
-            participant.onAlive(node);
-            auctions.onAlive(node);
-            onStatusChanged();
+        public void onStatusChanged() {
+            api.status().changed();
         }
 
         @Override
         public void onBeat() {
-            gate.beat();
-            participant.beat();
             api.audit().beat();
             auctions.beat();
             ownCopy.beat();
@@ -398,10 +242,23 @@ public final class ServerNode {
             api.staleWebAddress().beat();
             api.status().publish();
         }
-    }
 
-    private void onStatusChanged() {
-        api.status().changed();
+        @Override
+        public void onPeerGone(PeerId peer) {
+            api.watchers().remove(peer);
+            api.queries().remove(peer);
+            auctions.onPeerGone(peer);
+        }
+
+        @Override
+        public void onShutdown() {
+            api.watchers().sayGoodbye(context.self().peer());
+        }
+
+        @Override
+        public Optional<ClusterListing> listing() {
+            return Optional.of(api.health().listing());
+        }
     }
 
     // ---------------------------------------------------------------- events of the auctions

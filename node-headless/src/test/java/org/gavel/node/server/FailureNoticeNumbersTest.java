@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.membership.VerdictWatcher;
-import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
@@ -93,7 +93,7 @@ class FailureNoticeNumbersTest {
                         new Message.Verdict(idle.get(0).node.self(), FailureCause.UNACKNOWLEDGED, false, List.of())));
         cluster.run(1_000);
         manager.host.execute(
-                () -> manager.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
+                () -> manager.node.ring().group().reconfigure(without.acceptors(), ViewPayload.write(without)));
         cluster.await(
                 "all have it",
                 () -> cluster.nodes.stream().allMatch(n -> n.node.ring().view().size() == 4),

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.membership.Membership;
+import org.gavel.node.server.membership.RingBorder;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -241,7 +242,7 @@ class FoundationsTest {
         cluster.run(100);
         assertThat(late.node.ring().view().size()).as("what it knows of").isEqualTo(2);
         cluster.bidder("sela").client.start(StartRequest.of("lamp", 600_000));
-        cluster.await("they have sold", () -> cluster.nodes.subList(2, 4).stream().allMatch(n -> n.node.ring().state().sold()), 5_000);
+        cluster.await("they have sold", () -> cluster.nodes.subList(2, 4).stream().allMatch(n -> n.node.ring().state().hasUsersData()), 5_000);
         cluster.nodes.get(3).host.powerOff();
         cluster.await("it finds nobody", () -> late.node.ring().isDead(inm.uid()), 20_000);
         NodeRef stranger = new NodeRef(new Uid(0x0500L << 48), 1, cluster.net.newHost("stranger").address(), "stranger", ProcessIdentity.UNKNOWN);
@@ -250,7 +251,7 @@ class FoundationsTest {
         cluster.net.heal();
 
         cluster.settle();
-        assertThat(cluster.inm().node.ring().state().sold()).isTrue();
+        assertThat(cluster.inm().node.ring().state().hasUsersData()).isTrue();
     }
 
     /**

@@ -14,6 +14,7 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.Assignment;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
@@ -220,7 +221,7 @@ class LeftBehindTest {
     }
 
     private Message.Assign lateAssignment(String lamp) {
-        RingGroup ring = cluster.inm().node.ring();
+        RingGroup<RingState> ring = cluster.inm().node.ring();
         DirectoryEntry entry = ring.state().auction(lamp).orElseThrow();
         Assignment given = entry.assignment();
         return new Message.Assign(ring.view().id(), ring.group().epoch(), lamp, entry.group().members(), List.of(), given.item().toJson().toString(),

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
@@ -227,7 +227,7 @@ class RingTest {
         RingView view = inm.node.ring().view();
         List<Member> others = view.members().stream().filter(m -> !m.uid().equals(inm.uid())).toList();
         RingView without = new RingView(view.id(), others, view.inm()).next(inm.node.ring().group().epoch(), inm.uid());
-        inm.host.execute(() -> inm.node.ring().group().reconfigure(without.acceptors(), RingState.payload(without)));
+        inm.host.execute(() -> inm.node.ring().group().reconfigure(without.acceptors(), ViewPayload.write(without)));
         cluster.await("all have it", () -> cluster.nodes.stream().allMatch(n -> n.node.ring().view().size() == 4), 5_000);
         inm.host.crash();
 
@@ -288,7 +288,7 @@ class RingTest {
         cluster.net.heal();
 
         cluster.settle();
-        assertThat(cluster.inm().node.ring().state().sold()).isTrue();
+        assertThat(cluster.inm().node.ring().state().hasUsersData()).isTrue();
     }
 
     private void cutOff(Running one, Running other) {

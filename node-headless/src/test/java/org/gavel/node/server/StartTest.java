@@ -12,6 +12,7 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.manager.StartAuctionService;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
@@ -371,9 +372,9 @@ class StartTest {
     private void fillTheRingsQueue(Running inm, long forMs) {
         cluster.nodes.stream().filter(n -> n != inm).forEach(n -> cluster.net.clog(n.host, inm.host, forMs));
         inm.host.execute(() -> {
-            RingGroup ring = inm.node.ring();
+            RingGroup<RingState> ring = inm.node.ring();
             RingView view = ring.view();
-            ring.group().reconfigure(ring.group().committedConfiguration().acceptors(), RingState.payload(view));
+            ring.group().reconfigure(ring.group().committedConfiguration().acceptors(), ViewPayload.write(view));
             long place = 0;
             for (int i = 0; place >= 0; i++) {
                 place = ring.group().propose(new RingCommand.Freed("unknown-" + i).toBytes(), 0); // An equal proposal would be ignored.

@@ -1,9 +1,11 @@
 package org.gavel.node.server.api;
 
 import org.gavel.node.server.manager.AuctionDesk;
-import org.gavel.node.server.manager.ManagerRole;
+import org.gavel.node.server.membership.ManagerRole;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.membership.RingParticipant;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.ring.RingView;
@@ -12,30 +14,60 @@ import org.gavel.protocol.ring.RingView;
  * Gives access to the ring that this node currently belongs to or is joining. A node can leave one ring and join
  * another, so callers must not keep the returned objects.
  */
-public interface CurrentRing {
-    Membership membership();
+public final class CurrentRing {
+    private final RingParticipant<RingState> participant;
+    private AuctionDesk desk;
+
+    public CurrentRing(RingParticipant<RingState> participant) {
+        this.participant = participant;
+    }
+
+    /** Takes the manager's duties for a ring that this node enters. */
+    public void onEntered(AuctionDesk itsDesk) {
+        desk = itsDesk;
+    }
+
+    public Membership membership() {
+        return participant.membership();
+    }
 
     /** Returns the ring's replicated group, or null while this node has no ring. */
-    RingGroup ring();
+    public RingGroup<RingState> ring() {
+        return participant.ring();
+    }
 
     /** Returns the manager's membership duties, or null while this node has no ring. */
-    ManagerRole manager();
+    public ManagerRole manager() {
+        return participant.manager();
+    }
 
     /** Returns the manager's auction duties, or null while this node has no ring. */
-    AuctionDesk desk();
+    public AuctionDesk desk() {
+        return ring() == null ? null : desk;
+    }
 
     /** Returns the installed view, or null if there is none. */
-    RingView view();
+    public RingView view() {
+        return participant.view();
+    }
 
     /** Returns the manager, or null if this node knows of none. */
-    NodeRef leader();
+    public NodeRef leader() {
+        return participant.leader();
+    }
 
     /** Returns true while this node serves as the manager. */
-    boolean isManager();
+    public boolean isManager() {
+        return participant.isManager();
+    }
 
     /** Returns true if the peer is a member of the ring or of the auction that this node serves. */
-    boolean isKnownServer(PeerId peer);
+    public boolean isKnownServer(PeerId peer) {
+        return participant.isKnownServer(peer);
+    }
 
     /** Removes a member that an operator has declared permanently dead. */
-    void forget(NodeRef member);
+    public void forget(NodeRef member) {
+        participant.forget(member);
+    }
 }

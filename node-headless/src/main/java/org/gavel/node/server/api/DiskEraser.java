@@ -24,7 +24,7 @@ import org.gavel.protocol.wire.Trust;
  */
 public final class DiskEraser {
     /** One erasure in one replica of the ring's log. */
-    private record Task(RingGroup ring, String erasure) {}
+    private record Task(RingGroup<RingState> ring, String erasure) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -47,7 +47,7 @@ public final class DiskEraser {
 
     /** Carries out the ring's latest erasure, unless that has been done. */
     public void beat() {
-        RingGroup ring = current.ring();
+        RingGroup<RingState> ring = current.ring();
         if (ring == null || ring.state().erasure().isEmpty()) {
             return;
         }
@@ -74,7 +74,7 @@ public final class DiskEraser {
         });
     }
 
-    private static boolean isBusy(RingGroup ring, AuctionGroup auction) {
+    private static boolean isBusy(RingGroup<RingState> ring, AuctionGroup auction) {
         return ring.state()
                 .auctionOfGroup(auction.number())
                 .filter(DirectoryEntry::isBusy)

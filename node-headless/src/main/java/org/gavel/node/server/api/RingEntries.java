@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingOutcome;
-import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -58,7 +58,7 @@ final class RingEntries {
     /** Returns the members in a configuration's payload, or none if it is malformed. */
     static List<NodeRef> members(String payload) {
         try {
-            return RingState.readPayload(payload).nodes();
+            return ViewPayload.read(payload).nodes();
         } catch (MalformedException e) {
             return List.of();
         }
@@ -68,7 +68,7 @@ final class RingEntries {
         return views.computeIfAbsent(entry.checksum(), key -> {
             try {
                 return Optional.of(
-                        RingState.readPayload(Configuration.of(entry).payload()).nodes());
+                        ViewPayload.read(Configuration.of(entry).payload()).nodes());
             } catch (MalformedException e) {
                 return Optional.empty();
             }

@@ -11,6 +11,10 @@ import org.gavel.protocol.monitor.TraceKind;
 /** The manager's access to the external catalogue's database, and what it knows about the database's health. */
 final class DatabaseAccess {
     private final NodeContext context;
+
+    /** The way to the database, or null if this node was given none. */
+    private final StoreExecutor store;
+
     /** Counts this node's terms as the manager. Answers to the calls of an earlier term are dropped. */
     private long term;
 
@@ -22,7 +26,8 @@ final class DatabaseAccess {
     private long sinceMs;
     private ItemStore.Health health = new ItemStore.Health(0, "");
 
-    DatabaseAccess(NodeContext context) {
+    DatabaseAccess(NodeContext context, StoreExecutor store) {
+        this.store = store;
         this.context = context;
     }
 
@@ -33,14 +38,14 @@ final class DatabaseAccess {
     }
 
     <T> void call(StoreExecutor.Call<T> call, Consumer<T> onAnswer, Consumer<String> onFailure) {
-        if (context.database() == null) {
+        if (store == null) {
             String reason = "the manager " + context.self().name()
                     + " was started without --catalogue; restart it with that option";
             Consumer<String> failure = inThisTerm(onFailure);
             context.host().schedule(0, () -> failure.accept(reason));
         } else {
             Consumer<T> noteAnswer = answer -> reached = true;
-            context.database().submit(call, inThisTerm(noteAnswer.andThen(onAnswer)), inThisTerm(onFailure));
+            store.submit(call, inThisTerm(noteAnswer.andThen(onAnswer)), inThisTerm(onFailure));
         }
     }
 

@@ -13,6 +13,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.Obligation;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 
 /**
@@ -33,12 +34,12 @@ public final class DatabaseClaims {
         private String failure = "no answer";
     }
 
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final DatabaseAccess database;
     /** By auction ID, until the auction runs or is over. */
     private final Map<String, Attempt> attempts = new HashMap<>();
 
-    DatabaseClaims(RingGroup ring, DatabaseAccess database) {
+    DatabaseClaims(RingGroup<RingState> ring, DatabaseAccess database) {
         this.ring = ring;
         this.database = database;
     }

@@ -35,7 +35,8 @@ public final class ExternalCatalogue implements Catalogue {
     }
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final StoreExecutor store;
+    private final RingGroup<RingState> ring;
     private final DatabaseAccess database;
     private final ObligationWriter writer;
     private final DatabaseClaims claims;
@@ -43,10 +44,12 @@ public final class ExternalCatalogue implements Catalogue {
     private final Set<CompletableFuture<?>> unanswered = new LinkedHashSet<>();
     private boolean serving;
 
-    public ExternalCatalogue(NodeContext context, RingGroup ring) {
+    /** Creates the catalogue. The store is null if this node was given no database. */
+    public ExternalCatalogue(NodeContext context, RingGroup<RingState> ring, StoreExecutor store) {
+        this.store = store;
         this.context = context;
         this.ring = ring;
-        database = new DatabaseAccess(context);
+        database = new DatabaseAccess(context, store);
         writer = new ObligationWriter(ring, database);
         claims = new DatabaseClaims(ring, database);
         timers = new Timers<>(context.host(), timer -> check());
@@ -173,9 +176,9 @@ public final class ExternalCatalogue implements Catalogue {
     /** A node that was given a database which its cluster does not use has a status, too, which says so. */
     @Override
     public Optional<CatalogueStatus> status() {
-        String location = context.database() == null ? null : context.database().location();
+        String location = store == null ? null : store.location();
         if (!state().isUsed()) {
-            return mismatch(context, ring.state()).map(ignored -> new CatalogueStatus(location, ignored, 0, List.of()));
+            return mismatch(context, store, ring.state()).map(ignored -> new CatalogueStatus(location, ignored, 0, List.of()));
         }
         ItemStore.Health health = database.health();
         return Optional.of(new CatalogueStatus(
@@ -189,16 +192,16 @@ public final class ExternalCatalogue implements Catalogue {
     }
 
     /** Returns a warning with a remedy if the node's {@code --catalogue} does not match its cluster. */
-    public static Optional<String> mismatch(NodeContext context, RingState cluster) {
+    public static Optional<String> mismatch(NodeContext context, StoreExecutor store, RingState cluster) {
         String name = context.self().name();
         if (cluster.external().isUsed()) {
-            return context.database() != null
+            return store != null
                     ? Optional.empty()
                     : Optional.of(
                             "this cluster sells the items of a database, but " + name + " was started without "
                                     + "--catalogue, so no auction can start while it is the manager; restart it with that option");
         }
-        return context.database() == null || !cluster.hasCatalogue()
+        return store == null || !cluster.hasCatalogue()
                 ? Optional.empty()
                 : Optional.of("this cluster was founded with the built-in catalogue, so " + name
                         + " ignores --catalogue; start a new cluster to use the database");

@@ -10,6 +10,7 @@ import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.Obligation;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.monitor.TraceKind;
 
 /**
@@ -20,7 +21,7 @@ final class ObligationWriter {
     /** A backlog is written this many at a time, so that it leaves room for other calls. */
     private static final int IN_FLIGHT_MAX = 4;
 
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final DatabaseAccess database;
     private final Set<String> inFlight = new HashSet<>();
     /** The auctions that were tried since the last retry, so that one that always fails does not block the others. */
@@ -28,7 +29,7 @@ final class ObligationWriter {
     /** Why the latest attempt failed, by auction. */
     private final Map<String, String> failures = new LinkedHashMap<>();
 
-    ObligationWriter(RingGroup ring, DatabaseAccess database) {
+    ObligationWriter(RingGroup<RingState> ring, DatabaseAccess database) {
         this.ring = ring;
         this.database = database;
     }

@@ -1,8 +1,5 @@
 package org.gavel.node.server.context;
 
-import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.identity.NodeRef;
-
 /**
  * Lists the rules in which a lab and a hosted event differ (protocol.md section 8). {@link NodeSettings#policy} chooses
  * one. The parts that need state are {@code RingStaffing} on the manager, and {@code Staffing} on an auctioneer. The
@@ -10,23 +7,10 @@ import org.gavel.protocol.identity.NodeRef;
  */
 public enum MembershipPolicy {
     /** Nodes are plentiful. An auction gets four of them, and a silent one is evicted and replaced. */
-    LAB {
-        @Override
-        public boolean isPreferredManager(RingState ring, NodeRef node) {
-            return ring.auctionOf(node.uid()).isEmpty();
-        }
-    },
+    LAB,
 
     /** Each computer is one node, which votes in every group until a person removes it. */
-    EVENT {
-        @Override
-        public boolean isPreferredManager(RingState ring, NodeRef node) {
-            return ring.web().event().isVoter(node.uid());
-        }
-    };
-
-    /** Returns true if the node is a candidate for manager before any election has failed. */
-    public abstract boolean isPreferredManager(RingState ring, NodeRef node);
+    EVENT;
 
     /** Returns true if a member stays in its groups for as long as it is off, and may then have missed whole sales. */
     public boolean keepsSilentVoters() {

@@ -2,7 +2,6 @@ package org.gavel.node.server.context;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.host.Host;
@@ -16,14 +15,13 @@ import org.gavel.protocol.monitor.TraceKind;
 /**
  * What all parts of one node share.
  *
- * @param database the way to the external catalogue, or null if the node has none
  * @param partition the nodes on the other sides of an injected partition. No protocol may depend on it, only the accounts of groups.
  */
-public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, StoredDoubt doubt,
+public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoredDoubt doubt,
                           NodeRestarts restarts, Set<Uid> partition) {
 
-    public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoreExecutor database, NodeControl control) {
-        this(settings, self, host, links, detector, database, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
+    public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, NodeControl control) {
+        this(settings, self, host, links, detector, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
     }
     public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {

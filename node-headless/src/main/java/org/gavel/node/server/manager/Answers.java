@@ -7,9 +7,9 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.Message;
 
 /**
  * The INM's answers to what changes something: what the ring's log says, a refusal included. A client whose answer was lost asks again under the same request id, perhaps
@@ -20,10 +20,10 @@ final class Answers {
     static final int WAITING_MAX = 1_024;
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final Map<Long, NodeRef> waiting = new LinkedHashMap<>();
 
-    Answers(NodeContext context, RingGroup ring) {
+    Answers(NodeContext context, RingGroup<RingState> ring) {
         this.context = context;
         this.ring = ring;
     }

@@ -4,12 +4,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.auction.Auctioneer;
 import org.gavel.node.server.catalogue.BuiltInCatalogue;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.Strays;
+import org.gavel.node.server.membership.ManagerDuties;
+import org.gavel.node.server.membership.MemberRules;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.CatalogueItem;
@@ -17,22 +20,27 @@ import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
  * The INM's desk for auctions (protocol.md section 8): takes the reports of actives, settles results, releases items. {@link StartAuctionService} brings auctions into
  * being, {@link ReplacementDesk} finds nodes for those that run. Everything that must outlive this INM is an entry of the ring's log; what stands here can be lost.
  */
-public final class AuctionDesk {
+public final class AuctionDesk implements ManagerDuties {
     /** Heartbeats after which an active that lives has reported to a new INM, if it still leads. */
     private static final int UNREPORTED_BEATS = 3;
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final IdleNodes idle;
     private final Answers answers;
     private final StartAuctionService starts;
@@ -51,12 +59,14 @@ public final class AuctionDesk {
     private final Map<String, Long> heardAtMs = new LinkedHashMap<>();
     /** By auction that is over: when an active last spoke of it, or this INM first saw it, in ms of the host's clock. */
     private final Map<String, Long> lingeringSinceMs = new LinkedHashMap<>();
+    private final RingSetup setup;
     private final Strays strays;
     private boolean serving;
 
-    public AuctionDesk(NodeContext context, RingGroup ring) {
+    public AuctionDesk(NodeContext context, RingGroup<RingState> ring, List<Item> items, StoreExecutor database) {
         this.context = context;
         this.ring = ring;
+        setup = new RingSetup(context, ring, items, database != null);
         strays = new Strays(context);
         idle = new IdleNodes(context, ring);
         answers = new Answers(context, ring);
@@ -64,13 +74,13 @@ public final class AuctionDesk {
         builtIn = new BuiltInCatalogue(ring::state, command -> ring.group().propose(command.toBytes(), 0) >= 0);
         ledger = new LedgerService(context, ring, answers);
         web = new WebService(context, ring, answers);
-        external = new ExternalCatalogue(context, ring);
+        external = new ExternalCatalogue(context, ring, database);
         replacements = new ReplacementDesk(context, ring, idle, reports::get);
         staffing = switch (context.policy()) {
             case LAB -> new LabStaffing(context, ring, this, idle, replacements);
             case EVENT -> new EventStaffing(context, ring, this, replacements);
         };
-        starts = new StartAuctionService(context, ring, staffing, idle, answers, names, external.claims(), reports::get);
+        starts = new StartAuctionService(context, ring, database != null, staffing, idle, answers, names, external.claims(), reports::get);
         recoveries = new RecoveryService(context.links(), ring, answers,
             auctionId -> reports.containsKey(auctionId) && sells(reports.get(auctionId)), this::mayBeLed);
     }
@@ -90,7 +100,8 @@ public final class AuctionDesk {
     }
 
     /** True if that node is a follower of an auction whose living active answers for it, and names it: one that was only assigned may never get there. */
-    public boolean isAnsweredFor(NodeRef node) {
+    @Override
+    public boolean isVouchedFor(NodeRef node) {
         List<DirectoryEntry> served = state().auctionsOf(node);
         return served.stream().noneMatch(auction -> auction.group().active().equals(node.uid())) && served.stream().anyMatch(auction -> answersFor(auction, node));
     }
@@ -143,7 +154,19 @@ public final class AuctionDesk {
         return starts.isBusy();
     }
 
-    void start() {
+    @Override
+    public MemberRules memberRules() {
+        return staffing;
+    }
+
+    @Override
+    public Optional<String> nameRefusal(NodeRef node) {
+        return names.refusal(node);
+    }
+
+    @Override
+    public void start() {
+        staffing.start();
         serving = true;
         state().auctionsRunning().stream().filter(a -> a.stage() != AuctionStage.ASSIGNED).forEach(a -> soldAtMs.put(a.auctionId(), context.host().nowMs()));
         heardAtMs.putAll(soldAtMs);
@@ -152,11 +175,19 @@ public final class AuctionDesk {
     }
 
     /** The ring has changed. */
-    void onView() {
+    @Override
+    public void onView(RingView view, boolean isManager) {
         starts.onView();
+        if (isManager) {
+            setup.onView();
+            staffing.onView();
+            names.onView(view);
+        }
     }
 
-    void stop() {
+    @Override
+    public void stop() {
+        setup.stop();
         serving = false;
         starts.stop();
         external.stop();
@@ -329,8 +360,19 @@ public final class AuctionDesk {
 
     // ---------------------------------------------------------------- the ring's log
 
-    /** One committed entry; called on the serving INM only. */
-    public void onApplied(RingCommand command, RingOutcome outcome) {
+    @Override
+    public void onCommand(LogEntry entry, byte[] outcome, boolean isManager) {
+        try {
+            RingOutcome result = RingOutcome.fromJson(outcome);
+            if (isManager || result.type().equals("unknown")) {
+                onApplied(RingCommand.parse(entry.body()), result);
+            }
+        } catch (MalformedException e) {
+            context.trace("ring", TraceKind.UNKNOWN_COMMAND, Links.RING_GROUP, context.self().uid(), e.getMessage() + "; the command is ignored");
+        }
+    }
+
+    private void onApplied(RingCommand command, RingOutcome outcome) {
         if (command instanceof RingCommand.Claim claim) {
             starts.onDecided(claim.start().requestId());
         } else if (command instanceof RingCommand.Refuse refuse) {
@@ -386,7 +428,9 @@ public final class AuctionDesk {
         return auction.stage().isOver() && nowMs - lingeringSinceMs.computeIfAbsent(auction.auctionId(), id -> nowMs) > Auctioneer.LINGER_MS;
     }
 
-    void beat() {
+    @Override
+    public void beat(Runnable reviewView) {
+        staffing.beat(reviewView);
         settleOrphans();
         reports.values().forEach(this::noteWhoSells);
         reports.keySet().removeIf(this::isForgotten);

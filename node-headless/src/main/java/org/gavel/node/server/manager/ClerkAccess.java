@@ -5,6 +5,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.CheckoutDesk;
 import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.DeskAdmission;
@@ -16,9 +17,9 @@ import org.gavel.protocol.seal.Operators;
  */
 final class ClerkAccess {
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
 
-    ClerkAccess(NodeContext context, RingGroup ring) {
+    ClerkAccess(NodeContext context, RingGroup<RingState> ring) {
         this.context = context;
         this.ring = ring;
     }

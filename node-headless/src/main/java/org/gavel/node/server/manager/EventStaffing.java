@@ -7,6 +7,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.WebChange;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.BoundedCollections;
@@ -14,7 +15,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.EventProfile;
-import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -23,14 +23,14 @@ import org.gavel.protocol.wire.Message;
  */
 final class EventStaffing implements RingStaffing {
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final AuctionDesk desk;
     private final ReplacementDesk replacements;
 
     /** The nodes whose retirement is in the log. Their computers stop them as soon as it is committed. */
     private final Set<Uid> retiring = BoundedCollections.set(RingView.MEMBERS_MAX);
 
-    EventStaffing(NodeContext context, RingGroup ring, AuctionDesk desk, ReplacementDesk replacements) {
+    EventStaffing(NodeContext context, RingGroup<RingState> ring, AuctionDesk desk, ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
         this.desk = desk;
@@ -52,11 +52,6 @@ final class EventStaffing implements RingStaffing {
 
     @Override
     public void onView() {}
-
-    @Override
-    public boolean isDraining() {
-        return false;
-    }
 
     private EventProfile profile() {
         return ring.state().web().event();
@@ -85,12 +80,6 @@ final class EventStaffing implements RingStaffing {
     public List<NodeRef> leaving() {
         List<NodeRef> leaving = dispensable();
         return leaving.stream().anyMatch(context::isSelf) ? List.of() : leaving;
-    }
-
-    /** A computer that leaves helps to commit its own removal, and runs until that is done. */
-    @Override
-    public boolean mayPropose(List<Acceptor> members) {
-        return true;
     }
 
     /** Returns the members without a vote, once the sales and the ring can do without them. */

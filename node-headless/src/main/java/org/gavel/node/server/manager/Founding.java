@@ -3,6 +3,7 @@ package org.gavel.node.server.manager;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 
 /** Explains to a client why a ring that is still forming cannot serve its request yet. */
@@ -14,7 +15,7 @@ public final class Founding {
      *
      * @param what what has to wait, such as 'auctions start'
      */
-    public static String explain(String what, NodeContext context, RingGroup ring) {
+    public static String explain(String what, NodeContext context, RingGroup<RingState> ring) {
         int founders = context.settings().founders();
         int members = ring.view().size();
         if (ring.state().founded() || members >= founders) {

@@ -9,6 +9,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -23,13 +24,13 @@ final class IdleNodes {
     private static final long REFUSED_MS = 10_000;
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     /** By what was proposed: a request's claim or an auction's new members. Bounded by the ring's queue, emptied as the entries are applied. */
     private final Map<String, List<NodeRef>> picked = new LinkedHashMap<>();
     /** Until when, in ms of the host's clock. */
     private final Map<PeerId, Long> refusedUntil = BoundedCollections.map(RingView.MEMBERS_MAX);
 
-    IdleNodes(NodeContext context, RingGroup ring) {
+    IdleNodes(NodeContext context, RingGroup<RingState> ring) {
         this.context = context;
         this.ring = ring;
     }

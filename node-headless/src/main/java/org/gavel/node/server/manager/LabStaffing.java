@@ -7,12 +7,12 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -34,7 +34,7 @@ final class LabStaffing implements RingStaffing {
     }
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final AuctionDesk desk;
     private final IdleNodes idle;
     private final ReplacementDesk replacements;
@@ -45,7 +45,7 @@ final class LabStaffing implements RingStaffing {
     private String stepDownReason = "";
     private long steppedDownMs = Long.MIN_VALUE / 2;
 
-    LabStaffing(NodeContext context, RingGroup ring, AuctionDesk desk, IdleNodes idle, ReplacementDesk replacements) {
+    LabStaffing(NodeContext context, RingGroup<RingState> ring, AuctionDesk desk, IdleNodes idle, ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
         this.desk = desk;
@@ -112,29 +112,6 @@ final class LabStaffing implements RingStaffing {
     private void stepDown() {
         betterBeats = 0;
         ring.handOver(stepDownReason);
-    }
-
-    // ---------------------------------------------------------------- the ring's members
-
-    @Override
-    public boolean admits(NodeRef node) {
-        return true;
-    }
-
-    @Override
-    public boolean evicts(NodeRef dead, boolean hasSuccessor) {
-        return true;
-    }
-
-    @Override
-    public List<NodeRef> leaving() {
-        return List.of();
-    }
-
-    /** If the commit needed evicted nodes, they would leave as soon as they returned, and too few would remain. */
-    @Override
-    public boolean mayPropose(List<Acceptor> members) {
-        return ring.group().canCommitWith(members);
     }
 
     @Override

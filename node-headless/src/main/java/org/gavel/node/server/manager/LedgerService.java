@@ -10,6 +10,7 @@ import org.gavel.node.server.state.CheckoutDesk;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -24,11 +25,11 @@ public final class LedgerService {
     }
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final Answers answers;
     private final ClerkAccess access;
 
-    LedgerService(NodeContext context, RingGroup ring, Answers answers) {
+    LedgerService(NodeContext context, RingGroup<RingState> ring, Answers answers) {
         this.context = context;
         this.ring = ring;
         this.answers = answers;

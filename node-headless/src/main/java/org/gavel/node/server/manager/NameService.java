@@ -7,6 +7,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.OwnedNames;
 import org.gavel.node.server.state.OwnedNames.Owner;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
@@ -26,12 +27,12 @@ public final class NameService {
     private record Refused(Owner owner, boolean isMachine) {}
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final Answers answers;
     /** The latest refused claim to each name, by the name's normalised form. */
     private final Map<String, Refused> refused = BoundedCollections.map(MAX_REFUSED);
 
-    NameService(NodeContext context, RingGroup ring, Answers answers) {
+    NameService(NodeContext context, RingGroup<RingState> ring, Answers answers) {
         this.context = context;
         this.ring = ring;
         this.answers = answers;

@@ -9,6 +9,7 @@ import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.monitor.TraceKind;
@@ -24,11 +25,11 @@ final class Rebalancer {
     private static final int STAY_HEARTBEATS = 3;
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final IdleNodes idle;
     private final Placement placement;
 
-    Rebalancer(NodeContext context, RingGroup ring, IdleNodes idle) {
+    Rebalancer(NodeContext context, RingGroup<RingState> ring, IdleNodes idle) {
         this.context = context;
         this.ring = ring;
         this.idle = idle;

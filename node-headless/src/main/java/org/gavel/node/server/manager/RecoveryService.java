@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -17,7 +18,7 @@ import org.gavel.protocol.wire.Message;
  */
 public final class RecoveryService {
     private final Links links;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final Answers answers;
     private final Predicate<String> isRunning;
     private final Predicate<DirectoryEntry> mayBeRunning;
@@ -30,7 +31,7 @@ public final class RecoveryService {
      */
     RecoveryService(
             Links links,
-            RingGroup ring,
+            RingGroup<RingState> ring,
             Answers answers,
             Predicate<String> isRunning,
             Predicate<DirectoryEntry> mayBeRunning) {

@@ -13,6 +13,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
@@ -26,7 +27,7 @@ final class ReplacementDesk {
     private record Waiting(NodeRef active, Message.NeedMember need) { }
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final IdleNodes idle;
     private final Placement placement;
     private final Function<String, Message.ActiveReport> reports;
@@ -34,7 +35,7 @@ final class ReplacementDesk {
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
 
     /** @param reports returns the latest report of an auction's auctioneer, or null */
-    ReplacementDesk(NodeContext context, RingGroup ring, IdleNodes idle, Function<String, Message.ActiveReport> reports) {
+    ReplacementDesk(NodeContext context, RingGroup<RingState> ring, IdleNodes idle, Function<String, Message.ActiveReport> reports) {
         this.context = context;
         this.ring = ring;
         this.idle = idle;

@@ -1,18 +1,18 @@
 package org.gavel.node.server.manager;
 
 import java.util.List;
+import org.gavel.node.server.membership.MemberRules;
 import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /**
  * Decides, on the manager, who belongs to the ring and who serves an auction. It is the manager's part of the
  * {@link MembershipPolicy}.
  */
-public sealed interface RingStaffing permits LabStaffing, EventStaffing {
+public sealed interface RingStaffing extends MemberRules permits LabStaffing, EventStaffing {
     /** Does what a new manager has to do. */
     void start();
 
@@ -28,26 +28,6 @@ public sealed interface RingStaffing permits LabStaffing, EventStaffing {
      * @param reviewView makes the manager check whether the view should change
      */
     void beat(Runnable reviewView);
-
-    /** Returns true if the manager is about to step down, and takes no new work. */
-    boolean isDraining();
-
-    // ---------------------------------------------------------------- the ring's members
-
-    boolean admits(NodeRef node);
-
-    /**
-     * Returns true if a member loses its place once the ring agrees that it is dead.
-     *
-     * @param hasSuccessor whether a later incarnation of it has caught up
-     */
-    boolean evicts(NodeRef dead, boolean hasSuccessor);
-
-    /** Returns the living members that the next view should leave out. */
-    List<NodeRef> leaving();
-
-    /** Returns true if a view of these members may be proposed now. */
-    boolean mayPropose(List<Acceptor> members);
 
     /** Returns true if exactly the ring's members vote in every group, and none of them is about to leave. */
     boolean isSettled();

@@ -5,6 +5,7 @@ import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.GuestSecrets;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.ShortCode;
@@ -17,10 +18,10 @@ import org.gavel.protocol.wire.Message;
  * still owes what. A refusal is an {@link IllegalArgumentException}.
  */
 public final class StaffQueries {
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final ClerkAccess access;
 
-    public StaffQueries(NodeContext context, RingGroup ring) {
+    public StaffQueries(NodeContext context, RingGroup<RingState> ring) {
         this.ring = ring;
         access = new ClerkAccess(context, ring);
     }

@@ -57,7 +57,8 @@ public final class StartAuctionService {
     private record Timer(String auctionId, Due due) {}
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
+    private final boolean hasDatabase;
     private final IdleNodes idle;
     private final RingStaffing staffing;
     private final Answers answers;
@@ -88,7 +89,8 @@ public final class StartAuctionService {
      */
     StartAuctionService(
             NodeContext context,
-            RingGroup ring,
+            RingGroup<RingState> ring,
+            boolean hasDatabase,
             RingStaffing staffing,
             IdleNodes idle,
             Answers answers,
@@ -98,6 +100,7 @@ public final class StartAuctionService {
         this.reports = reports;
         this.context = context;
         this.ring = ring;
+        this.hasDatabase = hasDatabase;
         this.idle = idle;
         this.answers = answers;
         this.names = names;
@@ -160,7 +163,7 @@ public final class StartAuctionService {
         }
         String objection = names.objection(client, request.client(), arguments);
         RingCommand.Start start = start(request, arguments);
-        if (context.database() != null && !state().hasCatalogue()) {
+        if (hasDatabase && !state().hasCatalogue()) {
             answers.give(client, id, ReplyCode.FORMING, "the catalogue is still being set up");
         } else if (objection != null
                 || start.sale() != null

@@ -34,11 +34,11 @@ import org.gavel.protocol.wire.Message;
  */
 public final class WebService {
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<RingState> ring;
     private final Answers answers;
     private final ClerkAccess access;
 
-    WebService(NodeContext context, RingGroup ring, Answers answers) {
+    WebService(NodeContext context, RingGroup<RingState> ring, Answers answers) {
         this.context = context;
         this.ring = ring;
         this.answers = answers;

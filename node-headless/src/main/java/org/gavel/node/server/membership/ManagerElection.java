@@ -10,12 +10,12 @@ import org.gavel.protocol.ring.RingView;
 
 /** Says who takes part in the election of a ring's manager. */
 public final class ManagerElection extends LeaderElection {
-    private final RingGroup ring;
+    private final RingGroup<?> ring;
 
     private NodeRef ahead;
     private ViewId viewAhead = ViewId.NONE;
 
-    ManagerElection(NodeContext context, RingGroup ring) {
+    ManagerElection(NodeContext context, RingGroup<?> ring) {
         super(context, ring.group(), Links.RING_GROUP, ring.links(), context.health(), () -> {});
         this.ring = ring;
     }
@@ -29,7 +29,7 @@ public final class ManagerElection extends LeaderElection {
                 : new Ballot(
                         view.id(),
                         view.nodes(),
-                        node -> isLastResort || context().policy().isPreferredManager(ring.state(), node));
+                        node -> isLastResort || ring.state().isPreferredManager(node, context().policy()));
     }
 
     @Override

@@ -10,7 +10,6 @@ import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupSettings;
 import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.PeerHealth;
@@ -30,28 +29,30 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Succession;
 
 /**
- * The ring as one of its members sees it (protocol.md sections 6 and 8): the replicated group of all members, its state (views, catalogue,
- * directory) and the LCR election of its leader, the INM.
+ * The ring as one of its members sees it (protocol.md sections 6 and 8): a replicated group of all members, the state
+ * machine that it replicates, and the election of its leader, the manager.
  */
-public final class RingGroup {
-    /** What the ring tells the node. */
-    public interface Listener {
-        /** The state changed by one committed entry or a snapshot. */
-        void onRingApplied(LogEntry entryOrNull, byte[] outcome);
+public final class RingGroup<S extends RingMachine> {
+    /** Hears what happens to the ring. */
+    interface Listener {
+        /** Reports a committed entry and its outcome. Both are null after a snapshot. */
+        void onRingApplied(LogEntry entry, byte[] outcome);
 
-        /** A committed view was installed. */
+        /** Reports that a committed view was installed. */
         void onView(RingView view);
 
-        /** This node now serves as INM; or no longer does. */
+        /** Reports that this node has begun or ceased to be the manager. */
         void onManager(boolean serving);
 
+        /** Reports that a joining node has received the log. */
         void onCaughtUp(NodeRef learner);
 
-        void onPaused(boolean paused, String sentence);
+        /** Reports that the ring has lost or regained its quorum. */
+        void onPaused();
 
         void onReconfigurationFailed();
 
-        /** It goes on from another log than this node's, by an operator's word. */
+        /** Reports that an operator has continued the ring from another log than this node's. */
         void onOverruled();
     }
 
@@ -60,16 +61,17 @@ public final class RingGroup {
     private final long foundation;
     private final Links links;
     private final Listener listener;
-    private final RingState state = new RingState();
+    private final S state;
     private final ReplicatedGroup group;
     private final ManagerElection election;
     private final Map<PeerId, Long> memberSinceMs = new HashMap<>();
     private ViewId installed = ViewId.NONE;
-    /** Why it stands still; empty while it does not. */
+
+    /** Says why the ring has no quorum, or is empty. */
     private String pausedSentence = "";
 
-    /** @param foundation names the ring on the wire */
-    public RingGroup(NodeContext context, long foundation, long logId, Configuration base, Listener listener) {
+    RingGroup(NodeContext context, long foundation, long logId, Configuration base, S state, Listener listener) {
+        this.state = state;
         this.context = context;
         this.logId = logId;
         this.foundation = foundation;
@@ -80,14 +82,14 @@ public final class RingGroup {
         election = new ManagerElection(context, this);
     }
 
-    /** Goes on with the copy that an earlier process kept. */
+    /** Continues with the replica that an earlier process has stored. */
     public void resume() {
         group.resume();
-        installView(); // that of a snapshot with nothing behind it
+        installView(); // No entry may follow the snapshot that has the view.
         election.awaitLeader();
     }
 
-    /** The random number of the ring's foundation, its group number on the wire. */
+    /** Returns the cluster instance ID, which is also the ring's group number on the wire. */
     public long foundation() {
         return foundation;
     }
@@ -96,17 +98,17 @@ public final class RingGroup {
         return links;
     }
 
-    /** Of this node's copy of the ring's log. */
+    /** Returns the ID of this node's replica. */
     public long logId() {
         return logId;
     }
 
-    /** The installed view; null before the first. */
+    /** Returns the installed view, or null before the first. */
     public RingView view() {
         return state.view().id().isNone() ? null : state.view();
     }
 
-    public RingState state() {
+    public S state() {
         return state;
     }
 
@@ -132,7 +134,7 @@ public final class RingGroup {
         view().member(node.uid()).filter(m -> m.node().sameStart(node) && m.logId() != presentLogId).map(Member::acceptor).ifPresent(group::onLost);
     }
 
-    /** The INM that this node believes in, or null during an election. */
+    /** Returns the manager that this node knows, or null during an election. */
     public NodeRef leader() {
         return election.leader();
     }
@@ -141,12 +143,12 @@ public final class RingGroup {
         return group.isServing();
     }
 
-    /** Leads, or thinks it does, but reaches no majority. */
+    /** Returns true if this node leads or tries to, but reaches no quorum. */
     public boolean isPaused() {
         return !pausedSentence.isEmpty();
     }
 
-    /** Somebody leads it and, as far as is known here, reaches a majority. */
+    /** Returns true if the ring has a manager with a quorum, as far as this node knows. */
     public boolean isLed() {
         return leader() != null && !isPaused();
     }
@@ -157,7 +159,7 @@ public final class RingGroup {
 
     /** Returns true if a user has entered something, counting the entries that may be committed without this node knowing. */
     public boolean mayHoldUsersData() {
-        return state.sold() || LongStream.rangeClosed(group.committedIndex() + 1, group.lastIndex()).mapToObj(group::entry).anyMatch(RingState::isUsersData);
+        return state.hasUsersData() || LongStream.rangeClosed(group.committedIndex() + 1, group.lastIndex()).mapToObj(group::entry).anyMatch(state::isUsersData);
     }
 
     public boolean isMember(PeerId peer) {
@@ -171,15 +173,15 @@ public final class RingGroup {
     }
 
     /**
-     * True if the installed view counts this very log of this node. By its start alone it would not do: a node that was put out, reset and joins again
-     * reads, on its way up the log, the views that still had its former self.
+     * Returns true if the installed view lists this node with its present replica. The incarnation alone would not do:
+     * an evicted node that joins again replays the views that listed its former replica.
      */
     public boolean hasThisNode() {
         RingView view = view();
         return view != null && view.member(context.self().uid()).filter(m -> m.node().sameStart(context.self()) && m.logId() == logId).isPresent();
     }
 
-    /** One that was dead when it left the view, if it is still remembered. */
+    /** Returns a node that was evicted as dead, if it is still remembered. */
     public Optional<NodeRef> deadOutside(PeerId peer) {
         return isMember(peer) ? Optional.empty() : context.health().death(peer).map(Death::node);
     }
@@ -190,8 +192,9 @@ public final class RingGroup {
     }
 
     /**
-     * By a verdict, by the operator's word, or as a later start of it is a member that has its data directory; or any later one, where this machine shows that its
-     * process is gone. One that is merely silent, and was put out of the view, is not: it may sleep, and have a twin on another machine.
+     * Returns true if the process has certainly ended. That is known from a verdict, from an operator, or from a later
+     * incarnation that has its data folder or whose machine shows the process gone. A node that was evicted for its
+     * silence may only be asleep.
      */
     public boolean isKnownEnded(NodeRef node) {
         RingView view = view();
@@ -206,7 +209,7 @@ public final class RingGroup {
 
     // ---------------------------------------------------------------- failures and elections
 
-    /** A member is dead. Whoever may become INM starts the election when it was the INM. */
+    /** Handles a member's death, which starts an election if it was the manager. */
     public void onDead(Death death) {
         NodeRef node = death.node();
         if (view() == null) {
@@ -221,14 +224,14 @@ public final class RingGroup {
         }
     }
 
-    /** A member says that it has no copy of this ring any more, as after it left with another one: it leads nobody here. */
+    /** Handles a member that has dropped its replica, as after joining another ring. It cannot be the manager. */
     public void onNoCopy(NodeRef node) {
         if (election.isLedBy(node)) {
             election.elect(node + " has no replica of the ring's log");
         }
     }
 
-    /** The operator's word: it leaves every count, and what only it held is given up. */
+    /** Removes a node from every quorum at an operator's command, and gives up what only that node held. */
     public void forget(NodeRef node) {
         context.detector().declare(node, Health.FORGOTTEN, FailureCause.FORGOTTEN);
         group.onForgotten(node);
@@ -248,7 +251,7 @@ public final class RingGroup {
         group.peerUp(node);
     }
 
-    /** The INM yields: it starts the election although, serving an auction too, it may not stand in it. */
+    /** Steps down as the manager by starting an election, in which this node need not be a candidate. */
     public void handOver(String because) {
         election.start(because);
     }
@@ -270,7 +273,7 @@ public final class RingGroup {
         }
     }
 
-    /** A sign of life, noted below already; from a serving INM it also says who leads, should we have missed its appends. */
+    /** Learns who leads from a manager's heartbeat, in case this node has missed the appends. */
     private void onHeartbeat(NodeRef sender, Message.Heartbeat beat) {
         onEpochOf(sender, beat.epoch());
         if (leader() == null && !beat.members().isEmpty() && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
@@ -285,7 +288,7 @@ public final class RingGroup {
             return;
         }
         if (view.id().equals(installed)) {
-            election.installRing(); // who is idle, and so may become INM, changes within a view as well
+            election.installRing(); // The candidates also change within a view.
             return;
         }
         installed = view.id();
@@ -348,7 +351,7 @@ public final class RingGroup {
             election.onTakeOverFailed();
             context.trace("replication", TraceKind.TAKE_OVER_FAILED, Links.RING_GROUP, Uid.NOBODY, "did not become the manager: " + reason);
             listener.onManager(false);
-            listener.onPaused(true, reason);
+            listener.onPaused();
         }
 
         @Override
@@ -365,7 +368,7 @@ public final class RingGroup {
 
         @Override
         public void onConfiguration(Configuration configuration, boolean committed) {
-            // The state applies a view when its entry is committed; nothing is done with one that may still be replaced.
+            // Only the state machine installs a view, once its entry is committed.
         }
 
         @Override
@@ -381,7 +384,7 @@ public final class RingGroup {
         @Override
         public void onPaused(boolean nowPaused, String sentence) {
             pausedSentence = nowPaused ? sentence : "";
-            listener.onPaused(nowPaused, sentence);
+            listener.onPaused();
         }
 
         @Override

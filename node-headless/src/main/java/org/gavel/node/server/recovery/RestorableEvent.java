@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.InitialLog;
 import org.gavel.node.server.state.Assignment;
 import org.gavel.node.server.state.AuctionMachine;
@@ -264,7 +265,7 @@ public final class RestorableEvent {
         StoredAuctions served = new StoredAuctions(store);
         ring.auctionsRunning().forEach(auction -> writeAuction(store, served, view, auction));
         beginLog(Links.RING_GROUP, 0, id, member.acceptor())
-                .write(store, Links.RING_GROUP, member.acceptor(), RingState.payload(view), 0, ring.snapshot());
+                .write(store, Links.RING_GROUP, member.acceptor(), ViewPayload.write(view), 0, ring.snapshot());
         PersistentState facts = new PersistentState(store);
         facts.hasMoved(node.address()); // This records the address, so that the node notices if it gets another.
         facts.enterRing(id.foundation(), member.logId());

@@ -136,7 +136,7 @@ public final class StoredEvent {
     }
 
     public boolean isEmpty() {
-        return !ring.sold() && auctions.isEmpty();
+        return !ring.hasUsersData() && auctions.isEmpty();
     }
 
     /** Returns all that can be read. An auction of which nothing is left is cancelled. */

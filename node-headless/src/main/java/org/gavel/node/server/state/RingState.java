@@ -1,15 +1,15 @@
 package org.gavel.node.server.state;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.gavel.node.catalogue.ItemCatalogue;
-import org.gavel.node.server.replication.StateMachine;
+import org.gavel.node.server.context.MembershipPolicy;
+import org.gavel.node.server.membership.RingMachine;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -33,7 +33,7 @@ import org.gavel.protocol.wire.MalformedException;
  * The ring's replicated state: its view, the catalogue, the directory of auctions (protocol.md section 8). Total: whatever the bytes of
  * an entry are, it is accepted or rejected with a sentence, never thrown at. Every change of an item compares the auction id.
  */
-public final class RingState implements StateMachine {
+public final class RingState implements RingMachine {
     /** A ring whose nodes are shared runs at most this many auctions, because one computer may have to hold them all. */
     public static final int SHARED_AUCTIONS_MAX = 16;
 
@@ -74,34 +74,22 @@ public final class RingState implements StateMachine {
         course = new AuctionLifecycle(directory, items, claims);
     }
 
-    /** What {@code replication} puts into a config entry as its payload. */
-    public static String payload(RingView view) {
-        return new String(JsonFields.bytes(view.toJson()), StandardCharsets.UTF_8);
-    }
-
-    /** Reads {@link #payload}. */
-    public static RingView readPayload(String payload) throws MalformedException {
-        return RingView.fromJson(JsonFields.of(JsonFields.element(payload, "the view"), "the view"));
-    }
-
     @Override
     public byte[] apply(LogEntry entry) {
         if (united) {
             paddles.onGeneration(EpochGeneration.of(entry.epoch()));
         }
         return switch (entry.kind()) {
-            case CONFIG -> configure(entry.body()).toJson();
+            case CONFIG -> configure(entry).toJson();
             case COMMAND -> apply(entry.body()).toJson();
             case EMPTY -> RingOutcome.accepted("config").toJson();
         };
     }
 
     /** A payload that is no view leaves the view as it was. */
-    private RingOutcome configure(byte[] body) {
+    private RingOutcome configure(LogEntry entry) {
         try {
-            JsonElement payload = JsonFields.parse(body, "the configuration").raw("payload");
-            boolean text = payload != null && payload.isJsonPrimitive() && payload.getAsJsonPrimitive().isString();
-            view = text ? readPayload(payload.getAsString()) : RingView.fromJson(JsonFields.of(payload, "the view"));
+            view = ViewPayload.in(entry);
             web.onView(view);
             assignAllMembers();
             return RingOutcome.accepted("config");
@@ -337,7 +325,7 @@ public final class RingState implements StateMachine {
     }
 
     private RingOutcome dissolve() {
-        if (sold()) {
+        if (hasUsersData()) {
             return RingOutcome.rejected("dissolve", "this ring has held auctions and cannot be dissolved");
         }
         dissolved = true;
@@ -403,6 +391,7 @@ public final class RingState implements StateMachine {
     }
 
     /** The installed view. */
+    @Override
     public RingView view() {
         return view;
     }
@@ -418,12 +407,14 @@ public final class RingState implements StateMachine {
     }
 
     /** True once any auction was started, or the ledger, an item, a guest or a picture was changed, in this foundation: it never dissolves into another. */
-    public boolean sold() {
+    @Override
+    public boolean hasUsersData() {
         return auctionsStarted > 0 || ledger.size() > 0 || items.isChanged() || web.hasLastingData();
     }
 
-    /** Returns true if applying the entry may make {@link #sold} true. */
-    public static boolean isUsersData(LogEntry entry) {
+    /** Returns true if applying the entry may make {@link #hasUsersData} true. */
+    @Override
+    public boolean isUsersData(LogEntry entry) {
         try {
             RingCommand command = entry.kind() == LogEntry.Kind.COMMAND ? RingCommand.parse(entry.body()) : null;
             return command instanceof RingCommand.Claim || command instanceof RingCommand.Enter || command instanceof RingCommand.Stock
@@ -431,6 +422,14 @@ public final class RingState implements StateMachine {
         } catch (MalformedException e) {
             return false; // The entry will be rejected.
         }
+    }
+
+    @Override
+    public boolean isPreferredManager(NodeRef node, MembershipPolicy policy) {
+        return switch (policy) {
+            case LAB -> auctionOf(node.uid()).isEmpty();
+            case EVENT -> web.event().isVoter(node.uid());
+        };
     }
 
     /** Returns the ID of the latest erasure of names, or an empty string if there was none. */

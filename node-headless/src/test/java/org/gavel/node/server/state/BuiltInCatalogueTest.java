@@ -41,7 +41,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
         restored.restore(lab.state.snapshot());
         assertThat(restored.snapshot()).isEqualTo(lab.state.snapshot());
         assertThat(restored.hasCatalogue()).isTrue();
-        assertThat(restored.sold()).isEqualTo(lab.state.sold());
+        assertThat(restored.hasUsersData()).isEqualTo(lab.state.hasUsersData());
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.Address;
@@ -73,7 +74,7 @@ final class RingLab {
 
     /** The entry that did it. */
     LogEntry install(RingView view) {
-        String body = "{\"acceptors\":[],\"payload\":" + RingState.payload(view) + "}";
+        String body = "{\"acceptors\":[],\"payload\":" + ViewPayload.write(view) + "}";
         LogEntry config = entry(++index, LogEntry.Kind.CONFIG, body.getBytes(StandardCharsets.UTF_8));
         state.apply(config);
         return config;

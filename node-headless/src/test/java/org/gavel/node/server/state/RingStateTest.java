@@ -7,6 +7,7 @@ import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Duty;
@@ -180,7 +181,7 @@ class RingStateTest {
             assertThat(outcome.accepted()).isFalse();
             assertThat(outcome.reason()).isNotEmpty();
         }
-        assertThat(ring.sold()).isFalse();
+        assertThat(ring.hasUsersData()).isFalse();
     }
 
     @Test
@@ -297,9 +298,9 @@ class RingStateTest {
         assertThat(ring.founded()).isFalse();
         lab.say(new RingCommand.Founded());
         assertThat(ring.founded()).isTrue();
-        assertThat(ring.sold()).isFalse();
+        assertThat(ring.hasUsersData()).isFalse();
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        assertThat(ring.sold()).isTrue();
+        assertThat(ring.hasUsersData()).isTrue();
     }
 
     @Test
@@ -309,7 +310,7 @@ class RingStateTest {
         copy.restore(ring.snapshot());
         assertThat(copy.dissolved()).isTrue();
         assertThat(lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5)).reason()).contains("is merging");
-        assertThat(ring.sold()).isFalse();
+        assertThat(ring.hasUsersData()).isFalse();
 
         RingLab other = RingLab.of(9);
         other.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
@@ -321,7 +322,7 @@ class RingStateTest {
     @Test
     void shouldReadAViewFromAPayloadAsObjectOrAsText() {
         JsonObject body = new JsonObject();
-        body.addProperty("payload", RingState.payload(RingLab.ring(3)));
+        body.addProperty("payload", ViewPayload.write(RingLab.ring(3)));
         assertThat(new String(ring.apply(RingLab.entry(1, LogEntry.Kind.CONFIG, JsonFields.bytes(body))), StandardCharsets.UTF_8))
                 .isEqualTo("{\"type\":\"config\"}");
         assertThat(ring.view()).isEqualTo(RingLab.ring(3));

@@ -190,7 +190,7 @@ class WebStateTest {
     @Test
     void shouldNotDissolveARingWithGuests() {
         assertThat(announce(RingLab.node(1)).accepted()).isTrue();
-        assertThat(ring.sold()).isFalse();
+        assertThat(ring.hasUsersData()).isFalse();
         checkIn(1, "Anna");
         assertThat(lab.say(new RingCommand.Dissolve("")).accepted()).isFalse();
     }

@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingOutcome;
-import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.LogEntry;
@@ -62,7 +62,7 @@ final class CatalogueModel {
     }
 
     private void checkView(LogEntry entry) throws MalformedException {
-        ViewId view = RingState.readPayload(Configuration.of(entry).payload()).id();
+        ViewId view = ViewPayload.read(Configuration.of(entry).payload()).id();
         if (view.number() <= lastView) {
             throw new Violation(InvariantNames.VIEWS_FOLLOW, key + ": " + entry + " installs view " + view + ", but view " + lastView + " was installed before");
         }

@@ -73,7 +73,7 @@ public final class StoredDataCheck {
     private void afterStep(SimulatedNode node) {
         RingState state = node.inside().ringState();
         if (state != null
-                && state.sold()
+                && state.hasUsersData()
                 && ringsWithData.add(node.inside().foundation())
                 && ringsWithData.size() > 1) {
             onSecondRing.run();
@@ -112,7 +112,7 @@ public final class StoredDataCheck {
 
     private void remember(SimulatedNode node, Disk disk) {
         NodeInspection inside = node.inside();
-        if (inside.isMember() && inside.ringState().sold()) {
+        if (inside.isMember() && inside.ringState().hasUsersData()) {
             lastCommitted(node, Links.RING_GROUP, inside.ringGroup()).ifPresent(held -> {
                 disk.logs.put(held.group(), held);
                 disk.ring = inside.foundation();

@@ -1,4 +1,4 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -20,14 +20,14 @@ final class InboundGate implements DatagramReceiver {
     private static final long WRITE_MS_MAX = 4_000;
 
     private final LinkLayer links;
-    private final Supplier<ClusterListing> listing;
+    private final Supplier<Optional<ClusterListing>> listing;
     private final NodeContext context;
     private boolean open;
     private long write;
     private long writeSinceMs;
     private boolean diskHangs;
 
-    InboundGate(LinkLayer links, Supplier<ClusterListing> listing, NodeContext context) {
+    InboundGate(LinkLayer links, Supplier<Optional<ClusterListing>> listing, NodeContext context) {
         this.context = context;
         this.listing = listing;
         this.links = links;
@@ -75,7 +75,7 @@ final class InboundGate implements DatagramReceiver {
 
     @Override
     public Optional<ClusterListing> listing() {
-        return open && !links.isIsolated() ? Optional.of(listing.get()) : Optional.empty();
+        return open && !links.isIsolated() ? listing.get() : Optional.empty();
     }
 
     @Override

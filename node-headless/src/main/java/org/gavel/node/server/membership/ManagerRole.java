@@ -1,4 +1,4 @@
-package org.gavel.node.server.manager;
+package org.gavel.node.server.membership;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -8,11 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.heartbeat.TwinCheck;
 import org.gavel.protocol.heartbeat.TwinListener;
 import org.gavel.protocol.host.Timers;
@@ -27,7 +23,7 @@ import org.gavel.protocol.wire.Message;
 
 /**
  * Changes the ring's members, on the manager (protocol.md sections 4 and 8). A joining node receives the log as a
- * learner, and is admitted by the next view once it has caught up. {@link RingStaffing} says who may join and who must
+ * learner, and is admitted by the next view once it has caught up. {@link MemberRules} says who may join and who must
  * leave.
  */
 public final class ManagerRole {
@@ -42,15 +38,13 @@ public final class ManagerRole {
 
     private enum Timer {
         VIEW,
-        ROLL_CALL,
-        FOUNDERS
+        ROLL_CALL
     }
 
     private final NodeContext context;
-    private final RingGroup ring;
-    private final List<Item> items;
-    private final AuctionDesk desk;
-    private final RingStaffing staffing;
+    private final RingGroup<?> ring;
+    private final ManagerDuties duties;
+    private final MemberRules rules;
     private final Timers<Timer> timers;
     private final TwinCheck twins;
     private final OtherRings otherRings;
@@ -75,19 +69,17 @@ public final class ManagerRole {
      * @param onIncarnationReplaced receives a member that a later incarnation replaces, and whether it is confirmed
      *     dead
      */
-    public ManagerRole(
+    ManagerRole(
             NodeContext context,
-            RingGroup ring,
-            List<Item> items,
-            AuctionDesk desk,
+            RingGroup<?> ring,
+            ManagerDuties duties,
             BiConsumer<NodeRef, Boolean> onIncarnationReplaced) {
         this.context = context;
         this.ring = ring;
-        this.items = items;
-        this.desk = desk;
+        this.duties = duties;
         this.onIncarnationReplaced = onIncarnationReplaced;
-        staffing = desk.staffing();
-        timers = new Timers<>(context.host(), this::onTimer);
+        rules = duties.memberRules();
+        timers = new Timers<>(context.host(), timer -> changeView());
         twins = new TwinCheck(context.self(), context.host(), context.links(), new Twins());
         otherRings = new OtherRings(context, ring);
     }
@@ -101,7 +93,7 @@ public final class ManagerRole {
     }
 
     /** Proposes the first view of this node's epoch. */
-    public void start() {
+    void start() {
         if (serving) {
             stop(); // This node has begun a new epoch itself. Waiting commands are lost, and their clients ask again.
         }
@@ -113,7 +105,7 @@ public final class ManagerRole {
         Member self = new Member(context.self(), ring.logId());
         if (ring.view() == null) {
             RingView first = RingView.founding(ring.foundation(), ring.group().epoch(), List.of(self), self.uid());
-            ring.group().reconfigure(first.acceptors(), RingState.payload(first));
+            ring.group().reconfigure(first.acceptors(), ViewPayload.write(first));
         } else {
             if (!ring.hasThisNode()) { // The inherited view lacks this node, or lists a log that it has lost.
                 ring.view().member(self.uid()).ifPresent(rejoining::add);
@@ -121,20 +113,19 @@ public final class ManagerRole {
             }
             changeView();
         }
-        staffing.start();
-        desk.start();
+        duties.start();
     }
 
-    public void stop() {
+    void stop() {
         serving = false;
         timers.cancelAll();
         learners.values().forEach(learner -> context.links().close(learner.node()));
         learners.clear();
         ready.clear();
-        desk.stop();
+        duties.stop();
     }
 
-    public void beat() {
+    void beat() {
         RingView view = ring.view();
         if (!serving || view == null) {
             return;
@@ -154,23 +145,15 @@ public final class ManagerRole {
             }
         }
         otherRings.beat();
-        staffing.beat(this::reviewViewSoon);
-        desk.beat();
-    }
-
-    private void onTimer(Timer timer) {
-        switch (timer) {
-            case VIEW, ROLL_CALL -> changeView();
-            case FOUNDERS -> markFoundedOnceKnown();
-        }
+        duties.beat(this::reviewViewSoon);
     }
 
     // ---------------------------------------------------------------- joining nodes
 
-    public void onJoinRequest(NodeRef from, Message.JoinRequest join) {
+    void onJoinRequest(Message.JoinRequest join) {
         NodeRef node = join.node();
         RingView view = ring.view();
-        if (!serving || view == null || staffing.isDraining() || !staffing.admits(node)) {
+        if (!serving || view == null || rules.isDraining() || !rules.admits(node)) {
             return;
         }
         Member member = view.member(node.uid()).orElse(null);
@@ -188,8 +171,7 @@ public final class ManagerRole {
             rejoining.add(member);
         }
         if (learners.size() < LEARNERS_MAX) {
-            desk.names()
-                    .refusal(node)
+            duties.nameRefusal(node)
                     .ifPresentOrElse(
                             reason -> refuse(node, new Message.Refused(Message.Refused.NAME_TAKEN, reason)),
                             () -> addLearner(join));
@@ -212,12 +194,12 @@ public final class ManagerRole {
     }
 
     /** Probes the older of two incarnations. Returns false if no check can be started now. */
-    public boolean checkTwin(NodeRef older, NodeRef newer) {
+    boolean checkTwin(NodeRef older, NodeRef newer) {
         return twins.check(older, newer);
     }
 
     /** Returns true if the reply belongs to such a check. */
-    public boolean onProbeReply(Message.ProbeReply reply) {
+    boolean onProbeReply(Message.ProbeReply reply) {
         return twins.onReply(reply);
     }
 
@@ -251,7 +233,7 @@ public final class ManagerRole {
         ring.group().addLearner(node, join.logId());
     }
 
-    public void onCaughtUp(NodeRef node) {
+    void onCaughtUp(NodeRef node) {
         Acceptor learner = learners.remove(node.uid());
         if (serving && learner != null) {
             ready.put(node.uid(), learner);
@@ -260,19 +242,19 @@ public final class ManagerRole {
     }
 
     /** Continues without the joining nodes, which did not get the last entries in time. They will ask again. */
-    public void onReconfigurationFailed() {
+    void onReconfigurationFailed() {
         ready.keySet().removeIf(uid -> !uid.equals(context.self().uid()));
         timers.set(Timer.VIEW, VIEW_BATCH_MS);
     }
 
     /** Drops a joining node that has stopped responding. It will ask again. */
-    public void onPeerGone(NodeRef node) {
+    void onPeerGone(NodeRef node) {
         if (dropJoiner(node)) {
             ring.group().removeLearner(node.uid());
         }
     }
 
-    public void onDead(NodeRef node) {
+    void onDead(NodeRef node) {
         dropJoiner(node);
         if (serving) {
             reviewViewSoon();
@@ -302,7 +284,7 @@ public final class ManagerRole {
         dropUnwantedJoiners();
         List<Acceptor> members = nextView().acceptors();
         boolean isOutdated = isViewOutdated();
-        if (isOutdated && staffing.mayPropose(members)) {
+        if (isOutdated && mayPropose(members)) {
             timers.set(Timer.ROLL_CALL, ROLL_CALL_MS);
             ring.group().callRoll(members, () -> proposeView(members));
         } else if (isOutdated || ring.view().nodes().stream().anyMatch(this::isDueForEviction)) {
@@ -317,26 +299,34 @@ public final class ManagerRole {
         RingView proposed = nextView();
         if (!serving || !isViewOutdated() || !proposed.acceptors().equals(called)) {
             changeView();
-        } else if (!staffing.mayPropose(called) || !ring.group().reconfigure(called, RingState.payload(proposed))) {
+        } else if (!mayPropose(called) || !ring.group().reconfigure(called, ViewPayload.write(proposed))) {
             timers.set(Timer.VIEW, VIEW_BATCH_MS);
         }
     }
 
+    /**
+     * If the commit needed evicted nodes, they would leave as soon as they returned, and too few would remain. Where
+     * only a person removes a voter, that voter helps to commit its own removal, and runs until that is done.
+     */
+    private boolean mayPropose(List<Acceptor> members) {
+        return context.policy().keepsSilentVoters() || ring.group().canCommitWith(members);
+    }
+
     private void dropUnwantedJoiners() {
-        ready.values().removeIf(joiner -> !context.isSelf(joiner.node()) && !staffing.admits(joiner.node()));
+        ready.values().removeIf(joiner -> !context.isSelf(joiner.node()) && !rules.admits(joiner.node()));
     }
 
     /** Returns true if members have to be added or removed, or if the view is still that of an earlier epoch. */
     private boolean isViewOutdated() {
         return !ready.isEmpty()
                 || ring.view().members().stream().anyMatch(this::isEvicted)
-                || !staffing.leaving().isEmpty()
+                || !rules.leaving().isEmpty()
                 || ring.view().id().epoch() != ring.group().epoch();
     }
 
     private RingView nextView() {
         RingView view = ring.view();
-        List<NodeRef> leaving = staffing.leaving();
+        List<NodeRef> leaving = rules.leaving();
         Map<Uid, Member> members = new LinkedHashMap<>();
         for (Member member : view.members()) {
             if (!isEvicted(member) && !leaving.contains(member.node())) {
@@ -360,43 +350,19 @@ public final class ManagerRole {
     private boolean isDueForEviction(NodeRef node) {
         Acceptor later = ready.get(node.uid());
         return context.health().isDead(node)
-                && staffing.evicts(node, later != null && later.node().incarnation() > node.incarnation());
+                && rules.evicts(node, later != null && later.node().incarnation() > node.incarnation());
     }
 
     /** Handles a view that this node has installed. */
-    public void onView(RingView view) {
+    void onView(RingView view) {
         ready.keySet().removeIf(view::contains);
         rejoining.retainAll(view.members());
-        desk.onView();
-        if (!serving) {
-            return;
+        if (serving) {
+            reviewViewSoon();
         }
-        reviewViewSoon();
-        if (!ring.state().hasCatalogue()) {
-            RingCommand first =
-                    context.database() == null ? new RingCommand.Catalogue(items) : new RingCommand.Connect();
-            ring.group().propose(first.toBytes(), 0);
-        }
-        staffing.onView();
-        if (awaitsFounding()) {
-            timers.setIfIdle(Timer.FOUNDERS, VIEW_BATCH_MS);
-        }
-        desk.names().onView(view);
-        otherRings.announce();
-    }
-
-    private boolean awaitsFounding() {
-        return !ring.state().founded()
-                && ring.view().size() >= context.settings().founders();
-    }
-
-    /** A node that does not know yet that it is a member could bootstrap another ring after a power cut. */
-    private void markFoundedOnceKnown() {
-        if (awaitsFounding()
-                && ring.group().informedAcceptors() >= context.settings().founders()) {
-            ring.group().propose(new RingCommand.Founded().toBytes(), 0);
-        } else if (awaitsFounding()) {
-            timers.set(Timer.FOUNDERS, VIEW_BATCH_MS);
+        duties.onView(view, serving);
+        if (serving) {
+            otherRings.announce();
         }
     }
 }

@@ -1,12 +1,10 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.identity.NodeRef;
@@ -29,8 +27,7 @@ final class RingWatch {
     private static final int BEATS_OF_AN_ELECTION = 3;
 
     private final NodeContext context;
-    private final RingParticipant participant;
-    private final Auctions auctions;
+    private final RingParticipant<?> participant;
 
     /** The end of the manager's log at its last heartbeat, and whether the one before is still uncommitted. */
     private long announcedIndex;
@@ -39,10 +36,9 @@ final class RingWatch {
     /** A process that has not seen a manager yet must find out who is running at all. */
     private int beatsWithoutManager = BEATS_OF_AN_ELECTION;
 
-    RingWatch(NodeContext context, RingParticipant participant, Auctions auctions) {
+    RingWatch(NodeContext context, RingParticipant<?> participant) {
         this.context = context;
         this.participant = participant;
-        this.auctions = auctions;
     }
 
     void beat() {
@@ -64,7 +60,7 @@ final class RingWatch {
                     .forEach(this::sendHeartbeat);
         } else if (manager != null
                 && !context.policy().monitorsAllMembers()
-                && (!auctions.follows() || isSilent(manager))) {
+                && (!participant.otherGroups().followsLeader() || isSilent(manager))) {
             sendHeartbeat(manager);
         }
         monitorPeers();
@@ -103,7 +99,7 @@ final class RingWatch {
     }
 
     private void sendHeartbeat(NodeRef node) {
-        RingGroup ring = participant.ring();
+        RingGroup<?> ring = participant.ring();
         ReplicatedGroup log = ring.group();
         ring.links()
                 .sendUnreliable(
@@ -118,14 +114,14 @@ final class RingWatch {
                                 List.of()));
     }
 
-    /** Returns how much longer this node's link waits for a peer. An auction's members and the manager never do. */
+    /** Returns how much longer this node's link waits for a peer. The manager and the members of another group never do. */
     int waitFactor(NodeRef peer) {
         int factor = participant.view() == null
                 ? 1
                 : WaitFactor.of(participant.view().size());
         boolean isUrgent = factor == 1
                 || participant.isManager()
-                || auctions.isMember(peer.peer())
+                || participant.otherGroups().isMember(peer.peer())
                 || !participant.view().contains(peer.peer());
         return isUrgent ? 1 : factor;
     }
@@ -140,7 +136,7 @@ final class RingWatch {
                 && manager.peer().equals(peer)
                 && isMember()
                 && participant.ring().election().isLeaderSettlingIn(ringNodes().size())
-                && !auctions.isMember(peer);
+                && !participant.otherGroups().isMember(peer);
     }
 
     /** Returns the group that has a say on a suspect (protocol.md section 5, rule 4). */
@@ -151,11 +147,7 @@ final class RingWatch {
         if (context.health().isDead(suspect)) {
             return List.of();
         }
-        List<NodeRef> shared = auctions.all().stream()
-                .filter(auction -> auction.isMember(suspect.peer()))
-                .flatMap(auction -> auction.members().stream())
-                .distinct()
-                .toList();
+        List<NodeRef> shared = participant.otherGroups().membersWith(suspect.peer());
         return shared.isEmpty() ? ringNodes() : shared;
     }
 
@@ -188,13 +180,11 @@ final class RingWatch {
             monitored.add(
                     participant.leader()); // A view may count this node already, and then needs it for a pre-vote.
         }
-        monitored.addAll(auctions.monitored());
-        // An auction may run on nodes that a ring without a quorum cannot admit again.
-        auctions.all().stream()
-                .flatMap(auction -> auction.livingMembers().stream())
+        monitored.addAll(participant.otherGroups().monitored());
+        // Another group may run on nodes that a ring without a quorum cannot admit again.
+        participant.otherGroups().livingMembers().stream()
                 .filter(node ->
                         participant.view() == null || !participant.view().contains(node.peer()))
-                .distinct()
                 .forEach(members::add);
         if (participant.view() != null) {
             context.links().relays(members);
@@ -203,12 +193,12 @@ final class RingWatch {
     }
 
     /**
-     * An auctioneer vouches that its followers are alive, but not that a manager whose log has stalled reaches them.
+     * A group's leader vouches that its followers are alive, but not that a manager whose log has stalled reaches them.
      */
     private boolean isMonitoredWithManager(NodeRef node) {
         return participant.isManager()
                 ? isLogStalled
-                        || !participant.desk().isAnsweredFor(node)
+                        || !participant.duties().isVouchedFor(node)
                         || context.health().isDead(node)
                 : participant.leader().sameStart(node);
     }

@@ -1,9 +1,8 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.link.Links;
@@ -46,14 +45,14 @@ final class StoredRing {
         state.enterRing(replica.foundation(), replica.logId());
     }
 
-    void onChanged(RingGroup ring) {
-        if (boundTo == 0 && ring.state().sold()) {
+    void onChanged(RingGroup<?> ring) {
+        if (boundTo == 0 && ring.state().hasUsersData()) {
             boundTo = ring.foundation();
             state.bindTo(boundTo);
         }
     }
 
-    void leave(RingGroup ring) {
+    void leave(RingGroup<?> ring) {
         if (ring.mayHoldUsersData()) {
             left = OptionalLong.of(
                     ring.foundation() + EpochGeneration.of(ring.group().lastEpoch()));

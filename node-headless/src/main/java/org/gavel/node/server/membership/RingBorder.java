@@ -1,9 +1,6 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.recovery.LostHistory;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -18,13 +15,13 @@ import org.gavel.protocol.wire.MessageType;
  * What reaches a node from outside its ring (protocol.md sections 4 and 8): nodes that look for one, the announcements of this and of another ring, former
  * members that do not know yet that the view has gone on without them, and the word that it has gone on without this one.
  */
-final class RingBorder {
+public final class RingBorder {
     private final NodeContext context;
-    private final RingParticipant seat;
+    private final RingParticipant<?> seat;
     private final LostHistory lostHistory;
     private final RingAbandonment abandonment;
 
-    RingBorder(NodeContext context, RingParticipant seat) {
+    RingBorder(NodeContext context, RingParticipant<?> seat) {
         this.context = context;
         this.seat = seat;
         lostHistory = new LostHistory(context);
@@ -43,15 +40,15 @@ final class RingBorder {
 
     /** An evicted node behind a firewall hears no broadcast, and would follow a former manager for ever. */
     private void referToManager(NodeRef node, ViewId itsView) {
-        RingGroup ring = seat.ring();
+        RingGroup<?> ring = seat.ring();
         if (!seat.isManager() && ring.leader() != null && ring.view() != null && !ring.isMember(node.peer()) && ring.view().id().isNewerThan(itsView)) {
-            context.links().sendUnreliable(node, Links.NODE_GROUP, new Message.Announce(ring.view().id(), ring.leader(), ring.view().size(), ring.state().sold()));
+            context.links().sendUnreliable(node, Links.NODE_GROUP, new Message.Announce(ring.view().id(), ring.leader(), ring.view().size(), ring.state().hasUsersData()));
         }
     }
 
     /** It will give its copy up: so not before the ring can do without that, whoever ends next. */
     private void turnAway(NodeRef node) {
-        RingGroup ring = seat.ring();
+        RingGroup<?> ring = seat.ring();
         if (seat.isManager() && !ring.isPaused() && ring.view() != null && !ring.isMember(node.peer()) && ring.group().isDoneWithout(node)) {
             context.links().send(node, Links.RING_GROUP, new Message.Over(ring.view().id(), "view " + ring.view().id() + " does not include this node"));
         }
@@ -63,7 +60,7 @@ final class RingBorder {
         if (seat.isManager()) {
             seat.manager().otherRings().onHello(hello);
         }
-        RingGroup ring = seat.ring();
+        RingGroup<?> ring = seat.ring();
         if (ring != null && ring.view() != null && !hello.view().isNone() && hello.view().foundation() == ring.view().id().foundation()) {
             turnAway(hello.node());
             ring.onEpochOf(hello.node(), hello.view().epoch()); // It sends no heartbeats to a manager that its view lacks.
@@ -81,7 +78,7 @@ final class RingBorder {
      * While nobody leads a majority whoever hears a later start of a member finds out whether that member lives (protocol.md section 1): it may be one copy too few.
      */
     private void checkForRestart(NodeRef later) {
-        RingGroup ring = seat.ring();
+        RingGroup<?> ring = seat.ring();
         if (seat.view() == null || ring.isLed()) {
             return;
         }
@@ -89,12 +86,12 @@ final class RingBorder {
             .filter(m -> m.incarnation() < later.incarnation() && !context.isSelf(m)).ifPresent(older -> seat.manager().checkTwin(older, later));
     }
 
-    void onAnnounce(PeerId from, Message.Announce announce) {
+    public void onAnnounce(PeerId from, Message.Announce announce) {
         if (context.isSelf(announce.inm())) {
             return;
         }
         seat.membership().discovery().onAnnounce(announce);
-        RingGroup ring = seat.ring();
+        RingGroup<?> ring = seat.ring();
         if (ring == null || ring.view() == null || seat.membership().phase() != Membership.Phase.MEMBER) {
             return;
         }
@@ -122,8 +119,8 @@ final class RingBorder {
      * From the INM to a member or former one: the ring has dissolved, or a newer view goes on without it. On the ring's own group from a member: it has no copy of
      * that ring.
      */
-    void onOver(NodeRef sender, long group, Message.Over over) {
-        RingGroup ring = seat.ring();
+    public void onOver(NodeRef sender, long group, Message.Over over) {
+        RingGroup<?> ring = seat.ring();
         if (ring == null || seat.membership().phase() == Membership.Phase.JOINING) {
             return;
         }

@@ -1,20 +1,11 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import java.util.List;
-import org.gavel.node.server.api.CurrentRing;
-import org.gavel.node.server.auction.Auctions;
+import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.manager.AuctionDesk;
-import org.gavel.node.server.manager.ManagerRole;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.membership.VerdictWatcher;
-import org.gavel.node.server.membership.Verdicts;
 import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.Health;
@@ -32,38 +23,45 @@ import org.gavel.protocol.wire.Message;
  * This node's participation in a ring. It finds a ring through {@link Membership}, opens a {@link RingSession} for that
  * ring, and closes the session when the node leaves. The participant outlives its sessions.
  */
-final class RingParticipant implements CurrentRing {
-
+public final class RingParticipant<S extends RingMachine> {
     private final NodeContext context;
-
-    private final Auctions auctions;
-    private final List<Item> items;
-    private final NodeControl control;
-    private final Runnable onStatusChanged;
+    private final Supplier<S> newState;
     private final Membership membership;
     private final RingBorder border;
     private final RingWatch watch;
     private final StoredRing storedRing;
-    /** The current session, or null while this node has no ring. */
-    private RingSession session;
-    /** The ring's state when this node last stopped being a member, or null. */
-    private RingState stateOnLeaving;
 
+    private RingApplication<S> application = new RingApplication<>() {};
+    private OtherGroups otherGroups = new OtherGroups() {};
     private VerdictWatcher verdictWatcher = VerdictWatcher.NOBODY;
 
-    RingParticipant(
-            NodeContext context, Auctions auctions, List<Item> items, NodeControl control, Runnable onStatusChanged) {
+    /** The current session, or null while this node has no ring. */
+    private RingSession<S> session;
 
+    /** The ring's state when this node last stopped being a member, or null. */
+    private S stateOnLeaving;
+
+    RingParticipant(NodeContext context, NodeControl control, Supplier<S> newState) {
         this.context = context;
-
-        this.auctions = auctions;
-        this.items = List.copyOf(items);
-        this.control = control;
-        this.onStatusChanged = onStatusChanged;
+        this.newState = newState;
         membership = new Membership(context, new MembershipListener(), control);
         border = new RingBorder(context, this);
-        watch = new RingWatch(context, this, auctions);
+        watch = new RingWatch(context, this);
         storedRing = new StoredRing(context.host().store());
+    }
+
+    /** Sets what runs on top of the ring. Call it before the node starts. */
+    public void attach(RingApplication<S> itsApplication, OtherGroups itsGroups) {
+        application = itsApplication;
+        otherGroups = itsGroups;
+    }
+
+    RingApplication<S> application() {
+        return application;
+    }
+
+    OtherGroups otherGroups() {
+        return otherGroups;
     }
 
     /** Resumes the ring that the data folder records, or starts to search for one. */
@@ -86,11 +84,11 @@ final class RingParticipant implements CurrentRing {
     }
 
     /** Sets the observer of failure notices for all later sessions. */
-    void watchVerdicts(VerdictWatcher watcher) {
+    public void watchVerdicts(VerdictWatcher watcher) {
         verdictWatcher = watcher;
     }
 
-    RingBorder border() {
+    public RingBorder border() {
         return border;
     }
 
@@ -103,44 +101,39 @@ final class RingParticipant implements CurrentRing {
         return session == null ? null : session.failureNotices();
     }
 
-    @Override
     public Membership membership() {
         return membership;
     }
 
-    @Override
-    public RingGroup ring() {
+    /** Returns the ring's replicated group, or null while this node has no ring. */
+    public RingGroup<S> ring() {
         return session == null ? null : session.ring();
     }
 
-    @Override
     public ManagerRole manager() {
         return session == null ? null : session.manager();
     }
 
-    @Override
-    public AuctionDesk desk() {
-        return session == null ? null : session.desk();
+    ManagerDuties duties() {
+        return session.duties();
     }
 
-    @Override
+    /** Returns the installed view, or null if there is none. */
     public RingView view() {
         return session == null ? null : session.ring().view();
     }
 
-    @Override
+    /** Returns the manager, or null if this node knows of none. */
     public NodeRef leader() {
         return session == null ? null : session.ring().leader();
     }
 
-    @Override
     public boolean isManager() {
         return session != null && session.manager().isServing();
     }
 
-    @Override
     public boolean isKnownServer(PeerId peer) {
-        return isMember(peer) || auctions.isMember(peer);
+        return isMember(peer) || otherGroups.isMember(peer);
     }
 
     private boolean isMember(PeerId peer) {
@@ -148,7 +141,7 @@ final class RingParticipant implements CurrentRing {
     }
 
     /** Returns true if the group number is that of the current ring, which uses its cluster instance ID on the wire. */
-    boolean isRingGroup(long group) {
+    public boolean isRingGroup(long group) {
         return session != null && group == session.ring().foundation();
     }
 
@@ -180,7 +173,7 @@ final class RingParticipant implements CurrentRing {
      * Sends a failure notice if the failed node is a member. A multicast would keep it for as long as a voter of an
      * event is off.
      */
-    void announceFailure(Message.Verdict notice) {
+    public void announceFailure(Message.Verdict notice) {
         if (isMember(notice.dead().peer()) && context.policy().monitorsAllMembers()) {
             view().nodes().stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
@@ -213,7 +206,7 @@ final class RingParticipant implements CurrentRing {
         }
     }
 
-    @Override
+    /** Removes a member that an operator has declared permanently dead. */
     public void forget(NodeRef member) {
         for (NodeRef other : view().nodes()) {
             if (!context.isSelf(other)
@@ -261,28 +254,32 @@ final class RingParticipant implements CurrentRing {
     /** The ring's state machine has applied an entry or a snapshot. */
     void onRingChanged() {
         storedRing.onChanged(session.ring());
-        auctions.onRingChanged();
-        control.onRingChanged();
+        application.onRingChanged();
         onRolesChanged();
     }
 
     /** Updates the monitored peers and the published status, both of which depend on the nodes' roles. */
-    void onRolesChanged() {
+    public void onRolesChanged() {
         watch.monitorPeers();
-        onStatusChanged.run();
+        application.onStatusChanged();
+    }
+
+    /** Tells the failure detector whom to monitor now. */
+    public void monitorPeers() {
+        watch.monitorPeers();
     }
 
     // ---------------------------------------------------------------- opening and closing sessions
 
     private void openSession(PersistentState.Ring replica, Configuration initial) {
         closeSession();
-        auctions.onFoundation(replica.foundation());
+        otherGroups.onRingEntered(replica.foundation());
         storedRing.enter(replica);
-        session = new RingSession(context, this, replica, initial, items, verdictWatcher, onStatusChanged);
+        session = new RingSession<>(context, this, replica, initial, newState.get(), verdictWatcher);
     }
 
     /** Returns the ring's state as of the last moment at which this node was a member, or null if it never was. */
-    RingState lastKnownState() {
+    public S lastKnownState() {
         return membership.phase() == Membership.Phase.MEMBER ? session.ring().state() : stateOnLeaving;
     }
 
@@ -312,8 +309,8 @@ final class RingParticipant implements CurrentRing {
         }
 
         /**
-         * Leaves the ring but keeps the auction's replica. Only the auction's own group decides who may drop a replica:
-         * a ring that wrongly evicts nodes must not cost the auction two replicas at once.
+         * Leaves the ring but keeps the replicas of other groups. Only such a group decides who may drop its replica, or
+         * else a ring that wrongly evicts nodes could cost it two at once.
          */
         @Override
         public void onLeft() {
@@ -339,12 +336,12 @@ final class RingParticipant implements CurrentRing {
 
         @Override
         public long boundTo() {
-            return auctions.boundTo() == 0 ? storedRing.boundTo() : auctions.boundTo();
+            return otherGroups.boundTo() == 0 ? storedRing.boundTo() : otherGroups.boundTo();
         }
 
         @Override
         public boolean servesOtherGroup() {
-            return auctions.current() != null;
+            return !otherGroups.isEmpty();
         }
 
         @Override
@@ -354,12 +351,12 @@ final class RingParticipant implements CurrentRing {
 
         @Override
         public boolean hasUsersData() {
-            return session != null && session.ring().state().sold();
+            return session != null && session.ring().state().hasUsersData();
         }
 
         @Override
         public void onReplaced(NodeRef refuser) {
-            auctions.askWhoeverMayKnow(refuser);
+            otherGroups.onReplaced(refuser);
         }
     }
 }

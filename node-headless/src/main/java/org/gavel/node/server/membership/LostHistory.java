@@ -1,7 +1,6 @@
-package org.gavel.node.server.recovery;
+package org.gavel.node.server.membership;
 
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.ViewId;
 
@@ -9,12 +8,12 @@ import org.gavel.protocol.identity.ViewId;
  * Notices that a node's view belongs to a history that the event has lost in a rollback. Such a view looks newer than
  * the manager's, so the node would ignore being turned away.
  */
-public final class LostHistory {
+final class LostHistory {
     private final NodeContext context;
     private long firstMs;
     private long lastMs = Long.MIN_VALUE;
 
-    public LostHistory(NodeContext context) {
+    LostHistory(NodeContext context) {
         this.context = context;
     }
 
@@ -22,7 +21,7 @@ public final class LostHistory {
      * Handles a manager's message that its view, which is not newer than this node's, lacks this node. A manager that
      * has been replaced says that too, but only until it misses its quorum.
      */
-    public void onTurnedAway(RingGroup ring, ViewId managersView) {
+    void onTurnedAway(RingGroup<?> ring, ViewId managersView) {
         ViewId own = ring.view().id();
         if (!context.policy().recoversByItself()
                 || ring.isLed()

@@ -1,40 +1,30 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import java.util.List;
+import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.manager.AuctionDesk;
-import org.gavel.node.server.manager.ManagerRole;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.membership.VerdictWatcher;
-import org.gavel.node.server.membership.Verdicts;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.GroupStatus;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
  * This node's membership of one ring: the ring's replicated group, the manager's duties and the multicast of failure
  * notices. They are created and discarded together, so no state of a former ring is ever used.
  */
-final class RingSession implements RingGroup.Listener {
+final class RingSession<S extends RingMachine> implements RingGroup.Listener {
     private final NodeContext context;
-    private final RingParticipant participant;
-    private final RingGroup ring;
-    private final AuctionDesk desk;
+    private final RingParticipant<S> participant;
+    private final RingGroup<S> ring;
+    private final ManagerDuties duties;
     private final ManagerRole manager;
     private final Verdicts failureNotices;
-    private final Runnable onStatusChanged;
     /** True while entries that an earlier process had already applied are replayed. */
     private boolean resuming;
     /** The members of the view that was installed last. */
@@ -47,18 +37,16 @@ final class RingSession implements RingGroup.Listener {
      */
     RingSession(
             NodeContext context,
-            RingParticipant participant,
+            RingParticipant<S> participant,
             PersistentState.Ring replica,
             Configuration initial,
-            List<Item> items,
-            VerdictWatcher verdictWatcher,
-            Runnable onStatusChanged) {
+            S state,
+            VerdictWatcher verdictWatcher) {
         this.context = context;
         this.participant = participant;
-        this.onStatusChanged = onStatusChanged;
-        ring = new RingGroup(context, replica.foundation(), replica.logId(), initial, this);
-        desk = new AuctionDesk(context, ring);
-        manager = new ManagerRole(context, ring, items, desk, participant::onIncarnationReplaced);
+        ring = new RingGroup<>(context, replica.foundation(), replica.logId(), initial, state, this);
+        duties = participant.application().dutiesIn(ring);
+        manager = new ManagerRole(context, ring, duties, participant::onIncarnationReplaced);
         failureNotices = new Verdicts(
                 context, ring.links(), ring.group()::whenAppliedIsStored, participant::onFailureNotice, verdictWatcher);
     }
@@ -77,12 +65,12 @@ final class RingSession implements RingGroup.Listener {
         ring.close();
     }
 
-    RingGroup ring() {
+    RingGroup<S> ring() {
         return ring;
     }
 
-    AuctionDesk desk() {
-        return desk;
+    ManagerDuties duties() {
+        return duties;
     }
 
     ManagerRole manager() {
@@ -162,8 +150,8 @@ final class RingSession implements RingGroup.Listener {
     }
 
     @Override
-    public void onPaused(boolean paused, String sentence) {
-        onStatusChanged.run();
+    public void onPaused() {
+        participant.application().onStatusChanged();
     }
 
     /**
@@ -193,32 +181,14 @@ final class RingSession implements RingGroup.Listener {
 
     /** Reacts to a committed command. Returns false if the command dissolves the ring. */
     private boolean onCommand(LogEntry entry, byte[] outcome) {
-        try {
-            RingOutcome result = RingOutcome.fromJson(outcome);
-            if (!manager.isServing()
-                    && !result.type().equals("dissolve")
-                    && !result.type().equals("unknown")) {
-                return true; // The state machine has applied the command, and only the manager acts on it.
-            }
-            RingCommand command = RingCommand.parse(entry.body());
-            if (command instanceof RingCommand.Dissolve dissolve) {
-                if (result.accepted()) {
-                    onDissolved(dissolve.reason());
-                } else {
-                    manager.otherRings().onDissolutionRejected();
-                }
-                return !result.accepted();
-            }
-            if (manager.isServing()) {
-                desk.onApplied(command, result);
-            }
-        } catch (MalformedException e) {
-            context.trace(
-                    "ring",
-                    TraceKind.UNKNOWN_COMMAND,
-                    Links.RING_GROUP,
-                    context.self().uid(),
-                    e.getMessage() + "; the command is ignored");
+        Optional<Dissolution> dissolution = Dissolution.in(entry);
+        if (dissolution.isEmpty()) {
+            duties.onCommand(entry, outcome, manager.isServing());
+        } else if (ring.state().hasUsersData()) {
+            manager.otherRings().onDissolutionRejected();
+        } else {
+            onDissolved(dissolution.get().reason());
+            return false;
         }
         return true;
     }

@@ -1,8 +1,6 @@
-package org.gavel.node.server.manager;
+package org.gavel.node.server.membership;
 
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
@@ -14,7 +12,7 @@ public final class OtherRings {
     static final int SPLIT_BEATS = 3;
 
     private final NodeContext context;
-    private final RingGroup ring;
+    private final RingGroup<?> ring;
     private long lastAnswerMs = Long.MIN_VALUE / 2;
     private boolean dissolving;
     /** True if the ring had no quorum at the last heartbeat. */
@@ -23,7 +21,7 @@ public final class OtherRings {
     private String split;
     private long splitSeenMs;
 
-    OtherRings(NodeContext context, RingGroup ring) {
+    OtherRings(NodeContext context, RingGroup<?> ring) {
         this.context = context;
         this.ring = ring;
     }
@@ -57,19 +55,19 @@ public final class OtherRings {
     private Message.Announce announcement() {
         RingView view = ring.view();
         return new Message.Announce(
-                view.id(), context.self(), view.members().size(), ring.state().sold());
+                view.id(), context.self(), view.members().size(), ring.state().hasUsersData());
     }
 
     /**
-     * Handles an announcement on the manager. When two rings of a cluster meet, one that has run no auction dissolves.
+     * Handles an announcement on the manager. When two rings of a cluster meet, one without users' data dissolves.
      */
-    public void onAnnounce(Message.Announce other) {
+    void onAnnounce(Message.Announce other) {
         RingView view = ring.view();
         if (other.view().foundation() == view.id().foundation() || dissolving || !mayAnnounce()) {
             return;
         }
         answer(other);
-        if (ring.state().sold()) {
+        if (ring.state().hasUsersData()) {
             if (other.sold()) {
                 split = "another ring of this cluster, led by " + other.inm() + " at "
                         + other.inm().address() + ", has also run auctions; the two rings cannot merge";
@@ -98,15 +96,15 @@ public final class OtherRings {
      * Dissolves an empty ring if the sender stores users' data of another one. That ring may have no quorum, but it is
      * the only one that clients should find.
      */
-    public void onHello(Message.Hello hello) {
+    void onHello(Message.Hello hello) {
         boolean foreignData = hello.boundTo() != 0 && hello.boundTo() != ring.foundation();
-        if (foreignData && !dissolving && ring.view() != null && !ring.state().sold()) {
+        if (foreignData && !dissolving && ring.view() != null && !ring.state().hasUsersData()) {
             dissolve("the ring is empty, and " + hello.node() + " stores an earlier event of this cluster");
         }
     }
 
     private void dissolve(String reason) {
-        dissolving = ring.group().propose(new RingCommand.Dissolve(reason).toBytes(), 0) >= 0;
+        dissolving = ring.group().propose(new Dissolution(reason).toBytes(), 0) >= 0;
     }
 
     /**
@@ -120,8 +118,8 @@ public final class OtherRings {
         }
     }
 
-    /** Called when the dissolution was rejected because an auction started in the meantime. */
-    public void onDissolutionRejected() {
+    /** Called when the dissolution was rejected because users' data came first. */
+    void onDissolutionRejected() {
         dissolving = false;
     }
 

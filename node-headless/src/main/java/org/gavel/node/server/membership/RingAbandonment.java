@@ -1,9 +1,8 @@
-package org.gavel.node.server;
+package org.gavel.node.server.membership;
 
 import java.util.List;
 import java.util.function.Predicate;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicaTable;
 import org.gavel.protocol.election.Quorum;
@@ -16,9 +15,9 @@ import org.gavel.protocol.wire.Acceptor;
  */
 final class RingAbandonment {
     private final NodeContext context;
-    private final RingParticipant participant;
+    private final RingParticipant<?> participant;
 
-    RingAbandonment(NodeContext context, RingParticipant participant) {
+    RingAbandonment(NodeContext context, RingParticipant<?> participant) {
         this.context = context;
         this.participant = participant;
     }
@@ -40,7 +39,7 @@ final class RingAbandonment {
 
     /** A candidate needs a quorum of the last configuration too, because it may have been committed. */
     private boolean hasLostQuorum(Predicate<NodeRef> isConfirmedDead) {
-        RingGroup ring = participant.ring();
+        RingGroup<?> ring = participant.ring();
         return !hasQuorum(ring.view().acceptors(), one -> !isConfirmedDead.test(one.node()))
                 || !hasQuorum(ring.group().latestConfiguration().acceptors(), one -> true);
     }
@@ -50,7 +49,7 @@ final class RingAbandonment {
      * An example is the last of two members. A manager knows that the configurations it has appended are not committed.
      */
     private boolean isWaitingInVain() {
-        RingGroup ring = participant.ring();
+        RingGroup<?> ring = participant.ring();
         List<Configuration> mayBeCommitted = ring.isManager()
                 ? List.of(ring.group().committedConfiguration())
                 : ring.group().configurations();
@@ -67,7 +66,7 @@ final class RingAbandonment {
     }
 
     /** If a living replica has a later view, this node cannot know whether the ring has users' data, or who counts. */
-    private boolean isBehind(RingGroup ring) {
+    private boolean isBehind(RingGroup<?> ring) {
         NodeRef ahead = ring.election().ahead();
         return ahead != null
                 && !ring.isKnownEnded(ahead)
@@ -75,7 +74,7 @@ final class RingAbandonment {
     }
 
     private boolean leaveIf(boolean hasNoQuorum) {
-        RingGroup ring = participant.ring();
+        RingGroup<?> ring = participant.ring();
         boolean leaves = hasNoQuorum && ring.hasThisNode() && !ring.mayHoldUsersData() && !isBehind(ring);
         if (leaves) {
             participant.membership().reset("the ring has too few replicas left for a quorum and has run no auction");

@@ -1,4 +1,4 @@
-package org.gavel.node.server.membership;
+package org.gavel.node.server.account;
 
 import java.util.HashMap;
 import java.util.Iterator;

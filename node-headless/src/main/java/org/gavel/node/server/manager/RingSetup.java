@@ -1,0 +1,57 @@
+package org.gavel.node.server.manager;
+
+import java.util.List;
+import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.host.Timers;
+
+/** Makes a new ring ready to sell: it gets its catalogue, and is marked as founded once it has enough members. */
+final class RingSetup {
+    private static final long RETRY_MS = 100;
+
+    private enum Timer {
+        FOUNDERS
+    }
+
+    private final NodeContext context;
+    private final RingGroup<RingState> ring;
+    private final RingCommand catalogue;
+    private final Timers<Timer> timers;
+
+    /** Creates the setup for a ring that will sell these items, or those of a database. */
+    RingSetup(NodeContext context, RingGroup<RingState> ring, List<Item> items, boolean hasDatabase) {
+        this.context = context;
+        this.ring = ring;
+        catalogue = hasDatabase ? new RingCommand.Connect() : new RingCommand.Catalogue(items);
+        timers = new Timers<>(context.host(), timer -> markFoundedOnceKnown());
+    }
+
+    void onView() {
+        if (!ring.state().hasCatalogue()) {
+            ring.group().propose(catalogue.toBytes(), 0);
+        }
+        if (awaitsFounding()) {
+            timers.setIfIdle(Timer.FOUNDERS, RETRY_MS);
+        }
+    }
+
+    void stop() {
+        timers.cancelAll();
+    }
+
+    private boolean awaitsFounding() {
+        return !ring.state().founded() && ring.view().size() >= context.settings().founders();
+    }
+
+    /** A node that does not know yet that it is a member could bootstrap another ring after a power cut. */
+    private void markFoundedOnceKnown() {
+        if (awaitsFounding() && ring.group().informedAcceptors() >= context.settings().founders()) {
+            ring.group().propose(new RingCommand.Founded().toBytes(), 0);
+        } else if (awaitsFounding()) {
+            timers.set(Timer.FOUNDERS, RETRY_MS);
+        }
+    }
+}
