@@ -19,8 +19,8 @@ public final class InjectedFaults {
     private static final int NAMES_MAX = 3;
     private static final long SAME_END_MS = 3_000;
 
-    /** One fault as a user has asked for it, which may concern many nodes. */
-    public record Line(String text, long leftMs, boolean canHeal) {}
+    /** One fault as a user has asked for it, which may concern many nodes. A partition may be one-way. */
+    public record Line(String text, long leftMs, boolean canHeal, boolean isPartition) {}
 
     private record Hit(NodeView node, InjectedFault fault) {}
 
@@ -195,11 +195,10 @@ public final class InjectedFaults {
     }
 
     private static void add(List<Line> lines, List<Hit> hits, String text) {
-        hits.stream()
-                .mapToLong(hit -> hit.fault().forMs())
-                .max()
-                .ifPresent(leftMs ->
-                        lines.add(new Line(text, leftMs, hits.get(0).fault().kind() != Kind.PAUSE)));
+        hits.stream().mapToLong(hit -> hit.fault().forMs()).max().ifPresent(leftMs -> {
+            Kind kind = hits.get(0).fault().kind();
+            lines.add(new Line(text, leftMs, kind != Kind.PAUSE, kind.separates()));
+        });
     }
 
     /** Names whole machines as such, and a few nodes by their names. */

@@ -51,11 +51,16 @@ public final class Passphrases {
      * @throws IllegalArgumentException with a message that names a misspelt word and suggests a correction
      */
     public static Phrase parse(String text) {
+        return parse(text, "the passphrase word list");
+    }
+
+    /** Parses a typed passphrase, and calls the word list by this name if a word is not in it. */
+    public static Phrase parse(String text, String listName) {
         List<String> known = Phrase.list();
         List<String> words = Phrase.wordsOf(text);
         if (words.size() == Phrase.WORDS) {
             words.stream().filter(word -> !known.contains(word)).findFirst().ifPresent(word -> {
-                throw new IllegalArgumentException("'" + word + "' is not in the passphrase word list"
+                throw new IllegalArgumentException("'" + word + "' is not in " + listName
                         + Spelling.nearest(word, known)
                                 .map(near -> "; did you mean '" + near + "'?")
                                 .orElse(""));

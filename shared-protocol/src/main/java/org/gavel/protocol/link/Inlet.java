@@ -65,7 +65,7 @@ final class Inlet {
             }
             case OTHER_VERSION -> refuse(from, DatagramCodec.version(bytes));
             case REFUSAL -> listener.onMessage(PeerId.UNKNOWN, from, Links.NODE_GROUP,
-                    new Message.Refused("version", "the node at " + from + " runs "
+                    new Message.Refused(Message.Refused.OTHER_VERSION, "the node at " + from + " runs "
                             + Release.mismatch(DatagramCodec.refusal(bytes, length), DatagramCodec.version(bytes))
                             + "; use the same version everywhere"));
             case OURS -> {

@@ -63,6 +63,10 @@ public sealed interface Message {
 
     /** A sentence to a party that is turned away: another version, a twin with the same uid, a name that is another's. */
     record Refused(String code, String sentence) implements Message {
+        /** The sender speaks another version of the protocol. */
+        public static final String OTHER_VERSION = "version";
+        /** Another node already has the receiver's ID. */
+        public static final String UID_TAKEN = "uid-taken";
         /** Its name belongs to another machine. */
         public static final String NAME_TAKEN = "name-taken";
 
@@ -76,7 +80,7 @@ public sealed interface Message {
         }
 
         public static Refused uidTaken(NodeRef by) {
-            return new Refused("uid-taken", "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another --uid");
+            return new Refused(UID_TAKEN, "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another --uid");
         }
     }
 

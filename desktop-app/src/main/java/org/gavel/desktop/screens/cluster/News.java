@@ -123,8 +123,7 @@ record News(Urgency urgency, List<String> lines) {
 
     private static String sentence(InjectedFaults.Line fault, boolean split) {
         String left = Durations.clock(fault.leftMs() + 500);
-        boolean inHeadline =
-                split && (fault.text().startsWith("Partition:") || fault.text().startsWith("One way:"));
+        boolean inHeadline = split && fault.isPartition();
         return (inHeadline ? "The partition" : fault.text() + ". This") + " ends in " + left + ".";
     }
 

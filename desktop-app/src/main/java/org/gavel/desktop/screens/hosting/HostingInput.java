@@ -40,9 +40,9 @@ final class HostingInput {
             throw new IllegalArgumentException("Type exactly five words, with spaces between them.");
         }
         try {
-            return Passphrases.parse(typed);
+            return Passphrases.parse(typed, "Gavel's word list");
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("The word " + e.getMessage().replace("the passphrase", "Gavel's"), e);
+            throw new IllegalArgumentException("The word " + e.getMessage(), e);
         }
     }
 }

@@ -14,6 +14,7 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.node.text.Durations;
 import org.gavel.node.text.SaleSentences;
 import org.gavel.protocol.auction.PlacedBid;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
@@ -111,8 +112,14 @@ public final class EventLines {
             : who(outcome) + " tries to buy " + what + " now, rejected: " + outcome.reason();
     }
 
+    /** Only a result that an earlier release stored without a code has to be recognised by its sentence. */
+    private static boolean endsSale(Outcome outcome) {
+        return outcome.reasonCode() != null ? outcome.reasonCode().equals(ReasonCode.LOTS_SOLD.code())
+            : outcome.reason() != null && LOTS_SOLD.matcher(outcome.reason()).matches();
+    }
+
     private static String closed(Outcome outcome) {
-        if (outcome.reason() != null && LOTS_SOLD.matcher(outcome.reason()).matches()) {
+        if (endsSale(outcome)) {
             return "closed: " + outcome.reason();
         }
         if (outcome.reason() != null && !outcome.sold()) {
