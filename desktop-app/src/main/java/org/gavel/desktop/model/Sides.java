@@ -38,7 +38,8 @@ final class Sides {
         boolean starting = power.isStarting() && power.slow().isEmpty() && !managed;
         boolean allOff = power.isCut() && living.isEmpty()
             && all.stream().map(node -> node.presence(power)).allMatch(presence -> presence == NodePresence.DOWN || presence == NodePresence.STARTING);
-        boolean noneHeard = !all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED);
+        // The banner of a partial power cut does not explain the other nodes' silence, so the groups must still give their advice.
+        boolean noneHeard = !power.isCut() && !all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED);
         if (power.isCut()) {
             banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, allOff, all.size())));
         } else if (starting) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeHealth;
@@ -20,6 +21,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -149,5 +151,25 @@ class MisleadingMomentsTest {
 
         user.watch(12_000);
         assertThat(user.view().responding()).isEqualTo(7);
+    }
+
+    @Test
+    void shouldGiveAdviceWhenOneNodeHasNoPowerAndTheOthersAreIsolated() {
+        open(Shape.EVENT);
+        List<SimulatedNode> running = List.copyOf(cluster.world.nodes().subList(1, 3));
+        cluster.cutPower();
+        user.settle();
+        cluster.restart(running);
+        user.settle();
+        List<Uid> isolated = FaultyCluster.uids(running);
+        cluster.inject(
+                "isolate",
+                isolated,
+                FaultPlans.each(isolated, InjectedFault.of(InjectedFault.Kind.ISOLATE, FaultyCluster.FOR_MS)));
+        user.settle();
+
+        assertThat(user.view().power().count(NodePower.OFF)).isOne();
+        assertThat(user.news()).contains("The power is off on 1 of 3 nodes.", "Heal the network.");
+        user.followAdvice();
     }
 }
