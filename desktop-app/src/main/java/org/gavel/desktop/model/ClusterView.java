@@ -79,7 +79,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
 
     /** A node's name, or the short form of its uid where it is not known. */
     public String nameOf(Uid uid) {
-        return node(uid).map(NodeView::name).orElse(uid.shortForm());
+        return node(uid).map(NodeView::name).or(() -> elections.nameOf(uid)).orElse(uid.shortForm());
     }
 
     public Optional<GroupView> group(String auctionId) {

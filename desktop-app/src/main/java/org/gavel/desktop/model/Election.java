@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
@@ -16,8 +17,10 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param sentence the summary, ending with a full stop
  * @param steps what happened, in causal order, with the times and the trace events
  * @param events the nodes' events that the app has of it, which outlast the recording
+ * @param names the names of both leaders and the candidates, which may have left the ring since
  */
-public record Election(ElectionAccount account, String sentence, List<Step> steps, List<TraceEvent> events) {
+public record Election(
+        ElectionAccount account, String sentence, List<Step> steps, List<TraceEvent> events, Map<Uid, String> names) {
     /** A replay starts this long before the first sign of the failure, to show the healthy state. */
     private static final long BEFORE_MS = 1_500;
 
@@ -26,9 +29,9 @@ public record Election(ElectionAccount account, String sentence, List<Step> step
     /** The leader and its replicas date one record within this time of each other. */
     private static final long COPY_LAG_MS = 2_000;
 
-    /** Creates an election of which no events are kept. */
+    /** Creates an election of which no events or names are kept. */
     public Election(ElectionAccount account, String sentence, List<Step> steps) {
-        this(account, sentence, steps, List.of());
+        this(account, sentence, steps, List.of(), Map.of());
     }
 
     /** Returns whether the script describes this election. */

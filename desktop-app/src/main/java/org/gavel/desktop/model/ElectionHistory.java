@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.election.ElectionEvidence;
@@ -12,6 +15,7 @@ import org.gavel.desktop.model.election.ScriptWriter;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.PlainText;
@@ -92,11 +96,17 @@ public final class ElectionHistory implements ElectionSource {
     private Election summarise(ElectionAccount account) {
         ElectionEvidence evidence =
                 new ElectionEvidence(account.group(), account.former(), account.leader(), accounts.events(account));
+        Map<Uid, String> parties = Stream.concat(
+                        Stream.of(account.leader(), account.former()), account.candidates().stream())
+                .filter(node -> !node.isNobody())
+                .distinct()
+                .collect(Collectors.toUnmodifiableMap(node -> node, node -> PlainText.line(names.node(node))));
         return new Election(
                 account,
                 PlainText.line(account.sentence(names)),
                 new ScriptWriter(evidence, names).steps(),
-                evidence.events());
+                evidence.events(),
+                parties);
     }
 
     private void readRecalled() {

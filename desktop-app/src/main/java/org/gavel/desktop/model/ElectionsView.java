@@ -43,6 +43,12 @@ public record ElectionsView(List<Election> all, List<ElectionScript> scripts, El
                 .min(Comparator.comparingLong(election -> Math.abs(election.atMs() - script.endedMs())));
     }
 
+    /** Returns the name that a node had in its last election. */
+    Optional<String> nameOf(Uid node) {
+        return last(election -> election.names().containsKey(node))
+                .map(election -> election.names().get(node));
+    }
+
     private Optional<Election> last(Predicate<Election> wanted) {
         return all.stream().filter(wanted).reduce((first, second) -> second);
     }

@@ -47,6 +47,7 @@ public final class PrintedDiagram {
                 .distinct()
                 .toList();
         TimelineModel model = new TimelineModel();
+        election.names().forEach(model.wording()::name);
         model.absorb(new Tick(view, events, List.of(), false));
         model.update();
         diagram = model.diagramOf(election);
