@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.text.Text;
 import org.gavel.desktop.screens.cluster.ClusterIds;
@@ -17,7 +18,6 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,10 +27,10 @@ class ResultCardTest {
     private static final String LAMP = "lamp-1";
     private static final String HEADLINE = "election-result-headline";
 
-    private final Studio studio = new Studio(1_366, 768, world -> world.startNodes(9));
+    private Studio studio;
 
-    @BeforeEach
-    void startAuction() {
+    private void startAuction(int width) {
+        studio = new Studio(width, 768, world -> world.startNodes(9));
         studio.answer(studio.app().house().start(StartRequest.of("lamp", 600_000)));
         Tour.accepted(studio.answer(
                 studio.inWorld(world -> studio.bidder(world, "Ada").bid(LAMP, 5_000, null))));
@@ -44,6 +44,7 @@ class ResultCardTest {
 
     @Test
     void shouldAgreeWithActivityAboutAnUnpluggedMachineAndGiveWayToAnotherAuction() {
+        startAuction(1_366);
         Bounds ring = ringBounds();
         SimulatedNode former = studio.inWorld(world -> {
             SimulatedNode auctioneer = world.active(LAMP);
@@ -63,7 +64,7 @@ class ResultCardTest {
                 .endsWith(former.name() + " stopped responding. " + winner + " took over Banker's lamp.");
         assertThat(TestWindow.call(() -> studio.texts("#" + Tour.RESULT)))
                 .contains(time, TimeOfDay.toTheSecond(account.atMs()), "Election", "Promises and log");
-        assertThat(activity()).contains(" took over after " + time);
+        assertThat(activity()).contains(" took over after " + time.replace(' ', '\u00a0'));
         assertThat(ringBounds()).isEqualTo(ring);
         assertThat(TestWindow.call(() -> Legibility.check(studio.app().scene(), Sample.USUAL)))
                 .isEmpty();
@@ -73,11 +74,12 @@ class ResultCardTest {
         TestWindow.run(() -> studio.app().selectedAuction().set(violin));
         studio.passUntil("the card has gone", () -> !studio.shows(Tour.RESULT));
         assertThat(TestWindow.call(this::tabInFocus)).containsIgnoringCase("violin");
-        assertThat(activity()).contains(" took over after " + time);
+        assertThat(activity()).contains(" took over after " + time.replace(' ', '\u00a0'));
     }
 
     @Test
     void shouldShowTwoFailoversAsTwoCardsEachAboveItsOwnTab() {
+        startAuction(1_366);
         studio.inWorld(world -> {
             List.of(world.active(LAMP), world.manager()).forEach(SimulatedNode::kill);
             return null;
@@ -95,6 +97,32 @@ class ResultCardTest {
                 .satisfiesExactlyInAnyOrder(
                         card -> assertThat(card).matches("Manager: .* took over as manager\\."),
                         card -> assertThat(card).matches("Banker's lamp: .* took over Banker's lamp\\."));
+    }
+
+    @Test
+    void shouldNameEveryPhaseInANarrowWindow() {
+        startAuction(1_000);
+        SimulatedNode former = studio.inWorld(world -> {
+            SimulatedNode auctioneer = world.active(LAMP);
+            auctioneer.powerOff();
+            return auctioneer;
+        });
+        studio.passUntil("the election is over", () -> latest().former().equals(former.uid()));
+        studio.press("election-skip");
+        studio.awaitText("#election-phases", "Silence");
+        studio.pass(1_000);
+
+        TestWindow.run(() -> {
+            Node card = studio.app().scene().lookup("#" + Tour.RESULT);
+            assertThat(card.lookupAll(".result-phase .label")).hasSize(6).allSatisfy(label -> assertThat(
+                            ((Text) label.lookup(".text")).getText())
+                    .isEqualTo(((Label) label).getText()));
+            Node figures = card.lookup("#election-figures");
+            assertThat(card.localToScene(card.getLayoutBounds())
+                            .contains(figures.localToScene(figures.getLayoutBounds())))
+                    .as("the figures are inside the card")
+                    .isTrue();
+        });
     }
 
     private ElectionAccount latest() {

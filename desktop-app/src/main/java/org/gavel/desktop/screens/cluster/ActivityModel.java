@@ -190,12 +190,14 @@ final class ActivityModel {
         if (group != null && (isTimed || titles.size() > 1)) {
             detail = group + ": " + Character.toLowerCase(detail.charAt(0)) + detail.substring(1);
         }
+        // A non-breaking space keeps the number and its unit on one line.
+        String time = ElectionAccount.duration(account.durationMs()).replace(' ', '\u00a0');
         return new ActivityEntry(
                 election.atMs(),
                 account.isOfRing() ? Kind.MANAGER : Kind.AUCTIONEER,
                 "",
                 view.nameOf(account.leader()),
-                isTimed ? " took over after " + ElectionAccount.duration(account.durationMs()) : " became " + office,
+                isTimed ? " took over after " + time : " became " + office,
                 detail,
                 election);
     }

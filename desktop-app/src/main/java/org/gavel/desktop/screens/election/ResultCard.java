@@ -5,8 +5,10 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -17,7 +19,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The card that sums up an election after its last step. */
 final class ResultCard {
-    private final Region root;
+    private final VBox root;
     private ResultModel shown;
 
     @FXML
@@ -28,6 +30,9 @@ final class ResultCard {
 
     @FXML
     private Label time;
+
+    @FXML
+    private HBox bar;
 
     @FXML
     private HBox phases;
@@ -74,6 +79,19 @@ final class ResultCard {
             phases.getChildren()
                     .setAll(result.phases().stream().map(this::phase).toList());
             Visibility.show(!result.phases().isEmpty(), phases);
+            root.applyCss();
+        }
+        placeFigures();
+    }
+
+    /** The figures get a line of their own if they would leave too little room for the names of the phases. */
+    private void placeFigures() {
+        double room =
+                root.getWidth() - root.getInsets().getLeft() - root.getInsets().getRight();
+        boolean fit = phases.prefWidth(-1) + bar.getSpacing() + figures.prefWidth(-1) <= room;
+        Pane line = fit || !phases.isVisible() || room <= 0 ? bar : root;
+        if (figures.getParent() != line) {
+            line.getChildren().add(figures);
         }
     }
 

@@ -63,7 +63,7 @@ class ActivityModelTest {
         electAnotherManager();
         assertThat(lines())
                 .containsExactly(
-                        "cedar took over after 200 ms / Manager: highest ID of 5 candidates",
+                        "cedar took over after 200\u00a0ms / Manager: highest ID of 5 candidates",
                         "birch crashed / It was the manager");
     }
 
@@ -80,7 +80,7 @@ class ActivityModelTest {
                         "You bid €100 / Accepted and stored by a majority",
                         "You paused amber / ",
                         "99 bids, up to €99 / The last one is from tove",
-                        "cedar took over after 200 ms / Manager: highest ID of 5 candidates",
+                        "cedar took over after 200\u00a0ms / Manager: highest ID of 5 candidates",
                         "birch crashed / It was the manager");
     }
 
