@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import javafx.scene.shape.Polygon;
 import javafx.scene.shape.Polyline;
@@ -11,6 +13,7 @@ import org.gavel.desktop.screens.ring.Arrows.Arrow;
 
 /** Draws an arrow from each node to its successor. */
 final class ArrowLayer extends Group {
+    private final List<Route> routes = new ArrayList<>();
     private List<Set<Arrow>> links = List.of();
     private Seating seating;
 
@@ -27,6 +30,7 @@ final class ArrowLayer extends Group {
             seating = newSeating;
             links = now;
             getChildren().clear();
+            routes.clear();
             for (int side = 0; side < circles.size(); side++) {
                 for (Arrow link : links.get(side)) {
                     draw(link, circles.get(side).layout());
@@ -35,9 +39,15 @@ final class ArrowLayer extends Group {
         }
     }
 
+    /** Returns whether an arrow runs through a box. */
+    boolean crosses(Bounds box) {
+        return routes.stream().anyMatch(route -> route.crosses(box));
+    }
+
     private void draw(Arrow link, RingLayout layout) {
         double clearance = layout.nodeRadius() * 1.24;
         Route route = Route.link(layout, link.from(), link.to()).trimmed(clearance, clearance);
+        routes.add(route);
         double head = Math.min(route.length() * 0.8, Math.max(6, layout.nodeRadius() * 0.24));
         Polyline line = new Polyline();
         line.getPoints().setAll(route.trimmed(0, head * 0.8).points());

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
@@ -22,9 +23,14 @@ final class LabelPlacer {
     private final RingLayout layout;
     private final List<NodeLabel> labels;
     private final List<Bounds> boxes;
+    private final Predicate<Bounds> isCrossed;
 
-    /** @param labels in the order of their seats */
-    LabelPlacer(RingLayout layout, List<NodeLabel> labels, List<Bounds> obstacles) {
+    /**
+     * @param labels in the order of their seats
+     * @param isCrossed tells whether an arrow runs through a place, which makes it the last resort
+     */
+    LabelPlacer(RingLayout layout, List<NodeLabel> labels, List<Bounds> obstacles, Predicate<Bounds> isCrossed) {
+        this.isCrossed = isCrossed;
         this.layout = layout;
         this.labels = labels;
         boxes = new ArrayList<>(Collections.nCopies(labels.size(), NOWHERE));
@@ -62,7 +68,14 @@ final class LabelPlacer {
         List<Bounds> places = places(seat, layout.angle(seat));
         // Lines cross the inside of the ring, so only a name that has no other room goes there.
         if (form == Form.NAME) {
-            places.addAll(places(seat, layout.angle(seat) + Math.PI));
+            List<Bounds> inside = places(seat, layout.angle(seat) + Math.PI);
+            if (inside.stream().anyMatch(isCrossed)) {
+                // An arrow that bypasses a neighbour runs just inside the ring, so the name may stand beyond it.
+                double depth = layout.laneDepth() + label.getHeight() / 2;
+                inside.add(box(seat, 0, -Math.copySign(depth, Math.sin(layout.angle(seat)))));
+                inside.sort(Comparator.comparing(isCrossed::test));
+            }
+            places.addAll(inside);
         }
         // Two lines beside the node are clearer than one line that seems to belong to its neighbour.
         for (Bounds box : form == Form.WIDE ? places.subList(0, 1) : places) {

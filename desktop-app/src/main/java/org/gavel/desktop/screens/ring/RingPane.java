@@ -259,7 +259,7 @@ public final class RingPane extends Pane {
                 List<NodeLabel> labels = circle.nodes().stream()
                         .map(uid -> figures.get(uid).label())
                         .toList();
-                taken = new LabelPlacer(circle.layout(), labels, taken).place();
+                taken = new LabelPlacer(circle.layout(), labels, taken, links::crosses).place();
             }
             List<Bounds> names = new ArrayList<>(taken);
             names.remove(centreBounds());

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.ring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
+import javafx.geometry.Bounds;
 
 /** A way across the ring, as a line through evenly spread points. */
 final class Route {
@@ -147,6 +148,16 @@ final class Route {
             points.add(y(i / (double) pieces));
         }
         return points;
+    }
+
+    /** Returns whether the route runs through a box. */
+    boolean crosses(Bounds box) {
+        for (double way = 0; way < length(); way += PIECE / 2) {
+            if (box.contains(x(way / length()), y(way / length()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private double at(double[] values, double share) {

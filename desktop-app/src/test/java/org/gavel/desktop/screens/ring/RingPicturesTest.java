@@ -19,6 +19,7 @@ import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.paint.Color;
+import javafx.scene.shape.Polyline;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.gavel.desktop.export.PngFile;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Draws rings of many sizes and checks that nothing is covered. The pictures are left in target/pictures. */
 @Tag("release")
@@ -95,6 +97,37 @@ class RingPicturesTest {
             Files.createDirectories(PICTURES);
             PngFile.write(picture, PICTURES.resolve("ring-" + nodes + "-" + fontPx + "px-" + width + ".png"));
         }
+    }
+
+    /** In a handout, a long name at the top or the bottom moves inside, where an arrow bypasses a crashed node. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 14, 15, 16})
+    void shouldCrossNoLabelWithAnArrow(int crashed) {
+        int nodes = 30;
+        FakeFeed feed = FakeFeed.ringOf(nodes);
+        ClusterModel model = new ClusterModel();
+        model.absorb(feed.take());
+        NodeStatus before = Statuses.named(Statuses.member(crashed - 1, nodes), "workstation-1");
+        feed.say(Statuses.successor(before, Statuses.uid(crashed + 1)));
+        feed.say(Statuses.named(Statuses.member(crashed + 1, nodes), "workstation-2"));
+        feed.lose(Statuses.member(crashed, nodes), "its port is gone");
+        ClusterView view = model.absorb(feed.take());
+        draw(view, 14, 710, 570, ring -> {
+            assertThat(ring.lookupAll(".arrow")).hasSize(nodes - 1);
+            for (NodeView node : view.nodes()) {
+                Node label = ring.figure(node.uid()).label();
+                assertThat(label.isVisible()).as(node.name()).isTrue();
+                assertThat(ring.lookupAll(".arrow"))
+                        .as(node.name())
+                        .noneMatch(arrow -> crosses((Polyline) arrow, bounds(label)));
+            }
+        });
+    }
+
+    private static boolean crosses(Polyline line, Bounds box) {
+        List<Double> points = line.getPoints();
+        return IntStream.range(0, points.size() / 2)
+                .anyMatch(i -> box.contains(line.localToScene(points.get(2 * i), points.get(2 * i + 1))));
     }
 
     @ParameterizedTest
