@@ -13,7 +13,9 @@ import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
@@ -51,6 +53,32 @@ class StartFormTest extends AuctionsWindow {
         TestWindow.await("asked again", () -> house.starts.size() == 2);
         house.starts.get(1).answer().complete(new StartResult("lamp-1", 4, "127.0.0.1:1", "0b"));
         TestWindow.await("the form is gone", () -> !isThere(Ids.Auctions.START_FORM));
+    }
+
+    /** One of the README's three machines runs four nodes, and the cluster waits for seven. */
+    @Test
+    void shouldRefuseAStartAtOnceWhileANewClusterWaitsForNodes() {
+        FakeFeed machine = FakeFeed.ringOf(4);
+        ClusterStatus status = new ClusterStatus(
+                "lab", "1.1", null, List.of(), List.of(), null, null, null, null, null, null, null, null, 7);
+        machine.house(house);
+        machine.market(new Market(Auctions.market(0).list(), status, machine.nowMs(), ""));
+        window = TestWindow.open(machine);
+        TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
+        TestWindow.await(
+                "the market", () -> window.window().view().get().market().list() != null);
+        robot.type(KeyCode.N);
+        TestWindow.await("the form", () -> isThere(Ids.Auctions.START_FORM));
+
+        String refusal = TestWindow.call(() -> {
+            items().getSelectionModel().selectFirst();
+            window.find(Ids.Auctions.START_BUTTON, Button.class).fire();
+            return window.find(Ids.Auctions.START_MESSAGE, Label.class).getText();
+        });
+
+        assertThat(refusal)
+                .isEqualTo("A new cluster waits for 7 nodes before its first auction, and has 4. Start 3 more.");
+        assertThat(house.starts).isEmpty();
     }
 
     @Test
